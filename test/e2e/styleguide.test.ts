@@ -11,7 +11,7 @@ import { barriers } from '../shots/axe.ts'
 
 /** Pictures of the style guide's parts as they should be. `UPDATE_VISUAL=1 npm test` writes new ones. */
 const FOLDER = join(import.meta.dirname, 'styleguide')
-const PARTS = ['bar', 'nodes', 'packets', 'judge', 'keys', 'inbox', 'requests', 'plate', 'timeline', 'fog']
+const PARTS = ['bar', 'nodes', 'packets', 'judge', 'keys', 'inbox', 'requests', 'panels', 'plate', 'timeline', 'fog']
 const THEMES = ['dark', 'light']
 /**
  * Another build of the browser draws the edges of letters a little differently: colours may differ by so much, and so

@@ -5,6 +5,7 @@ import { FogPanel, LinkBadge, Meter, Plate, Timeline, TopBar } from '../../compo
 import { mount } from '../../components/mount.ts'
 import { Cards } from './cards.tsx'
 import { Controls } from './controls.tsx'
+import { Panels } from './panels.tsx'
 import { Stages } from './stages.tsx'
 import { Symbols } from './symbols.tsx'
 
@@ -38,6 +39,7 @@ function Guide({ theme }: { theme: 'dark' | 'light' }) {
         <Symbols />
         <Controls />
         <Cards />
+        <Panels />
       </div>
       <div data-part="plate">
         <Plate

@@ -4,6 +4,7 @@ const timesText = (times: number): string => (times === 1 ? 'once' : times === 2
 export const texts = {
   onDisk: 'on disk',
   inMemory: 'in memory',
+  committed: 'committed',
   /** Help levels, by what is left to the student's hand. */
   levels: { L0: 'L0 All', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },
   /** What became of a promise. */

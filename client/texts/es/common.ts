@@ -6,6 +6,7 @@ const timesText = (times: number): string => (times === 1 ? 'una vez' : `${times
 export const texts: Words<typeof english> = {
   onDisk: 'en el disco',
   inMemory: 'en la memoria',
+  committed: 'comprometido',
   levels: { L0: 'L0 Todo', L1: 'L1 Mensajes', L2: 'L2 Decisiones', L3: 'L3 Números' },
   lamp: {
     kept: times => `cumplida ${timesText(times)}`,

@@ -43,6 +43,28 @@ export type Panel =
       empty: string
     }
   | { kind: 'vector'; title: string; of: readonly { node: NodeId; value: number; own: boolean }[] }
+  /** Logs by index and term: a row each node, of which the first entry shown has the index `from`. */
+  | {
+      kind: 'log'
+      title: string
+      from: number
+      rows: readonly { node: NodeId; own: boolean; terms: readonly number[]; committed: number }[]
+    }
+  /** Stretches of time under each other, such as what a clock may show. All in ms of one time axis. */
+  | {
+      kind: 'intervals'
+      title: string
+      fromMs: number
+      toMs: number
+      of: readonly { key: string; label: string; fromMs: number; toMs: number; own: boolean }[]
+    }
+  /** How often a value fell into each step; `mark`: the step in which a percentile lies, with its name. */
+  | {
+      kind: 'histogram'
+      title: string
+      of: readonly { label: string; count: number }[]
+      mark?: { at: number; label: string }
+    }
 
 /** What a student's screen shows, from `self` alone. */
 export interface StudentView {

@@ -1,0 +1,66 @@
+import type { Panel } from '../../../shared/sim/model/screen.ts'
+import { ViewPanels } from '../../components/view-panels.tsx'
+
+/** What missions show beside the stage: one panel of each kind. */
+const PANELS: readonly Panel[] = [
+  {
+    kind: 'table',
+    title: 'Your copies',
+    head: ['Key', 'Value', 'Version'],
+    rows: [
+      { key: 'x', cells: ['x', '103', '4'] },
+      { key: 'y', cells: ['y', '201', '2'], mark: true },
+    ],
+    empty: 'None yet.',
+  },
+  {
+    kind: 'vector',
+    title: 'Your vector',
+    of: [
+      { node: 'A', value: 3, own: false },
+      { node: 'B', value: 7, own: true },
+      { node: 'C', value: 0, own: false },
+    ],
+  },
+  {
+    kind: 'log',
+    title: 'Logs by index and term',
+    from: 1,
+    rows: [
+      { node: 'A', own: true, terms: [1, 1, 2, 4], committed: 3 },
+      { node: 'B', own: false, terms: [1, 1, 2], committed: 2 },
+      { node: 'C', own: false, terms: [1, 3, 3, 3], committed: 1 },
+    ],
+  },
+  {
+    kind: 'intervals',
+    title: 'What the clocks may show',
+    fromMs: 0,
+    toMs: 20_000,
+    of: [
+      { key: 'A', label: 'A', fromMs: 4_000, toMs: 9_000, own: true },
+      { key: 'B', label: 'B', fromMs: 7_500, toMs: 16_000, own: false },
+    ],
+  },
+  {
+    kind: 'histogram',
+    title: 'Answers by their time',
+    of: [
+      { label: '1 s', count: 14 },
+      { label: '2 s', count: 31 },
+      { label: '3 s', count: 12 },
+      { label: '4 s', count: 3 },
+      { label: '5 s', count: 1 },
+    ],
+    mark: { at: 3, label: 'p99' },
+  },
+]
+
+export function Panels() {
+  return (
+    <section data-part="panels">
+      <h3>Panels</h3>
+      <ViewPanels panels={PANELS} />
+    </section>
+  )
+}
