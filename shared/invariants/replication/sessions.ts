@@ -1,4 +1,4 @@
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Claim, Judge } from '../../sim/model/claim.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { OwnWords, Shows } from '../common/observed.ts'
@@ -7,43 +7,10 @@ import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
 import { seconds } from '../common/words.ts'
 import { capital } from '../../i18n/format.ts'
-
-/**
- * A version of an object: a number, or parts of which the first that differ decide. What was there before any write is
- * the least, e.g. 0 or the empty list.
- */
-export type Version = number | readonly (number | string)[]
-
-/**
- * A session was answered: it read a version of an object, or its write made one. `session` is named as in a sentence,
- * e.g. `customer 3`. A session waits for one answer at a time, so its order is that of its answers; what was not
- * answered, or failed, shows nothing: a write that may have happened may be read or missed later. Where the store
- * begins anew with empty objects, such as after a change of its settings, `key` has to tell the old from the new, e.g.
- * `x of epoch 2`; else the first read of the new one would seem to go back.
- */
-export interface SessionStep {
-  session: string
-  key: string
-  kind: 'read' | 'wrote'
-  version: Version
-}
-
-/**
- * Less than 0 if `a` is older than `b`, 0 if they are the same. Numbers are older than texts, texts are compared by
- * their code units, and a list is newer than its beginning.
- */
-export function compareVersions(a: Version, b: Version): number {
-  const left = typeof a === 'number' ? [a] : a,
-    right = typeof b === 'number' ? [b] : b
-  for (let at = 0; at < left.length && at < right.length; at++) {
-    const one = left[at]!,
-      other = right[at]!
-    if (one === other) continue
-    if (typeof one !== typeof other) return typeof one === 'number' ? -1 : 1
-    return one < other ? -1 : 1
-  }
-  return left.length - right.length
-}
+import { compareVersions } from './session-step.ts'
+import type { SessionStep, Version } from './session-step.ts'
+import { chainsEndingWith } from './session-chains.ts'
+import type { Chain, SeenStep } from './session-chains.ts'
 
 const versionWords = (version: Json | undefined): string =>
   Array.isArray(version) ? (version.length === 0 ? 'none' : version.join('-')) : String(version)
@@ -51,6 +18,29 @@ const versionWords = (version: Json | undefined): string =>
 /** For each session and object the newest version of one kind of step, and the first fact that showed it. */
 interface State {
   newest: Table<{ version: Version; fact: FactNo; atMs: SimMs }>
+  /** The last steps of all sessions, for the guarantees about writes. */
+  recent: SeenStep[]
+}
+
+/** Reports the first chain whose reader found the write, and then did not find its cause. */
+function judgeChains(chains: readonly Chain[], judge: Judge): void {
+  const broken = chains.find(({ cause, readOfCause }) => compareVersions(readOfCause.version, cause.version) < 0)
+  if (broken === undefined) return
+  const { cause, write, readOfWrite, readOfCause } = broken,
+    { session: reader, key, version, atMs } = readOfCause
+  judge.breach(
+    `${reader} ${key} ${versionWords(version as Json)} after ${write.key} ${versionWords(write.version as Json)}`,
+    [cause.fact, write.fact, readOfWrite.fact, readOfCause.fact].toSorted((a, b) => a - b),
+    {
+      session: cause.session,
+      key,
+      newest: cause.version as Json,
+      written: write.key,
+      reader,
+      version: version as Json,
+      atMs,
+    },
+  )
 }
 
 interface Rule {
@@ -63,8 +53,8 @@ interface Rule {
 }
 
 /**
- * One guarantee: a later step never has an older version than an earlier one, nor the same if it made it. Constant time
- * a fact; memory for each session and object.
+ * One guarantee: a later step never has an older version than an earlier one, nor the same if it made it. Those about
+ * writes hold across objects too (`session-chains.ts`). Bounded time a fact; memory for each session and object.
  */
 const guarantee =
   ({ words, prevention, first, then }: Rule) =>
@@ -74,7 +64,7 @@ const guarantee =
     concept: 'session guarantees',
     prevention,
     ...own,
-    init: () => ({ newest: {} }),
+    init: () => ({ newest: {}, recent: [] }),
     folds: foldsOf(steps, (state, { session, key, kind, version }, fact, judge) => {
       const place = JSON.stringify([session, key]),
         newest = entryOf(state.newest, place)
@@ -95,23 +85,37 @@ const guarantee =
       }
       if (kind === first && (newest === undefined || ahead < 0))
         state.newest[place] = { version, fact: fact.n, atMs: fact.atMs }
+      if (then === 'wrote')
+        judgeChains(
+          chainsEndingWith(state.recent, { session, key, kind, version, fact: fact.n, atMs: fact.atMs }, first),
+          judge,
+        )
     }),
     // A step that must not fall behind one of before, of an object of which more than one version was seen.
-    trials: trials<{ sessions: Table<true>; first: Table<Version>; changed: Table<true> }>({
-      init: () => ({ sessions: {}, first: {}, changed: {} }),
-      folds: foldsOf(steps, (state, { session, key, kind, version }) => {
+    trials: trials<{ sessions: Table<true>; first: Table<Version>; changed: Table<true>; recent: SeenStep[] }>({
+      init: () => ({ sessions: {}, first: {}, changed: {}, recent: [] }),
+      folds: foldsOf(steps, (state, { session, key, kind, version }, fact) => {
         const place = JSON.stringify([session, key]),
           seen = entryOf(state.first, key)
         if (seen === undefined) setEntry(state.first, key, version)
         else if (compareVersions(seen, version) !== 0) setEntry(state.changed, key, true)
         const isChanged = kind === 'wrote' || Object.hasOwn(state.changed, key)
         if (kind === then && isChanged && Object.hasOwn(state.sessions, place)) state.tried++
+        const step = { session, key, kind, version, fact: fact.n, atMs: fact.atMs }
+        if (then === 'wrote' && chainsEndingWith(state.recent, step, first).length > 0) state.tried++
         if (kind === first) state.sessions[place] = true
       }),
     }),
     sentence(v) {
       const version = versionWords(v['version']),
         newest = versionWords(v['newest'])
+      if ('reader' in v)
+        return (
+          capital(`${v['session']} ${first} version ${newest} of ${v['key']} and then wrote ${v['written']}. `) +
+          capital(
+            `${v['reader']} read that write, and then the older version ${version} of ${v['key']} at ${seconds(v['atMs'])}.`,
+          )
+        )
       const later =
         then === 'read'
           ? `then read the older version ${version}`
@@ -146,7 +150,7 @@ export const monotonicReads = guarantee({
 
 /** See `readYourWrites`. */
 export const monotonicWrites = guarantee({
-  words: 'Each write of a session makes a newer version than its writes before.',
+  words: 'Each write of a session comes after its earlier writes, for every reader.',
   first: 'wrote',
   then: 'wrote',
   prevention: 'Let a copy take a write only when it has the earlier writes of that session.',
@@ -154,7 +158,7 @@ export const monotonicWrites = guarantee({
 
 /** See `readYourWrites`. */
 export const writesFollowReads = guarantee({
-  words: 'Each write of a session makes a newer version than it had read.',
+  words: 'Each write of a session comes after what the session had read, for every reader.',
   first: 'read',
   then: 'wrote',
   prevention: 'Let a copy take a write only when it has what its session had read before.',

@@ -5,7 +5,7 @@ import {
   readYourWrites,
   writesFollowReads,
 } from '../../../invariants/index.ts'
-import type { SessionStep } from '../../../invariants/replication/sessions.ts'
+import type { SessionStep } from '../../../invariants/replication/session-step.ts'
 import type { Shows } from '../../../invariants/common/observed.ts'
 import { customerName } from '../../../invariants/common/words.ts'
 import type { Claim } from '../../../sim/model/claim.ts'

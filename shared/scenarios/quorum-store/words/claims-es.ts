@@ -12,7 +12,9 @@ const wentBack =
   (first: string, then: string) =>
   (v: { readonly [name: string]: Json }): string =>
     capital(
-      `${customer(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} a los ${inSeconds(Number(v['newestMs']), 'exact', ',')} s y luego ${then} la versión ${version(v['version'])}, ${JSON.stringify(v['version']) === JSON.stringify(v['newest']) ? 'la misma' : 'anterior'}, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`,
+      'reader' in v
+        ? `${customer(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} y luego escribió ${v['written']}. ${capital(customer(v['reader']))} leyó esa escritura, y después la versión ${version(v['version'])} de ${v['key']}, anterior, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`
+        : `${customer(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} a los ${inSeconds(Number(v['newestMs']), 'exact', ',')} s y luego ${then} la versión ${version(v['version'])}, ${JSON.stringify(v['version']) === JSON.stringify(v['newest']) ? 'la misma' : 'anterior'}, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`,
     )
 
 interface Did {
@@ -59,12 +61,12 @@ export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
     sentence: wentBack('leyó', 'leyó'),
   },
   'monotonic-writes': {
-    words: 'Cada escritura de una sesión crea una versión más nueva que las anteriores.',
+    words: 'Cada escritura de una sesión va después de sus escrituras anteriores, para todo lector.',
     prevention: 'Que una copia acepte una escritura solo cuando tenga las anteriores de esa sesión.',
     sentence: wentBack('escribió', 'escribió'),
   },
   'writes-follow-reads': {
-    words: 'Cada escritura de una sesión crea una versión más nueva que la que había leído.',
+    words: 'Cada escritura de una sesión va después de lo que la sesión había leído, para todo lector.',
     prevention: 'Que una copia acepte una escritura solo cuando tenga lo que su sesión leyó antes.',
     sentence: wentBack('leyó', 'escribió'),
   },

@@ -5,8 +5,8 @@ import {
   readYourWrites,
   writesFollowReads,
 } from '../../../../shared/invariants/index.ts'
-import { compareVersions } from '../../../../shared/invariants/replication/sessions.ts'
-import type { SessionStep, Version } from '../../../../shared/invariants/replication/sessions.ts'
+import { compareVersions } from '../../../../shared/invariants/replication/session-step.ts'
+import type { SessionStep, Version } from '../../../../shared/invariants/replication/session-step.ts'
 import type { Claim } from '../../../../shared/sim/model/claim.ts'
 import { chance } from '../../consistency/oracles/small.ts'
 import { complaints, judged } from '../contract.ts'
@@ -40,6 +40,61 @@ const told = (id: Id, steps: readonly SessionStep[]) =>
   )
 const breaches = (id: Id, steps: readonly SessionStep[]): string[] =>
   told(id, steps).facts.flatMap(fact => (fact.kind === 'breached' ? [fact.key] : []))
+
+/** The definition across objects: every four steps are tried. */
+const breaksAcross = (round: readonly SessionStep[], first: SessionStep['kind']): boolean =>
+  round.some(
+    (a, i) =>
+      a.kind === first &&
+      round.some(
+        (b, j) =>
+          j > i &&
+          b.kind === 'wrote' &&
+          b.session === a.session &&
+          b.key !== a.key &&
+          round.some(
+            (c, k) =>
+              k > i &&
+              c.kind === 'read' &&
+              c.session !== a.session &&
+              c.key === b.key &&
+              compareVersions(c.version, b.version) === 0 &&
+              round
+                .slice(k + 1)
+                .some(
+                  d =>
+                    d.kind === 'read' &&
+                    d.session === c.session &&
+                    d.key === a.key &&
+                    compareVersions(d.version, a.version) < 0,
+                ),
+          ),
+      ),
+  )
+
+describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across objects', id => {
+  const [first] = kinds[id],
+    chain = [step('ana', first, 2), step('ana', 'wrote', 1, 'y'), step('ben', 'read', 1, 'y'), step('ben', 'read', 1)]
+
+  test('breaks when a reader finds a write without what came before it, however late the writer is answered', () => {
+    for (const order of [
+      [0, 1, 2, 3],
+      [0, 2, 1, 3],
+      [0, 2, 3, 1],
+    ]) {
+      const steps = order.map(at => chain[at]!)
+      expect(breaches(id, steps)).toEqual(['ben x 1 after y 1'])
+      expect(complaints(id, claimOf(id), told(id, steps))).toEqual([])
+    }
+  })
+
+  test('holds when the reader finds both, missed the write, looked in the other order, or is another one', () => {
+    expect(breaches(id, chain.with(3, step('ben', 'read', 2)))).toEqual([])
+    expect(breaches(id, chain.with(2, step('ben', 'read', 0, 'y')))).toEqual([])
+    expect(breaches(id, chain.with(2, chain[3]!).with(3, chain[2]!))).toEqual([])
+    expect(breaches(id, chain.with(3, step('cy', 'read', 1)))).toEqual([])
+  })
+})
 
 describe.each(Object.keys(claims) as Id[])('%s', id => {
   const [first, then] = kinds[id]
@@ -104,7 +159,9 @@ describe.each(Object.keys(claims) as Id[])('%s', id => {
       )
       const facts = told(id, round)
       const breached = facts.facts.filter(fact => fact.kind === 'breached')
-      expect(breached.length > 0, `seed ${seed}`).toBe(wrong.length > 0)
+      expect(breached.length > 0, `seed ${seed}`).toBe(
+        wrong.length > 0 || (then === 'wrote' && breaksAcross(round, first)),
+      )
       expect(complaints(id, claimOf(id), facts), `seed ${seed}`).toEqual([])
       if (wrong.length > 0) broken++
     }
