@@ -6,7 +6,7 @@ import { clockText } from '../../../shared/i18n/format.ts'
 import { chartOf, NO_FILTER } from '../../../client/model/diagram/chart.ts'
 import { matching, searchTexts } from '../../../client/model/diagram/search.ts'
 import { fitted, following, whole, within, zoomed } from '../../../client/model/diagram/view.ts'
-import { roundSteps } from '../../../client/model/replay/replay.ts'
+import { byWorst, roundSteps } from '../../../client/model/replay/replay.ts'
 import { recordRound } from '../../../shared/recording/play-headless.ts'
 import { encodeRecording } from '../../../shared/recording/format.ts'
 import { replay } from '../../../shared/recording/replay.ts'
@@ -32,7 +32,7 @@ const round = runThrough(
 )
 const chart = chartOf(round, 'true'),
   logical = chartOf(round, 'logical'),
-  walk = round.breaches[0]!
+  walk = round.breaches[byWorst(round)[0]!]!
 
 describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   const own = site('diagram')

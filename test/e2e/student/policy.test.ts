@@ -42,8 +42,8 @@ describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
     await plate(ada, 'W, to write').getByText('5 of 5').waitFor()
     expect(await writes.inputValue()).toBe('5')
     expect(await writes.getAttribute('aria-valuetext')).toBe('5')
-    // Each node has its own numbers, and nobody else's moved.
-    expect(await bo.getByRole('slider', { name: 'W, copies to write' }).inputValue()).toBe('3')
+    // W is the whole cluster's: it has moved for everybody.
+    await expect.poll(() => bo.getByRole('slider', { name: 'W, copies to write' }).inputValue()).toBe('5')
     // What a write took when the number was set stands beside what it takes now; both students see the same cluster.
     await figure(ada, 'A write takes')
       .getByText(/was \d/)

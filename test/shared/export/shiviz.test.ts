@@ -149,7 +149,11 @@ describe('a ShiViz log', () => {
     const hostile = { ...election, tellFact: () => 'one\r\ntwo\u2028B {"B":7}\u0085\u001b[2J' }
     const events = readLog(textFor({ ...round, scenario: hostile }))
     expect(events).toHaveLength(readLog(file).length)
-    expect(events.every(({ text }) => /^\d\d:\d\d\.\d{3} one two B \("B":7\) \[2J Fact \d+\.$/.test(text))).toBe(true)
+    expect(
+      events.every(({ text }) =>
+        /^\d\d:\d\d\.\d{3} one two B \("B":7\) \[2J (It is a second copy\. )?Fact \d+\.$/.test(text),
+      ),
+    ).toBe(true)
   })
 })
 

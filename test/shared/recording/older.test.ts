@@ -46,7 +46,7 @@ test('[OLDER-2] refusals are told in the language of whoever looks when it is pl
   expect(again).toMatchObject({ version: 'other', digestOk: false, closed: true, damage: null })
   expect(refusalsIn(again)).toEqual([
     [
-      'B tries what cannot be done. You are not standing, so there is no vote to ask for.',
+      'B tries what cannot be done. You are no candidate, so there is no vote to ask for.',
       'B intenta lo que no se puede hacer. No te presentas, así que no hay voto que pedir.',
     ],
     [
