@@ -84,8 +84,8 @@ export function startSolo(choice: SoloChoice): Solo {
   )
   const watch = watchQuality(mission, () => own.link.sim),
     score = newScore(ids),
-    earned = watchEarned(mission, ids, settings),
-    trials = watchTrials(mission, nodes, level),
+    earned = watchEarned(mission, { seed, settings }),
+    trials = watchTrials(mission, { seed, settings }),
     breaches: FactOf<'breached'>[] = [],
     over = signal(false)
   const own = localGame(

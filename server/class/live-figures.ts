@@ -19,12 +19,8 @@ class ClusterFigures {
   #next = 0
 
   constructor(cluster: Cluster) {
-    const {
-      scenario,
-      header: { nodes, settings },
-    } = cluster
     this.#cluster = cluster
-    this.#folds = figureFolds(scenario, nodes.length, settings.level)
+    this.#folds = figureFolds(cluster.scenario, cluster.header)
   }
 
   /** Whether nobody plays by hand here. Only then may a student know what these figures tell of other nodes. */

@@ -43,10 +43,9 @@ class Tally {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
-    const { nodes, settings } = cluster.header
-    this.#score = newScore(nodes)
-    this.#earned = watchEarned(cluster.scenario, nodes, settings)
-    this.#trials = watchTrials(cluster.scenario, nodes.length, settings.level)
+    this.#score = newScore(cluster.header.nodes)
+    this.#earned = watchEarned(cluster.scenario, cluster.header)
+    this.#trials = watchTrials(cluster.scenario, cluster.header)
   }
 
   #take(): void {

@@ -38,6 +38,7 @@ export function wallOf(session: ClassSession): WallView {
             ? round.playedBy(cluster, seat) === 'bot'
             : who === null || !here.has(who),
       })),
+      recording: phase === 'debrief' ? (record.playing?.clusters[cluster]?.recordingId ?? null) : null,
       ...scores.wall(cluster),
     })),
     question: session.questions.seenBy({ role: 'wall' }),

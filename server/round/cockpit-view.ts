@@ -87,6 +87,7 @@ export class CockpitView {
       cluster: cluster.index,
       name: cluster.header.cluster,
       nodes: [...cluster.header.nodes],
+      seed: cluster.header.seed,
       clockOffsetsMs: [...cluster.header.settings.clockOffsetsMs],
       chosen: cluster.header.settings.chosen ?? {},
       nowMs: cluster.shownMs(wallMs),

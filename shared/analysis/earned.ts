@@ -1,10 +1,10 @@
 import { WRONG_COSTS } from '../sim/model/limits.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
-import type { FactNo, NodeId, SimMs, Settings } from '../sim/model/types.ts'
+import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
 import { figureFold } from './figures.ts'
-import type { FigureFold } from './figures.ts'
 import { serves } from './score.ts'
+import { nodeIds } from '../sim/create.ts'
 
 /**
  * What a cluster earned: one number that neither silence nor gambling wins. Each customer who was served right in time
@@ -24,11 +24,8 @@ export interface Earned {
   wrongCosts: number
   /** `right`, less that. */
   total: number
-  /**
-   * The same of each seat: what its node answered. Null where nobody asks for anything. They need not add up: a breach
-   * that is about no answer is nobody's alone.
-   */
-  seats: readonly number[] | null
+  /** The same of each seat. They need not add up: a breach that is about no answer may be nobody's alone. */
+  seats: readonly number[]
 }
 
 export interface EarnedWatch {
@@ -42,43 +39,49 @@ export const wrongCostsIn = (mission: Pick<Scenario, 'pay'>, { chosen }: Pick<Se
   chosen?.[WRONG_COSTS] ?? mission.pay.wrongCosts
 
 /** Watches a round from its beginning. */
-export function watchEarned(
-  mission: Scenario,
-  nodes: readonly NodeId[],
-  settings: Pick<Settings, 'level' | 'chosen'>,
-): EarnedWatch {
-  const { level } = settings,
-    wrongCosts = wrongCostsIn(mission, settings),
+export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
+  const wrongCosts = wrongCostsIn(mission, round.settings),
     id = mission.pay.figure,
     figure = id === undefined ? undefined : mission.figures[id],
-    own: FigureFold | null =
-      id === undefined || figure === undefined ? null : figureFold(mission, id, figure, nodes.length, level)
-  const answers: { fact: FactNo; seat: number }[] = [],
-    seats = nodes.map(() => 0)
-  let served = 0,
-    wrong = 0
+    own = id === undefined || figure === undefined ? null : figureFold(mission, id, figure, round)
+  const answers: { fact: FactNo; node: NodeId; isWrong: boolean }[] = [],
+    cluster = { right: 0, wrong: 0 },
+    seats = new Map(nodeIds(round.settings.nodes).map(node => [node, { right: 0, wrong: 0 }]))
+  const count = (what: 'right' | 'wrong', by: number, node: NodeId | undefined): void => {
+    cluster[what] += by
+    const seat = node === undefined ? undefined : seats.get(node)
+    if (seat !== undefined) seat[what] += by
+  }
   return {
     take(fact) {
       own?.figure.fold(own.state, fact)
       if (fact.kind === 'replied' && serves(mission, fact)) {
-        served++
-        const seat = nodes.indexOf(fact.node)
-        seats[seat] = (seats[seat] ?? 0) + 1
-        answers.push({ fact: fact.n, seat })
+        count('right', 1, fact.node)
+        answers.push({ fact: fact.n, node: fact.node, isWrong: false })
         if (answers.length > ANSWERS_KEPT) answers.shift()
       }
       if (fact.kind !== 'breached' || fact.severity !== 'severe') return
-      wrong++
-      // Of the answers that a breach names the last one broke it. Nobody was served by that.
-      const at = answers.findLastIndex(({ fact: n }) => fact.before.includes(n) || fact.because.includes(n)),
-        [answer] = at < 0 ? [] : answers.splice(at, 1)
-      if (answer === undefined) return
-      served--
-      seats[answer.seat] = (seats[answer.seat] ?? 0) - 1 - wrongCosts
+      // Of the answers that a breach names the last one broke it. One stale read may break three claims: it costs once.
+      const answer = answers.findLast(({ fact: n }) => fact.before.includes(n) || fact.because.includes(n))
+      if (answer === undefined) count('wrong', 1, mission.pay.payer?.(fact))
+      else if (!answer.isWrong) {
+        answer.isWrong = true
+        count('right', -1, answer.node)
+        count('wrong', 1, answer.node)
+      }
     },
     result(nowMs) {
-      const right = own === null ? served : (own.figure.value(own.state, nowMs) ?? 0)
-      return { right, wrong, wrongCosts, total: right - wrongCosts * wrong, seats: own === null ? [...seats] : null }
+      const right = own?.figure.value(own.state, nowMs) ?? cluster.right,
+        { wrong } = cluster
+      return {
+        right,
+        wrong,
+        wrongCosts,
+        total: right - wrongCosts * wrong,
+        seats: [...seats].map(
+          ([node, seat]) => (own?.figure.valueAt?.(own.state, nowMs, node) ?? seat.right) - wrongCosts * seat.wrong,
+        ),
+      }
     },
   }
 }

@@ -1,7 +1,7 @@
-import { nodeIds, timingsOf } from '../sim/create.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Figure, Scenario } from '../sim/model/scenario.ts'
-import type { Level, SimMs } from '../sim/model/types.ts'
+import type { RoundStart, SimMs } from '../sim/model/types.ts'
+import { clusterOf } from '../sim/create.ts'
 
 /** The figures of one round, folded as it goes. */
 export interface FigureFold {
@@ -11,21 +11,13 @@ export interface FigureFold {
 }
 
 /** A fold for one figure of a mission, before the first fact. */
-export function figureFold(scenario: Scenario, id: string, figure: Figure, nodes: number, level: Level): FigureFold {
-  return {
-    id,
-    figure,
-    state: figure.init({
-      nodes: nodeIds(nodes),
-      timings: timingsOf(scenario, level, nodes),
-      majority: (nodes >> 1) + 1,
-    }),
-  }
+export function figureFold(scenario: Scenario, id: string, figure: Figure, round: RoundStart): FigureFold {
+  return { id, figure, state: figure.init(clusterOf(scenario, round)) }
 }
 
 /** A fold for each figure of a mission. */
-export function figureFolds(scenario: Scenario, nodes: number, level: Level): FigureFold[] {
-  return Object.entries(scenario.figures).map(([id, figure]) => figureFold(scenario, id, figure, nodes, level))
+export function figureFolds(scenario: Scenario, round: RoundStart): FigureFold[] {
+  return Object.entries(scenario.figures).map(([id, figure]) => figureFold(scenario, id, figure, round))
 }
 
 /** Folds a fact into every figure. */

@@ -1,3 +1,5 @@
+import { addTime, newSteps, percentileMs } from '../scenarios/percentiles.ts'
+import type { Steps } from '../scenarios/percentiles.ts'
 import { beats, behindBy, ERROR_CAUSES, foldLoad, newLoad, PERCENTILES } from './load.ts'
 import type { ErrorCause, LoadState, Measured } from './load.ts'
 import type { Fact } from '../sim/model/facts.ts'
@@ -14,14 +16,12 @@ export const BUCKET_MS = 5_000
 export const BUCKETS_KEPT = 60
 /** Percentiles are taken over this many buckets: a minute of customers is few enough as it is. */
 export const WINDOW_BUCKETS = 12
-/** Latencies are counted in steps of this many ms, so a percentile is at most this much too high. */
-export const LATENCY_STEP_MS = 50
 /** Answers remembered, by which a breach can say that one was wrong. */
 const ANSWERS_KEPT = 64
 
 interface Bucket {
   fromMs: SimMs
-  steps: { [step: string]: number }
+  took: Steps
   errors: { [C in ErrorCause]: number }
   queue: { [node: NodeId]: number }
 }
@@ -34,7 +34,7 @@ export interface MetricsState {
 
 const emptyBucket = (fromMs: SimMs, queue: { readonly [node: NodeId]: number }): Bucket => ({
   fromMs,
-  steps: {},
+  took: newSteps(),
   errors: { timeout: 0, unreachable: 0, refused: 0, wrong: 0 },
   queue: { ...queue },
 })
@@ -62,10 +62,7 @@ export function foldMetrics(state: MetricsState, fact: Fact, mission: Measured):
     { load } = state
   const error = foldLoad(load, fact, mission, ANSWERS_KEPT)
   if (error !== null) bucket.errors[error]++
-  if (fact.kind === 'replied' && error === null) {
-    const step = String(Math.max(1, Math.ceil(fact.tookMs / LATENCY_STEP_MS)))
-    bucket.steps[step] = (bucket.steps[step] ?? 0) + 1
-  }
+  if (fact.kind === 'replied' && error === null) addTime(bucket.took, fact.tookMs)
   for (const id of state.nodes) bucket.queue[id] = Math.max(bucket.queue[id] ?? 0, load.queue[id] ?? 0)
 }
 
@@ -103,21 +100,11 @@ export function metricsOf(state: MetricsState, mission: Measured): Metrics {
   }
 }
 
-function merged(buckets: readonly Bucket[]): Map<number, number> {
-  const steps = new Map<number, number>()
-  for (const bucket of buckets)
-    for (const [step, count] of Object.entries(bucket.steps))
-      steps.set(Number(step), (steps.get(Number(step)) ?? 0) + count)
-  return steps
-}
-
-function percentileMs(steps: ReadonlyMap<number, number>, percent: number): number | null {
-  const total = [...steps.values()].reduce((sum, count) => sum + count, 0)
-  let left = Math.ceil((total * percent) / 100)
-  if (left === 0) return null
-  for (const step of [...steps.keys()].toSorted((a, b) => a - b)) {
-    left -= steps.get(step) ?? 0
-    if (left <= 0) return step * LATENCY_STEP_MS
+function merged(buckets: readonly Bucket[]): Steps {
+  const all = newSteps()
+  for (const { took } of buckets) {
+    all.count += took.count
+    for (const [step, count] of Object.entries(took.of)) all.of[step] = (all.of[step] ?? 0) + count
   }
-  return null
+  return all
 }

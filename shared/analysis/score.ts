@@ -1,6 +1,8 @@
+import { addTime, newSteps, percentileMs } from '../scenarios/percentiles.ts'
+import type { Steps } from '../scenarios/percentiles.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Need, Scenario } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import type { Score as PublicScore } from './public-figures.ts'
 
@@ -12,13 +14,11 @@ import type { Score as PublicScore } from './public-figures.ts'
 /** What a breach costs of the 100 points of safety. A claim reports each breach once for each witness. */
 export const SAFETY_COST: { readonly [S in Severity]: number } = { severe: 12, liveness: 6, minor: 3 }
 /**
- * A request that was not served counts against the cluster only if the node that the customer asked could reach a
- * majority, without a break, for this share of the time the request had. No cluster can serve who asks a node that is
- * cut off (Gilbert and Lynch, 2002); a served request counts in any case.
+ * A request that was not served counts against the cluster only if the node that the customer asked could reach whom it
+ * needed, mostly a majority, without a break, for this share of the time the request had. No cluster can serve a
+ * customer whose node is cut off (Gilbert and Lynch, 2002); a served request counts in any case.
  */
 export const REACHABLE_SHARE = 0.5
-/** Latencies are counted in steps of this many ms; the figure is the step's upper end. */
-export const LATENCY_STEP_MS = 50
 /** Of fewer answers the 99th percentile is the slowest, and is called that. */
 export const P99_ANSWERS_LEAST = 100
 
@@ -27,8 +27,11 @@ interface Waiting {
   node: NodeId
   startedMs: SimMs
   deadlineMs: SimMs
-  /** Longest unbroken reach so far, of what has ended. */
-  reachedMs: number
+  needs: Need
+  /** Since when the node asked has been able to serve it; null while it is not. */
+  ableSinceMs: SimMs | null
+  /** Longest unbroken such time so far, of what has ended. */
+  ableMs: number
 }
 
 export interface ScoreState {
@@ -37,15 +40,13 @@ export interface ScoreState {
   down: { [node: NodeId]: true }
   /** Directions of links that each active fault cuts, as `A>B`. */
   cuts: { [fault: string]: readonly string[] }
-  /** Since when each node can reach a majority; null while it cannot. */
-  reachesSince: { [node: NodeId]: SimMs | null }
   /** By customer: each waits for one answer at a time. */
   waiting: { [customer: string]: Waiting }
   served: number
   missed: number
   excused: number
-  /** Requests by how many steps they took. */
-  steps: { [step: string]: number }
+  /** How long answers took. */
+  took: Steps
   breaches: { [S in Severity]: number }
 }
 
@@ -68,12 +69,11 @@ export function newScore(nodes: readonly NodeId[]): ScoreState {
     nodes,
     down: {},
     cuts: {},
-    reachesSince: Object.fromEntries(nodes.map(id => [id, 0])),
     waiting: {},
     served: 0,
     missed: 0,
     excused: 0,
-    steps: {},
+    took: newSteps(),
     breaches: { severe: 0, minor: 0, liveness: 0 },
   }
 }
@@ -83,14 +83,14 @@ export const serves = ({ outcome }: Pick<Scenario, 'outcome'>, { reply }: FactOf
   outcome === undefined || outcome(reply) === 'served'
 
 /** Takes one fact; facts come in order. */
-export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario, 'outcome'>): void {
+export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario, 'outcome' | 'needs'>): void {
   switch (fact.kind) {
     case 'asked':
-      wait(state, fact, fact.to)
+      wait(state, fact, fact.to, mission)
       return
     // A request that was sent on still belongs to the node that was asked first.
     case 'requested':
-      if (fact.hop === 0) wait(state, fact, fact.node)
+      if (fact.hop === 0) wait(state, fact, fact.node, mission)
       return
     case 'replied': {
       if (!serves(mission, fact)) {
@@ -101,8 +101,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario,
         return
       }
       state.served++
-      const step = String(Math.max(1, Math.ceil(fact.tookMs / LATENCY_STEP_MS)))
-      state.steps[step] = (state.steps[step] ?? 0) + 1
+      addTime(state.took, fact.tookMs)
       delete state.waiting[fact.customer]
       return
     }
@@ -113,7 +112,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario,
       if (one?.request === fact.request) giveUp(state, one, fact.atMs)
       // It never reached a node that could note it: a crashed or paused one, or one without room, which is the
       // cluster's own doing.
-      else if (fact.kind === 'unreached' && (state.reachesSince[fact.to] ?? null) !== null) state.missed++
+      else if (fact.kind === 'unreached' && isAble(state, fact.to, 'majority')) state.missed++
       else state.excused++
       return
     }
@@ -153,14 +152,24 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario,
 /** A customer's time begins when it asks, though the node may take its request up later. */
 function wait(
   state: ScoreState,
-  { request, customer, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
+  { request, customer, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
   node: NodeId,
+  mission: Pick<Scenario, 'needs'>,
 ): void {
   const before = state.waiting[customer]
   if (before?.request === request) return
   // Sent round in circles until it gave up: nothing says so but its next request.
   if (before !== undefined) giveUp(state, before, atMs)
-  state.waiting[customer] = { request, node, startedMs: atMs, deadlineMs: deadlineAtMs, reachedMs: 0 }
+  const needs = mission.needs?.(operation) ?? 'majority'
+  state.waiting[customer] = {
+    request,
+    node,
+    startedMs: atMs,
+    deadlineMs: deadlineAtMs,
+    needs,
+    ableSinceMs: isAble(state, node, needs) ? atMs : null,
+    ableMs: 0,
+  }
 }
 
 /** The directions that a fault closes; a link that loses or holds everything is closed too. */
@@ -171,30 +180,33 @@ function cutsOf(fact: FactOf<'fault-started'> | FactOf<'fault-turned'>, ids: rea
     .map(([from, to]) => `${from}>${to}`)
 }
 
-/** Which nodes now hear, and are heard by, enough others to make a majority; notes the stretches that end here. */
+/** Whether a node is up and running, and hears and is heard by whom a request needs. */
+function isAble({ nodes, down, cuts }: ScoreState, id: NodeId, needs: Need): boolean {
+  const closed = new Set(Object.values(cuts).flat()),
+    reaches = (peer: NodeId): boolean =>
+      peer === id || (down[peer] === undefined && !closed.has(`${id}>${peer}`) && !closed.has(`${peer}>${id}`))
+  if (down[id] !== undefined) return false
+  if (needs === 'itself') return true
+  return needs === 'majority' ? nodes.filter(reaches).length > nodes.length / 2 : reaches(needs.node)
+}
+
+/** Who can be served now, after a change of nodes or links; notes the stretches that end here. */
 function reckon(state: ScoreState, nowMs: SimMs): void {
-  const closed = new Set(Object.values(state.cuts).flat())
-  for (const id of state.nodes) {
-    const peers = state.nodes.filter(
-      peer =>
-        peer !== id && state.down[peer] === undefined && !closed.has(`${id}>${peer}`) && !closed.has(`${peer}>${id}`),
-    )
-    const reaches = state.down[id] === undefined && peers.length + 1 > state.nodes.length / 2
-    const since = state.reachesSince[id] ?? null
-    if (reaches && since === null) state.reachesSince[id] = nowMs
-    if (reaches || since === null) continue
-    for (const one of Object.values(state.waiting))
-      if (one.node === id) one.reachedMs = Math.max(one.reachedMs, nowMs - Math.max(since, one.startedMs))
-    state.reachesSince[id] = null
+  for (const one of Object.values(state.waiting)) {
+    const able = isAble(state, one.node, one.needs)
+    if (able && one.ableSinceMs === null) one.ableSinceMs = nowMs
+    if (able || one.ableSinceMs === null) continue
+    one.ableMs = Math.max(one.ableMs, nowMs - one.ableSinceMs)
+    one.ableSinceMs = null
   }
 }
 
 /** A request ends without an answer. `untilMs`: when its time was over. */
 function giveUp(state: ScoreState, one: Waiting, nowMs: SimMs, untilMs = one.deadlineMs): void {
-  const since = state.reachesSince[one.node] ?? null
-  const reachedMs = since === null ? one.reachedMs : Math.max(one.reachedMs, nowMs - Math.max(since, one.startedMs))
+  const since = one.ableSinceMs,
+    ableMs = since === null ? one.ableMs : Math.max(one.ableMs, nowMs - since)
   const hadMs = untilMs - one.startedMs
-  if (hadMs === 0 ? since !== null : reachedMs >= REACHABLE_SHARE * hadMs) state.missed++
+  if (hadMs === 0 ? since !== null : ableMs >= REACHABLE_SHARE * hadMs) state.missed++
   else state.excused++
 }
 
@@ -215,7 +227,7 @@ export function scoreOf(state: ScoreState, isTried: boolean): Score {
   return {
     safety: isTried ? Math.max(0, 100 - cost) : null,
     inTime: inTimePercent(inTimeShare(served, missed)),
-    p99Ms: percentileMs(state, 99),
+    p99Ms: percentileMs(state.took, 99),
     served,
     missed,
     excused,
@@ -227,18 +239,4 @@ export function scoreOf(state: ScoreState, isTried: boolean): Score {
 export function publicScoreOf(state: ScoreState, earned: number, isTried: boolean): PublicScore {
   const { safety, inTime, p99Ms, served } = scoreOf(state, isTried)
   return { earned, safety, inTime, p99Ms, few: served < P99_ANSWERS_LEAST }
-}
-
-/** A percentile of the answers' times by nearest rank, up to the next step. */
-function percentileMs(state: ScoreState, percent: number): number | null {
-  let left = Math.ceil((state.served * percent) / 100)
-  if (left === 0) return null
-  const steps = Object.keys(state.steps)
-    .map(Number)
-    .toSorted((a, b) => a - b)
-  for (const step of steps) {
-    left -= state.steps[step] ?? 0
-    if (left <= 0) return step * LATENCY_STEP_MS
-  }
-  return null
 }

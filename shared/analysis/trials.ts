@@ -1,8 +1,8 @@
-import type { ClusterInfo, Folds, Judge, Trials, Tried } from '../sim/model/claim.ts'
-import { nodeIds } from '../sim/create.ts'
+import type { Folds, Judge, Trials, Tried } from '../sim/model/claim.ts'
+import { clusterOf } from '../sim/create.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
-import type { Level, SimMs } from '../sim/model/types.ts'
+import type { RoundStart, SimMs } from '../sim/model/types.ts'
 
 /**
  * What became of the promises of a round so far. A class that does nothing breaks few of them: so a promise counts as
@@ -38,8 +38,8 @@ interface Watched {
 }
 
 /** Watches the trials of all claims of a round from its beginning. */
-export function watchTrials({ claims, timings }: Scenario, nodes: number, level: Level): TrialsWatch {
-  const cluster: ClusterInfo = { nodes: nodeIds(nodes), timings: timings(level), majority: (nodes >> 1) + 1 }
+export function watchTrials(scenario: Scenario, round: RoundStart): TrialsWatch {
+  const cluster = clusterOf(scenario, round)
   const watched = new Map<string, Watched>()
   const folds = new Map<string, ((fact: Fact) => void)[]>()
   let factMs = 0,
@@ -51,7 +51,7 @@ export function watchTrials({ claims, timings }: Scenario, nodes: number, level:
     breach: () => undefined,
     checkAt: () => undefined,
   }
-  for (const [id, { trials, severity }] of Object.entries(claims)) {
+  for (const [id, { trials, severity }] of Object.entries(scenario.claims)) {
     const state = trials.init(cluster)
     watched.set(id, { trials, state, isSafety: severity !== 'liveness', broken: 0 })
     for (const [kind, fold] of Object.entries(trials.folds) as [string, NonNullable<Folds<Tried>[Fact['kind']]>][]) {

@@ -130,7 +130,11 @@ export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord
     playing: null,
     applied: [],
     ...(keys === undefined ? {} : { keys }),
-    setUp: { scenario: first?.id ?? '', level: 'L2', clusterSize: first?.nodes.usual ?? CLUSTER_SIZE_MIN },
+    setUp: {
+      scenario: first?.id ?? '',
+      level: first?.usualLevel ?? 'L2',
+      clusterSize: first?.nodes.usual ?? CLUSTER_SIZE_MIN,
+    },
   }
 }
 

@@ -78,7 +78,10 @@ export interface ForkOptions {
   sink?: (fact: Fact) => void
   luck?: Seed
   undigested?: true
+  /** Gives a fault other targets, at the moment when it begins. */
+  aim?: (fault: FaultInput) => FaultInput
 }
+export type FaultInput = Extract<Input, { kind: 'fault' }>
 
 /** The recording of a fork: it replays like any other. */
 export const recordingOf = ({ header, endMs }: Origin, { inputs }: Forked): Recording => ({
@@ -167,6 +170,7 @@ class ForkRun {
   readonly forked: Omit<Forked, 'broken'>
   readonly #sim: Simulation
   readonly #endMs: SimMs
+  readonly #aim: ForkOptions['aim']
   readonly #coming: Coming[]
   readonly #recorded: readonly Input[]
   /**
@@ -177,11 +181,12 @@ class ForkRun {
   readonly #watches = new Map<number, Watch>()
   readonly #withdrawn = new Set<InputNo>()
 
-  constructor(origin: Origin, { atMs, changes }: ForkPlan, { sink, luck, undigested }: ForkOptions) {
+  constructor(origin: Origin, { atMs, changes }: ForkPlan, { sink, luck, undigested, aim }: ForkOptions) {
     const { scenario, inputs, endMs, facts } = origin,
       from = pastOf(inputs, atMs)
     this.#recorded = inputs
     this.#endMs = endMs
+    this.#aim = aim
     this.forked = { inputs: inputs.slice(0, from), dropped: [], takenOver: [], kept: 0 }
     const sim = (this.#sim = resume(
       {
@@ -295,7 +300,9 @@ class ForkRun {
       case 'seat':
         return this.#replaced.has(input.seat) || this.#parted.has(input.seat) ? undefined : this.#put(input)
       case 'fault':
-        return this.#sim.world.faults.some(({ id }) => id === input.id) ? undefined : this.#put(input)
+        return this.#sim.world.faults.some(({ id }) => id === input.id)
+          ? undefined
+          : this.#put(this.#aim?.(input) ?? input)
       default:
         return this.#put(input)
     }

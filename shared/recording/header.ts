@@ -1,6 +1,5 @@
 import { drawBetween } from '../sim/engine/random.ts'
-import { nodeIds } from '../sim/create.ts'
-import { CLOCK_OFFSET_MS_MAX } from '../sim/model/limits.ts'
+import { clockErrorMs, nodeIds, timingsOf } from '../sim/create.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { SIM_VERSION } from '../sim/simulation.ts'
@@ -18,6 +17,7 @@ export function settingsFor(
   beliefs: Settings['beliefs'] = {},
   chosen?: Settings['chosen'],
 ): Settings {
+  const errorMs = clockErrorMs(timingsOf(scenario, level, nodes, chosen))
   return {
     nodes,
     level,
@@ -29,7 +29,7 @@ export function settingsFor(
     latency: scenario.latency,
     ...(chosen === undefined ? {} : { chosen }),
     clockOffsetsMs: Array.from({ length: nodes }, (_, seat) =>
-      drawBetween(seed, 'clock offset', seat, 0, -CLOCK_OFFSET_MS_MAX, CLOCK_OFFSET_MS_MAX),
+      drawBetween(seed, 'clock offset', seat, 0, -errorMs, errorMs),
     ),
   }
 }

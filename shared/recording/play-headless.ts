@@ -1,5 +1,5 @@
 import { drawBetween } from '../sim/engine/random.ts'
-import type { Level, Seed, Settings } from '../sim/model/types.ts'
+import type { Level, RoundStart, Seed, Settings } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
@@ -31,16 +31,24 @@ export interface RoundPlan {
    */
   chaos: 'none' | 'default' | 'monkey' | ChaosPlan
   level?: Level
+  /** A start position of the mission; its plan is the `default` then. */
+  position?: string
 }
+
+/** How the round of a plan begins, for folds that watch it. */
+export const startOf = ({ seed, nodes, level = 'L2' }: Pick<RoundPlan, 'seed' | 'nodes' | 'level'>): RoundStart => ({
+  seed,
+  settings: { nodes, level },
+})
 
 /** Settings of a round that bots play. A misconception is held by one seat, drawn from the seed, or by all. */
 export function botSettings(scenario: Scenario, plan: RoundPlan): Settings {
-  const { seed, nodes } = plan
+  const { seed, nodes, position } = plan
   const belief = scenario.misconceptions[plan.rules]
   const holder = drawBetween(seed, 'who believes it', 0, 0, 0, nodes - 1)
   const seats =
     belief === undefined ? [] : belief.heldBy === 'all' ? Array.from({ length: nodes }, (_, seat) => seat) : [holder]
-  return settingsFor(
+  const settings = settingsFor(
     scenario,
     seed,
     nodes,
@@ -49,12 +57,17 @@ export function botSettings(scenario: Scenario, plan: RoundPlan): Settings {
     Array.from({ length: nodes }, () => 'bot' as const),
     Object.fromEntries(seats.map(seat => [String(seat), plan.rules])),
   )
+  return position === undefined ? settings : { ...settings, position }
 }
 
 /** The steps that a round's plan stands for. */
-export function stepsOf(scenario: Scenario, { chaos, seed, nodes, durationMs }: RoundPlan): readonly PlanStep[] {
+export function stepsOf(
+  scenario: Scenario,
+  { chaos, seed, nodes, durationMs, position }: RoundPlan,
+): readonly PlanStep[] {
   if (chaos === 'none') return []
-  if (chaos === 'default') return lapsOf(durationMs, () => scenario.chaos)
+  if (chaos === 'default')
+    return scenario.positions?.[position ?? '']?.chaos ?? lapsOf(durationMs, () => scenario.chaos)
   return chaos === 'monkey' ? monkeySteps(scenario, seed, nodes, durationMs) : chaos.steps
 }
 

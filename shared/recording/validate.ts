@@ -58,6 +58,7 @@ const settings = z.strictObject({
   playedBy: z.array(playedBy).max(NODES_MAX),
   customers: z.boolean(),
   durationMs: ms,
+  position: z.string().max(80).exactOptional(),
   chosen: z.record(z.string().max(40), z.int()).exactOptional(),
 })
 

@@ -35,7 +35,7 @@ export function classOf(reports: readonly Report[]): ClassFigures {
       wrong: sum(reports.map(({ figures }) => figures.earned.wrong)),
       wrongCosts: reports[0]?.figures.earned.wrongCosts ?? 0,
       total: sum(reports.map(({ figures }) => figures.earned.total)),
-      seats: reports.length === 1 ? (reports[0]?.figures.earned.seats ?? null) : null,
+      seats: reports.length === 1 ? (reports[0]?.figures.earned.seats ?? []) : [],
     },
     errors: Object.fromEntries(
       ERROR_CAUSES.map(cause => [cause, sum(reports.map(({ figures }) => figures.errors[cause]))]),

@@ -42,9 +42,9 @@ export function* reportSteps(
     skew = watchSkew(nodes, settings.clockOffsetsMs)
   const seats = watchSeats(recording, facts),
     score = newScore(nodes),
-    earned = watchEarned(scenario, nodes, settings),
-    trials = watchTrials(scenario, settings.nodes, settings.level),
-    folds = figureFolds(scenario, settings.nodes, settings.level)
+    earned = watchEarned(scenario, recording.header),
+    trials = watchTrials(scenario, recording.header),
+    folds = figureFolds(scenario, recording.header)
   for (const [at, fact] of facts.entries()) {
     for (const watch of [requests, burdens, power, skew, seats]) watch.take(fact)
     foldScore(score, fact, scenario)

@@ -6,10 +6,12 @@ import { luckOf } from '../fork/futures.ts'
 import { broughtTo, originOf, runFork } from '../fork/run.ts'
 import type { Origin } from '../fork/run.ts'
 import { nearestRank } from './watch.ts'
+import { leadersAtFaults, withSwapped } from '../fork/same-aim.ts'
+import { watchLeaders } from '../chaos/leaders.ts'
 
 /**
  * Par: what a cluster earns in which bots play well, from the first moment on, under the same faults at the same times.
- * Only the luck of messages and customers differs, from one such round to the next.
+ * What hit the leader hits the bots' leader. Only the luck of messages and customers differs from round to round.
  */
 
 /** So many rounds are played for a par. */
@@ -25,18 +27,28 @@ export interface Range {
 }
 export interface Par extends Range {
   rounds: number
-  /** What each seat earns in those rounds; null where nobody asks for anything. */
-  seats: readonly Range[] | null
+  /** What each seat earns in those rounds. */
+  seats: readonly Range[]
 }
 
 /** What round `n` earned, from 1. `origin`: the beginning of the round. */
 export function parRounds(origin: Origin): (n: number) => Earned {
-  const { nodes, seed, settings } = origin.header,
+  const { nodes, seed } = origin.header,
+    led = leadersAtFaults(origin.scenario, origin.facts ?? []),
     near = { ...broughtTo(origin, 0), facts: null },
     plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, belief: null })) }
   return n => {
-    const earned = watchEarned(origin.scenario, nodes, settings)
-    runFork(near, plan, { luck: luckOf(seed, n), undigested: true, sink: earned.take })
+    const earned = watchEarned(origin.scenario, origin.header),
+      leaders = watchLeaders(origin.scenario)
+    runFork(near, plan, {
+      luck: luckOf(seed, n),
+      undigested: true,
+      sink: fact => {
+        earned.take(fact)
+        leaders.take(fact)
+      },
+      aim: fault => withSwapped(fault, led.get(fault.id), leaders.now()[0]),
+    })
     return earned.result(origin.endMs)
   }
 }
@@ -61,13 +73,13 @@ function rangeOf(results: readonly number[]): Range {
 
 /** Par of these rounds; null for none. */
 export function parOf(rounds: readonly Earned[]): Par | null {
-  const seats = rounds[0]?.seats ?? null
-  return rounds.length === 0
+  const seats = rounds[0]?.seats
+  return seats === undefined
     ? null
     : {
         ...rangeOf(rounds.map(({ total }) => total)),
         rounds: rounds.length,
-        seats: seats === null ? null : seats.map((_, seat) => rangeOf(rounds.map(one => one.seats?.[seat] ?? 0))),
+        seats: seats.map((_, seat) => rangeOf(rounds.map(one => one.seats[seat] ?? 0))),
       }
 }
 

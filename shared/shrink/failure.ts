@@ -109,9 +109,8 @@ function valuesOf(
 function figureShown(scenario: Scenario, round: Round, id: string): Shown | null {
   const figure = scenario.figures[id]
   assert(figure !== undefined, `mission ${scenario.id} has no figure ${id}`)
-  const { nodes, level } = round.settings
   const values = (of: Round): ReturnType<typeof valuesOf> =>
-    valuesOf(scenario, of, figureFold(scenario, id, figure, nodes, level))
+    valuesOf(scenario, of, figureFold(scenario, id, figure, round))
   const wrong = values(round).filter(({ value }) => meets(figure, value) === false)
   if (wrong.length === 0) return null
   const met = new Set(

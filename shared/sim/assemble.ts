@@ -1,6 +1,5 @@
 import { emit, schedule } from './engine/context.ts'
 import { diceOf } from './engine/dice.ts'
-import { assert } from './model/assert.ts'
 import type { Claim, Judge } from './model/claim.ts'
 import type { Fact } from './model/facts.ts'
 import type { FaultRegistry } from './model/fault.ts'
@@ -10,6 +9,8 @@ import type { Folding, Run, Seated } from './model/run.ts'
 import { linkTable } from './network/links.ts'
 import { refreshAlarms } from './node/alarms.ts'
 import { outOf } from './node/out.ts'
+import { clusterOf } from './create.ts'
+import type { Roles } from './model/types.ts'
 
 /**
  * `undigested`: no digest is kept, which `digest` then refuses to tell: for futures by the hundred, of which nobody
@@ -22,10 +23,10 @@ export interface Parts {
   undigested?: true
 }
 
-function nodeAtStart(world: World): World['nodes'][number] {
-  const first = world.nodes[0]
-  assert(first !== undefined, 'a world has nodes')
-  return first
+/** The roles that a world's nodes were dealt. Its seed does not tell them: a future has another one. */
+function castIn({ nodes }: World): { roles?: Roles } {
+  const roles = nodes.flatMap(({ self }) => (self.role === undefined ? [] : [[self.id, self.role] as const]))
+  return roles.length === 0 ? {} : { roles: Object.fromEntries(roles) }
 }
 
 /** Makes a run of a world: all that is derived from it, and nothing that it would not hold itself. */
@@ -44,7 +45,7 @@ export function assemble(parts: Parts, world: World): Run {
     folds,
     claims,
     links: null,
-    cluster: { nodes: ids, timings: nodeAtStart(world).self.timings, majority: (ids.length >> 1) + 1 },
+    cluster: { ...clusterOf(parts.scenario, world), ...castIn(world) },
     alarmAtMs: ids.map(() => Infinity),
     rules: ids.map(() => null),
     outs: [],

@@ -3,7 +3,7 @@ import { noAttempts } from './network/attempts.ts'
 import { clockAt, trueClock } from './engine/clock.ts'
 import { drawBetween } from './engine/random.ts'
 import { diceOf } from './engine/dice.ts'
-import type { Level, Seed, NodeId, Settings, Timings } from './model/types.ts'
+import type { Level, NodeId, RoundStart, Seed, Settings, Timings } from './model/types.ts'
 import { cloneJson } from './model/json.ts'
 import {
   CLOCK_OFFSET_MS_MAX,
@@ -17,6 +17,7 @@ import { push } from './engine/event-queue.ts'
 import type { Scenario } from './model/scenario.ts'
 import { LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
+import type { ClusterInfo } from './model/claim.ts'
 
 /** Names of the nodes of a cluster. */
 export function nodeIds(nodes: number): NodeId[] {
@@ -40,6 +41,22 @@ export function timingsOf(
       }
 }
 
+/** What claims, trials and figures know of their cluster: as it was at the start, whatever is chosen later. */
+export function clusterOf(scenario: Scenario, { seed, settings: { nodes, level, chosen } }: RoundStart): ClusterInfo {
+  const ids = nodeIds(nodes),
+    roles = scenario.cast?.(ids, diceOf(seed, 'cast'))
+  return {
+    nodes: ids,
+    timings: timingsOf(scenario, level, nodes, chosen),
+    majority: (nodes >> 1) + 1,
+    ...(roles === undefined ? {} : { roles }),
+  }
+}
+
+/** How far a clock may be off at the start, either way, in ms. A mission narrows it by the timing `clockErrorMs`. */
+export const clockErrorMs = (timings: Timings): number =>
+  Math.min(timings['clockErrorMs'] ?? CLOCK_OFFSET_MS_MAX, CLOCK_OFFSET_MS_MAX)
+
 /** What is wrong with numbers that a whole cluster chose, in words; null when nothing is. */
 export function wrongChoice(scenario: Scenario, nodes: number, chosen: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(chosen)) {
@@ -62,19 +79,19 @@ export function wrongSettings(scenario: Scenario, seed: Seed, settings: Settings
   if (!whole(nodes, scenario.nodes.min, Math.min(scenario.nodes.max, NODES_MAX)))
     return `${scenario.id} is played by ${scenario.nodes.min} to ${scenario.nodes.max} nodes, not ${nodes}.`
   if (!LEVELS.includes(settings.level)) return `The level must be one of ${LEVELS.join(', ')}.`
-  if (
-    settings.clockOffsetsMs.length !== nodes ||
-    !settings.clockOffsetsMs.every(ms => whole(ms, -CLOCK_OFFSET_MS_MAX, CLOCK_OFFSET_MS_MAX))
-  ) {
-    return `There must be ${nodes} clock offsets of at most ${CLOCK_OFFSET_MS_MAX} ms either way.`
+  const choice = wrongChoice(scenario, nodes, settings.chosen)
+  if (choice !== null) return choice
+  const errorMs = clockErrorMs(timingsOf(scenario, settings.level, nodes, settings.chosen))
+  if (settings.clockOffsetsMs.length !== nodes || !settings.clockOffsetsMs.every(ms => whole(ms, -errorMs, errorMs))) {
+    return `There must be ${nodes} clock offsets of at most ${errorMs} ms either way.`
   }
   if (settings.playedBy.length !== nodes || !settings.playedBy.every(by => by === 'bot' || by === 'student'))
     return `There must be ${nodes} seats, each played by a bot or a student.`
   if (!whole(settings.syncMs, 0, 10_000)) return 'A disk takes 0 to 10000 ms.'
   if (!whole(settings.durationMs, DURATION_MS_MIN, TIME_MS_MAX))
     return `A round lasts from ${DURATION_MS_MIN} to ${TIME_MS_MAX} ms.`
-  const choice = wrongChoice(scenario, nodes, settings.chosen)
-  if (choice !== null) return choice
+  if (settings.position !== undefined && !Object.hasOwn(scenario.positions ?? {}, settings.position))
+    return `${scenario.id} has no start position ${settings.position}.`
   for (const [seat, belief] of Object.entries(settings.beliefs)) {
     if (!whole(Number(seat), 0, nodes - 1)) return `There is no seat ${seat}.`
     const wrong = wrongBelief(scenario, belief)
@@ -98,16 +115,29 @@ export const wrongBelief = (
 export function createWorld(scenario: Scenario, seed: Seed, settings: Settings): World {
   const error = wrongSettings(scenario, seed, settings)
   assert(error === null, error ?? '')
-  const ids = nodeIds(settings.nodes)
-  const timings = timingsOf(scenario, settings.level, settings.nodes, settings.chosen)
+  const { nodes: ids, timings, roles } = clusterOf(scenario, { seed, settings }),
+    position = settings.position === undefined ? undefined : scenario.positions?.[settings.position]
   const nodes = ids.map((id, seat): NodeWorld => {
     const clock = trueClock(settings.clockOffsetsMs[seat] as number)
     const peers = ids.filter(other => other !== id)
     const clockMs = clockAt(clock, 0)
     const dice = diceOf(seed, id)
-    const { disk, memory } = scenario.state(id, peers, clockMs, timings, false, dice)
+    const fresh = scenario.state(id, peers, clockMs, timings, false, dice),
+      disk = cloneJson(position?.disk(id, peers) ?? fresh.disk),
+      { memory } = fresh,
+      role = roles?.[id]
     return {
-      self: { id, peers, clockMs, disk, memory, inbox: [], requests: [], timings },
+      self: {
+        id,
+        peers,
+        clockMs,
+        disk,
+        memory,
+        inbox: [],
+        requests: [],
+        timings,
+        ...(role === undefined ? {} : { role }),
+      },
       clock,
       playedBy: settings.playedBy[seat] ?? 'bot',
       level: settings.level,

@@ -138,6 +138,7 @@ function dispatch(run: Run, event: ScheduledEvent): void {
         handOver(run, event.flight.to, { kind: 'deliver', flight: event.flight })
       return
     case 'start':
+      if (run.world.settings.position !== undefined) tellStart(run, event.seat)
       handOver(run, event.seat, { kind: 'start', restarted: false })
       return
     case 'synced': {
@@ -174,6 +175,13 @@ function dispatch(run: Run, event: ScheduledEvent): void {
     default:
       return unreachable(event)
   }
+}
+
+/** A round that begins in the midst of things: what a node finds on its disk was written before. */
+function tellStart(run: Run, seat: number): void {
+  const node = nodeAt(run, seat),
+    { id, disk } = node.self
+  emitAt(run, node, { n: 0, atMs: 0, kind: 'stored', node: id, disk, before: since(node), because: [] }, {})
 }
 
 function submit(run: Run, input: Input): void {

@@ -199,6 +199,8 @@ export interface CockpitCluster {
   cluster: number
   name: string
   nodes: NodeId[]
+  /** Roles are dealt from it. No student is told it before the round is over. */
+  seed: number
   clockOffsetsMs: number[]
   /** What was chosen for the whole cluster before the round. */
   chosen: { readonly [name: string]: number }
@@ -285,6 +287,8 @@ export interface WallCluster {
   seats: readonly { node: NodeId; here: boolean; bot: boolean }[]
   /** Of a round, else null: answers in time in percent, and the last ten customers, oldest first. */
   play: { inTime: number | null; last: readonly ('answered' | 'ran-out' | 'wrong')[] } | null
+  /** The id of its recording once the round is over, of which the wall reckons par. The wall's key opens no names. */
+  recording: string | null
   /** While scores are live, and after the round. */
   score: Score | null
   /** The mission's figures by their ids, where scores may be shown; null elsewhere, and where nobody played. */

@@ -3,43 +3,46 @@ import { replay } from '../../shared/recording/replay.ts'
 import { scenarios } from '../../shared/scenarios/index.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { play } from '../shared/analysis/decisions.ts'
-import { meanOf } from '../shared/analysis/nights.ts'
 import { jsonAsked, print } from './table.ts'
+import { parSteps } from '../../shared/report/par.ts'
+import { originOf } from '../../shared/fork/run.ts'
+import { runThrough } from '../../shared/recording/run-steps.ts'
 
 /**
  * Whole classes by hand: five students who do nothing, who refuse everybody, who say yes to everybody, and who play
  * well, at L2 under each mission's plan. What they earn beside par, and how many of their decisions were good.
  */
 
-const ROUNDS = 20,
-  PAR_NIGHTS = 100,
+const ROUNDS = 10,
   WAYS = ['idle', 'refusing', 'agreeing', 'good'] as const
 
 /** Means over rounds in which five students play in one way. */
-function playedBy(mission: Scenario, who: string): { earned: number; quality: number } {
+function playedBy(mission: Scenario, who: string): { earned: number; par: number; quality: number } {
   let earned = 0,
+    par = 0,
     offered = 0,
     agreed = 0
   for (let seed = 1; seed <= ROUNDS; seed++) {
     const { recording, all } = play(mission, { seed, level: 'L2', who, together: true }),
       { header } = recording,
-      watch = watchEarned(mission, header.nodes, header.settings),
-      { facts, endMs } = replay(recording)
+      watch = watchEarned(mission, header),
+      replayed = replay(recording),
+      { facts, endMs } = replayed
     for (const fact of facts) watch.take(fact)
     earned += watch.result(endMs).total / ROUNDS
+    par += (runThrough(parSteps(originOf(mission, replayed, 0)))?.total ?? 0) / ROUNDS
     for (const one of all) {
       offered += one.offered
       agreed += one.agreed
     }
   }
-  return { earned, quality: offered === 0 ? 0 : (100 * agreed) / offered }
+  return { earned, par, quality: offered === 0 ? 0 : (100 * agreed) / offered }
 }
 
 const json = jsonAsked(process.argv.slice(2))
 const results = Object.values(scenarios).flatMap(mission => {
   if (mission === undefined) return []
-  const par = meanOf(mission, 'good', PAR_NIGHTS, 'default').total
-  return WAYS.map(way => ({ mission: mission.id, way, par, ...playedBy(mission, way) }))
+  return WAYS.map(way => ({ mission: mission.id, way, ...playedBy(mission, way) }))
 })
 const wrong = results.filter(({ way, earned, par }) => (way === 'good') !== earned > par * 0.8)
 

@@ -25,7 +25,7 @@ export const CHAOS = Object.keys({ none: true, default: true, monkey: true } sat
 
 export interface Round {
   scenario: Scenario
-  plan: Required<RoundPlan> & { chaos: Chaos }
+  plan: Required<Omit<RoundPlan, 'position'>> & { chaos: Chaos }
 }
 
 function roundOf(seed: Seed): Round {

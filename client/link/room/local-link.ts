@@ -82,7 +82,7 @@ export function localLink(
     settings,
   )
   /** At L3 the student watches the cluster's figures. */
-  const folds = settings.level === 'L3' ? figureFolds(scenario, settings.nodes, settings.level) : []
+  const folds = settings.level === 'L3' ? figureFolds(scenario, sim.world) : []
   let figuresMs = -Infinity
   const view = new SeatView({ header: { round: 1, scenario: scenario.id }, scenario, sim }, seat)
   const page = {

@@ -200,11 +200,12 @@ export function cockpit(scenario: Scenario, level: Level): Cockpit {
 }
 
 function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wallMs: number): Folded {
-  const { nodes } = start
+  const { nodes, seed, chosen } = start,
+    round = { seed, settings: { nodes: nodes.length, level, chosen } }
   const score: ScoreState = newScore(nodes),
-    earned = watchEarned(scenario, nodes, { level, chosen: start.chosen }),
-    trials = watchTrials(scenario, nodes.length, level)
-  const figures = figureFolds(scenario, nodes.length, level)
+    earned = watchEarned(scenario, round),
+    trials = watchTrials(scenario, round)
+  const figures = figureFolds(scenario, round)
   const metrics = newMetrics(nodes)
   const leaders = watchLeaders(scenario),
     leaderless = watchLeaderless(scenario),

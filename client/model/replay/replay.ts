@@ -51,7 +51,7 @@ const FACTS_PER_SLICE = 2_000
 export function* roundSteps(replayed: Replayed): Generator<void, Round, void> {
   const { header } = replayed.recording
   const scenario = missions[header.scenario] ?? missionOf(header)
-  const trials = watchTrials(scenario, header.settings.nodes, header.settings.level)
+  const trials = watchTrials(scenario, header)
   const seen = above(header.nodes, scenario, Infinity, header.settings.clockOffsetsMs)
   for (let at = 0; at < replayed.facts.length; at += FACTS_PER_SLICE) {
     const slice = replayed.facts.slice(at, at + FACTS_PER_SLICE)

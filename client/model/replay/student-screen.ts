@@ -139,7 +139,7 @@ class FiguresAt {
     scenario,
   }: Round) {
     this.#facts = facts
-    this.#make = () => figureFolds(scenario, header.nodes.length, header.settings.level)
+    this.#make = () => figureFolds(scenario, header)
     this.#folds = this.#make()
   }
 

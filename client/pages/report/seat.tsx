@@ -16,8 +16,8 @@ const breachesMost = 8
 export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own: NamedSeat }) {
   const { report, id, scenario, selfAt, par } = loaded,
     { node, quality, spans } = seat,
-    earned = report.figures.earned.seats?.[seat.seat],
-    parHere = par?.seats?.[seat.seat],
+    earned = report.figures.earned.seats[seat.seat],
+    parHere = par?.seats[seat.seat],
     breaches = report.breaches.filter(({ fact }) => seat.breaches.some(one => one.fact === fact))
   const who = (playedBy: 'student' | 'bot'): string => reportWords.playedBy[playedBy]
   return (

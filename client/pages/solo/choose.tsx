@@ -22,18 +22,19 @@ export function Choose({
   onStart: (choice: SoloChoice) => void
   onPractice: () => void
 }) {
-  const first = Object.values(missions)[0] as Scenario
+  const first = Object.values(missions)[0] as Scenario,
+    asked = choiceIn(location.search, missions)
   const [choice, setChoice] = useState<SoloChoice>(
     () =>
       before ?? {
         mission: first,
-        level: 'L2',
+        level: (asked.mission ?? first).usualLevel ?? 'L2',
         nodes: first.nodes.usual,
         minutes: 3,
         seed: freshSeed(),
         chaos: true,
         hidden: false,
-        ...choiceIn(location.search, missions),
+        ...asked,
       },
   )
   const [seedText, setSeedText] = useState(String(choice.seed)),
@@ -42,7 +43,11 @@ export function Choose({
   const { mission } = choice,
     sizes = Array.from({ length: mission.nodes.max - mission.nodes.min + 1 }, (_, at) => mission.nodes.min + at)
   const pick = (next: Scenario): void =>
-    change({ mission: next, nodes: Math.max(next.nodes.min, Math.min(next.nodes.max, choice.nodes)) })
+    change({
+      mission: next,
+      level: next.usualLevel ?? choice.level,
+      nodes: Math.max(next.nodes.min, Math.min(next.nodes.max, choice.nodes)),
+    })
   return (
     <div class="solo">
       <header class="topbar">

@@ -31,7 +31,7 @@ export const texts = {
   unfinished: 'This round was not brought to its end.',
   glance: 'At a glance',
   earned: 'Earned',
-  earnedHere: (node: string, total: number): string => `${node} earned ${total} with its answers.`,
+  earnedHere: (node: string, total: number): string => `${node} earned ${total}.`,
   parHere: (median: number, low: number, high: number): string =>
     `In this seat bots that play well earn ${median}, by luck ${low} to ${high}.`,
   earnedTogether: (total: number): string => `The cluster earned ${total}.`,
@@ -42,7 +42,7 @@ export const texts = {
     customers: (right: number): string => `${right} ${right === 1 ? 'customer' : 'customers'} served right`,
     figure: (title: string): string => `"${title}", in percent`,
     how: (paid: string, wrong: number, costs: number): string =>
-      `Earned: ${paid}${wrong === 0 ? '' : `, less ${costs} for each of ${wrong} severe ${wrong === 1 ? 'breach' : 'breaches'}`}.`,
+      `Earned: ${paid}${wrong === 0 ? '' : `, less ${costs} for each of ${wrong} severe ${wrong === 1 ? 'mistake' : 'mistakes'}`}.`,
     par: 'Par is what bots that play well earn under the same faults.',
   },
   inTime: 'In time',

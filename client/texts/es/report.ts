@@ -33,7 +33,7 @@ export const texts: Words<typeof english> = {
   unfinished: 'Esta ronda no se llevó hasta su fin.',
   glance: 'De un vistazo',
   earned: 'Ganado',
-  earnedHere: (node, total) => `${node} ganó ${total} con sus respuestas.`,
+  earnedHere: (node, total) => `${node} ganó ${total}.`,
   parHere: (median, low, high) =>
     `En este puesto unos bots que juegan bien ganan ${median}, por suerte de ${low} a ${high}.`,
   earnedTogether: total => `El grupo ganó ${total}.`,
@@ -44,7 +44,7 @@ export const texts: Words<typeof english> = {
     customers: right => `${right} ${right === 1 ? 'cliente bien atendido' : 'clientes bien atendidos'}`,
     figure: title => `«${title}», en tanto por ciento`,
     how: (paid, wrong, costs) =>
-      `Ganado: ${paid}${wrong === 0 ? '' : `, menos ${costs} por cada una de ${wrong} ${wrong === 1 ? 'promesa rota grave' : 'promesas rotas graves'}`}.`,
+      `Ganado: ${paid}${wrong === 0 ? '' : `, menos ${costs} por cada uno de ${wrong} ${wrong === 1 ? 'error grave' : 'errores graves'}`}.`,
     par: 'El par es lo que ganan unos bots que juegan bien con los mismos fallos.',
   },
   inTime: 'A tiempo',

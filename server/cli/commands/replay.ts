@@ -108,7 +108,7 @@ function missedIn(
   { facts, endMs, recording: { header } }: Replayed,
   scenario: Scenario,
 ): { id: string; figure: Scenario['figures'][string]; value: number }[] {
-  return figureFolds(scenario, header.settings.nodes, header.settings.level).flatMap(({ id, figure, state }) => {
+  return figureFolds(scenario, header).flatMap(({ id, figure, state }) => {
     for (const fact of facts) figure.fold(state, fact)
     const value = figure.value(state, endMs)
     return value !== null && meets(figure, value) === false ? [{ id, figure, value }] : []

@@ -1,5 +1,5 @@
 import { figureFolds, foldFigures, meets } from '../../../shared/analysis/figures.ts'
-import { playRound } from '../../../shared/recording/play-headless.ts'
+import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
 import { foldScore, newScore, scoreOf } from '../../../shared/analysis/score.ts'
 import { watchTrials } from '../../../shared/analysis/trials.ts'
 import { nodeIds } from '../../../shared/sim/create.ts'
@@ -26,9 +26,9 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
   const { scenario, plan, level, json } = request
   const out = request.out === 'nowhere' ? null : request.out.file
   const facts: Fact[] = []
-  const folds = figureFolds(scenario, plan.nodes, level)
+  const folds = figureFolds(scenario, startOf(plan))
   const score = newScore(nodeIds(plan.nodes)),
-    trials = watchTrials(scenario, plan.nodes, level)
+    trials = watchTrials(scenario, startOf(plan))
   const { sim, settings, inputs } = playRound(scenario, plan, fact => {
     facts.push(fact)
     foldScore(score, fact, scenario)

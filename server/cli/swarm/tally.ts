@@ -1,7 +1,7 @@
 import { shownIn } from '../../../shared/shrink/failure.ts'
 import type { Failure, Round } from '../../../shared/shrink/failure.ts'
 import { figureFolds, foldFigures, meets } from '../../../shared/analysis/figures.ts'
-import { playRound } from '../../../shared/recording/play-headless.ts'
+import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '../../../shared/sim/model/types.ts'
 import type { FactOf, Severity } from '../../../shared/sim/model/facts.ts'
@@ -36,7 +36,7 @@ export function tallyOf(scenario: Scenario, plan: RoundPlan): Tally {
 }
 
 function played(scenario: Scenario, plan: RoundPlan): Tally {
-  const folds = figureFolds(scenario, plan.nodes, plan.level ?? 'L2')
+  const folds = figureFolds(scenario, startOf(plan))
   const broken: Tally['broken'] = []
   const { sim, settings, inputs } = playRound(scenario, plan, fact => {
     foldFigures(folds, fact)

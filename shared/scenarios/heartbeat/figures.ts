@@ -17,9 +17,9 @@ interface State {
   watch: Watch
   /** Since when each pair, observer first, is wrong in its belief; absent while it is right, or the observer down. */
   wrong: { [pair: string]: SimMs }
-  wrongMs: number
-  /** Time of all pairs whose observer was up, to `lastMs`. */
-  pairMs: number
+  /** By observer: how long its beliefs were wrong, of what is over; and how long it was up, to `lastMs`. */
+  wrongMs: { [observer: NodeId]: number }
+  upMs: { [observer: NodeId]: number }
   lastMs: SimMs
   /** Crashes not noticed yet, by pair, since when. */
   unseen: { [pair: string]: SimMs }
@@ -47,8 +47,8 @@ const init = (cluster: ClusterInfo): State => ({
   cluster,
   watch: newWatch(),
   wrong: {},
-  wrongMs: 0,
-  pairMs: 0,
+  wrongMs: {},
+  upMs: {},
   lastMs: 0,
   unseen: {},
   seen: {},
@@ -67,10 +67,12 @@ const init = (cluster: ClusterInfo): State => ({
 const up = (state: State, node: NodeId): boolean => state.watch.crashed[node] === undefined
 const pairOf = (observer: NodeId, peer: NodeId): string => `${observer}>${peer}`
 
-/** Time goes on: every pair whose observer is up counts. */
+const upMs = (state: State, node: NodeId, nowMs: SimMs): number =>
+  (state.upMs[node] ?? 0) + (up(state, node) ? nowMs - state.lastMs : 0)
+
+/** Time goes on: it counts for every observer that is up. */
 function pass(state: State, nowMs: SimMs): void {
-  const observers = state.cluster.nodes.filter(node => up(state, node)).length
-  state.pairMs += observers * (state.cluster.nodes.length - 1) * (nowMs - state.lastMs)
+  for (const node of state.cluster.nodes) state.upMs[node] = upMs(state, node, nowMs)
   state.lastMs = nowMs
 }
 
@@ -84,7 +86,7 @@ function judge(state: State, nowMs: SimMs): void {
       const wrong = up(state, observer) && (state.watch.suspects[observer]?.[peer] !== undefined) === up(state, peer)
       if (wrong && since === undefined) state.wrong[pair] = nowMs
       if (!wrong && since !== undefined) {
-        state.wrongMs += nowMs - since
+        state.wrongMs[observer] = (state.wrongMs[observer] ?? 0) + nowMs - since
         delete state.wrong[pair]
       }
     }
@@ -258,18 +260,26 @@ const mistakeTime: Figure = {
   objective: null,
 }
 
+function rightPercent(state: State, observers: readonly NodeId[], nowMs: SimMs): number | null {
+  const { nodes } = state.cluster
+  let allMs = 0,
+    wrongMs = 0
+  for (const observer of observers) {
+    allMs += (nodes.length - 1) * upMs(state, observer, nowMs)
+    wrongMs += state.wrongMs[observer] ?? 0
+    for (const peer of nodes) wrongMs += nowMs - (state.wrong[pairOf(observer, peer)] ?? nowMs)
+  }
+  return allMs === 0 ? null : Math.floor((100 * (allMs - wrongMs)) / allMs)
+}
+
 /** Of all times and pairs of nodes, how many a question "is it alive?" would have been answered right. */
 const accuracy: Figure = {
   title: english.figures.accuracy,
   unit: 'percent',
   init,
   fold,
-  value(raw, nowMs) {
-    const state = raw as State,
-      observers = state.cluster.nodes.filter(node => up(state, node)).length
-    const allMs = state.pairMs + observers * (state.cluster.nodes.length - 1) * (nowMs - state.lastMs)
-    return allMs === 0 ? null : Math.floor((100 * (allMs - state.wrongMs - openMs(state.wrong, nowMs))) / allMs)
-  },
+  value: (raw, nowMs) => rightPercent(raw as State, (raw as State).cluster.nodes, nowMs),
+  valueAt: (raw, nowMs, node) => rightPercent(raw as State, [node], nowMs),
   objective: { atLeast: 80 },
 }
 

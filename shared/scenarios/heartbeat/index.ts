@@ -48,7 +48,7 @@ const base: Omit<
     stickyPercent: 50,
     operation: () => ({ kind: 'none' }),
   },
-  pay: { wrongCosts: 10, figure: 'accuracy' },
+  pay: { wrongCosts: 10, figure: 'accuracy', payer: ({ values }) => String(values['node']) },
   claims,
   figures,
   bentClocks: false,

@@ -62,6 +62,8 @@ const base: Omit<
       }
     },
   },
+  // Whoever has an order stamped or compared needs nobody else.
+  needs: () => 'itself',
   pay: { wrongCosts: 10 },
   claims,
   figures,

@@ -1,3 +1,5 @@
+import { addTime, newSteps, percentileMs } from '../percentiles.ts'
+import type { Steps } from '../percentiles.ts'
 import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Figure } from '../../sim/model/scenario.ts'
@@ -8,8 +10,8 @@ import { english } from './words/en.ts'
 interface State {
   cluster: ClusterInfo
   asked: { [request: string]: Operation['kind'] }
-  /** Time that answered operations took, and how many. */
-  took: { [kind in Operation['kind']]: { ms: number; count: number } }
+  /** How long answered operations took. */
+  took: { [kind in Operation['kind']]: Steps }
   queries: number
   stores: number
   faults: string[]
@@ -20,7 +22,7 @@ interface State {
 const init = (cluster: ClusterInfo): State => ({
   cluster,
   asked: {},
-  took: { read: { ms: 0, count: 0 }, write: { ms: 0, count: 0 } },
+  took: { read: newSteps(), write: newSteps() },
   queries: 0,
   stores: 0,
   faults: [],
@@ -43,8 +45,7 @@ function fold(raw: object, fact: Fact): void {
         reply = fact.reply as Reply
       delete state.asked[fact.request]
       if (kind === undefined || reply.kind === 'failed') return
-      state.took[kind].ms += fact.tookMs
-      state.took[kind].count++
+      addTime(state.took[kind], fact.tookMs)
       if (state.calmMs !== null) state.answeredMs ??= fact.atMs
       return
     }
@@ -75,10 +76,8 @@ const time = (kind: Operation['kind'], title: string): Figure => ({
   unit: 'ms',
   init,
   fold,
-  value(raw) {
-    const { ms, count } = (raw as State).took[kind]
-    return count === 0 ? null : Math.round(ms / count)
-  },
+  // The median, as in the runbook's table: one slow answer does not hide what most customers meet.
+  value: raw => percentileMs((raw as State).took[kind], 50),
   objective: { atMost: 25_000 },
 })
 

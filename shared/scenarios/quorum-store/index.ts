@@ -36,7 +36,7 @@ const base: Omit<
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'quorum-store',
-  version: 5,
+  version: 6,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
   speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
@@ -82,7 +82,7 @@ const base: Omit<
   },
   history,
   outcome: reply => (reply.kind !== 'failed' ? 'served' : reply.sure ? 'refused' : 'unknown'),
-  pay: { wrongCosts: 60 },
+  pay: { wrongCosts: 100 },
   claims,
   figures,
   bentClocks: true,

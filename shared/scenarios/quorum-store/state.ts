@@ -1,4 +1,4 @@
-import { compareVersions } from '../../invariants/replication/sessions.ts'
+import { compareVersions } from '../../invariants/replication/session-step.ts'
 import type { Level, NodeEvent, OpenRequest, Timings } from '../../sim/model/types.ts'
 import { NOTHING } from './types.ts'
 import type { Coordination, Copy, Operation, QuorumStore, Self, Version } from './types.ts'

@@ -1,5 +1,5 @@
 import type { FactKind, FactOf, Severity } from './facts.ts'
-import type { FactNo, Json, NodeId, SimMs, Timings } from './types.ts'
+import type { FactNo, Json, NodeId, Roles, SimMs, Timings } from './types.ts'
 
 /** What a claim can say while it folds. */
 export interface Judge {
@@ -18,6 +18,8 @@ export interface ClusterInfo {
   nodes: readonly NodeId[]
   timings: Timings
   majority: number
+  /** Absent where all nodes are alike. */
+  roles?: Roles
 }
 
 /** One handler for each kind of fact that the claim looks at; constant or logarithmic time each. */

@@ -16,8 +16,9 @@ import type {
   Shape,
   Timings,
   Trigger,
+  Roles,
 } from './types.ts'
-import type { Fact } from './facts.ts'
+import type { Fact, FactOf } from './facts.ts'
 import type { ActionRefusal, Sentences } from './refusals.ts'
 
 /** A node's own dice. Counter-based: the same purpose and key give the same draw again. */
@@ -124,6 +125,8 @@ export interface Workload<S extends Shape> {
   /** Pause between the end of a request and the next one. */
   gapMs: readonly [least: number, most: number]
   deadlineMs: number
+  /** Whom customers ask, by role; absent: all nodes in turn. */
+  seats?(roles: Roles): readonly NodeId[]
   /** From a redirection to the arrival at the other node. */
   redirectMs: number
   /**
@@ -158,6 +161,8 @@ export interface Figure {
   fold(state: object, fact: Fact): void
   /** Null while there is nothing to say. */
   value(state: object, nowMs: number): number | null
+  /** The same of one node alone, for a figure with which a mission pays. */
+  valueAt?(state: object, nowMs: number, node: NodeId): number | null
   objective: { atMost?: number; atLeast?: number } | null
   /** What bots that play well reach over many rounds: at most this much in at least so many percent of them. */
   shares?: readonly { percent: number; atMost: number }[]
@@ -186,6 +191,21 @@ export interface HistorySpec<S extends Shape> {
   call(operation: S['operation']): { f: string; key: string | null; arg: Json }
   /** `fail`: the reply says that it certainly had no effect; `info`: that nobody knows. `result` undefined: any. */
   answer(operation: S['operation'], reply: S['reply']): { status: 'ok' | 'fail' | 'info'; result: Json | undefined }
+}
+
+/**
+ * What a request needs to be served: a majority that the node asked can reach, that node alone, or another one that it
+ * can reach.
+ */
+export type Need = 'majority' | 'itself' | { node: NodeId }
+
+/** A place in the midst of things at which a round may begin, such as the logs of Figure 8 of the Raft paper. */
+export interface Position<S extends Shape = Shape> {
+  title: string
+  /** What each node finds on its disk. */
+  disk(id: NodeId, peers: readonly NodeId[]): S['disk']
+  /** The faults that belong to it, played once; absent: the mission's plan. */
+  chaos?: readonly PlanStep[]
 }
 
 /**
@@ -229,7 +249,14 @@ export interface Scenario<S extends Shape = Shape> {
   nodes: { min: number; usual: number; max: number }
   /** Tells who leads. Absent where nobody ever does: then no screen speaks of a leader. */
   leading?: Leading
+  /** Named durations. One has a meaning for the world too: no clock begins more than `clockErrorMs` off. */
   timings(level: Level): Timings
+  /** Deals the roles of a cluster, once a round, from its seed; absent where all nodes are alike. */
+  cast?(nodes: readonly NodeId[], dice: Dice): Roles
+  /** Where a round may begin other than at its beginning. */
+  positions?: { readonly [id: string]: Position<S> }
+  /** The help level at which it is mostly played; absent: L2. */
+  usualLevel?: Level
   /** Numbers that the whole cluster shares, by the names that they have among the timings. */
   choices?: { readonly [name: string]: Choice }
   /** Simulation speed at the start of a round of this level. */
@@ -276,8 +303,11 @@ export interface Scenario<S extends Shape = Shape> {
   /**
    * What playing well is paid with: customers served. `wrongCosts`: so many of them for each wrong answer, found by
    * measuring (`npm run bench -- par`). `figure`: what is paid instead where nobody asks for anything.
+   * `payer`: the node that pays for a breach that is about no answer; absent: the cluster alone pays.
    */
-  pay: { wrongCosts: number; figure?: string }
+  pay: { wrongCosts: number; figure?: string; payer?(breach: FactOf<'breached'>): NodeId }
+  /** What a request needs of the cluster; absent where each needs a majority. Who could not be served is excused. */
+  needs?(operation: S['operation']): Need
   /** What an answer was worth; absent where every one serves. */
   outcome?(reply: S['reply']): Outcome
   /**

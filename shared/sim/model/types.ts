@@ -70,7 +70,11 @@ export interface Self<S extends Shape = Shape> {
   requests: OpenRequest<S['operation']>[]
   /** The mission's timings for this round: public, the same for all. */
   timings: Timings
+  /** What it is in this round, e.g. `lock`; absent where all nodes are alike. */
+  role?: string
 }
+/** Which node has which role. */
+export type Roles = { readonly [node: NodeId]: string }
 
 /**
  * Named numbers of a mission that hold for all nodes of a round: durations in ms, e.g. `leaseMs`, and what the whole
@@ -119,6 +123,8 @@ export interface Settings {
   /** Whether simulated customers come. */
   customers: boolean
   durationMs: number
+  /** The start position of the mission; absent: the beginning. */
+  position?: string
   /** What the whole cluster has chosen before the round; a number that is not named is as usual. */
   chosen?: { readonly [name: string]: number }
 }
@@ -127,3 +133,9 @@ export type { Json }
 
 /** A seed is a whole number from 0 to 2^53 - 1. */
 export type Seed = number
+
+/** What decides how a cluster begins its round. The header of a recording is one. */
+export interface RoundStart {
+  seed: Seed
+  settings: Pick<Settings, 'nodes' | 'level' | 'chosen'>
+}

@@ -16,15 +16,24 @@ import type { Customer } from '../model/world.ts'
  * first customer.
  */
 
+/** The seats that customers ask, in their order. */
+function askedSeats({ ids, scenario, cluster, seatOf }: Run): readonly number[] {
+  const { seats } = scenario.workload
+  return seats === undefined
+    ? ids.map((_, seat) => seat)
+    : seats(cluster.roles ?? {}).flatMap(id => seatOf.get(id) ?? [])
+}
+
 /** The customer asks: the node it knows, or the next in turn. */
 export function ask(run: Run, customer: number): void {
   const state = run.world.customers[customer] as Customer
   const dice = diceAt(run, customer)
   const n = ++state.n
-  const isFaithful =
-    n > run.ids.length && dice.between('sticky', String(n), 1, 100) <= run.scenario.workload.stickyPercent
+  const asked = askedSeats(run),
+    isFaithful = n > asked.length && dice.between('sticky', String(n), 1, 100) <= run.scenario.workload.stickyPercent
   // Whose turn it is depends on the draws alone: in another history the customer goes the same round.
-  const next = (isFaithful ? state.turn : state.turn++) % run.ids.length
+  const turn = isFaithful ? state.turn : state.turn++,
+    next = asked[turn % asked.length] ?? 0
   const seat = isFaithful && state.knows !== null ? state.knows : next
   const now = run.world.nowMs
   const { workload } = run.scenario

@@ -5,6 +5,7 @@ import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { classOf, done, factsOf, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { dropFrames, framesOf, keepFrames, textOf } from '../harness/frames.ts'
+import { startOf } from '../../../shared/recording/play-headless.ts'
 
 beforeAll(keepFrames)
 afterAll(dropFrames)
@@ -69,7 +70,7 @@ describe('policy', () => {
     expect(new Set(told.map(one => JSON.stringify(one))).size).toBe(2)
     for (const [index, values] of told.entries()) {
       const cluster = seatOf(`Student ${index + 1}`),
-        folds = figureFolds(scenario, 3, 'L3')
+        folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' }))
       for (const fact of factsOf(host, cluster)) for (const { figure, state } of folds) figure.fold(state, fact)
       // But for the one that goes on with the time.
       const known = folds

@@ -3,12 +3,12 @@ import { watchEarned } from '../../../shared/analysis/earned.ts'
 import { parOf, parOfText, parRounds, PAR_ROUNDS } from '../../../shared/report/par.ts'
 import { originOf } from '../../../shared/fork/run.ts'
 import { encodeRecording } from '../../../shared/recording/format.ts'
-import { recordRound } from '../../../shared/recording/play-headless.ts'
+import { recordRound, startOf } from '../../../shared/recording/play-headless.ts'
 import { replay } from '../../../shared/recording/replay.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { draws } from '../../draws.ts'
+import { draws, seedsTo } from '../../draws.ts'
 import { meanOf } from './nights.ts'
 
 const missions = Object.values(scenarios) as Scenario[]
@@ -30,7 +30,7 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
 
 test('[PAR-3] a customer who was served counts, unless the answer was wrong, which costs', () => {
   const store = scenarios['quorum-store'] as Scenario,
-    watch = watchEarned(store, ['A', 'B', 'C'], { level: 'L2', chosen: { wrongCosts: 7 } })
+    watch = watchEarned(store, { seed: 1, settings: { nodes: 3, level: 'L2', chosen: { wrongCosts: 7 } } })
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'value' } },
     { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
@@ -49,23 +49,17 @@ test('[PAR-4] par is the median of rounds that bots play under the same faults; 
     round = parRounds(originOf(election, replayed, 0)),
     rounds = Array.from({ length: 15 }, (_, n) => round(n + 1)),
     par = parOf(rounds)!
-  const watch = watchEarned(election, recording.header.nodes, { level: 'L2' })
+  const watch = watchEarned(election, recording.header)
   for (const fact of replayed.facts) watch.take(fact)
   expect(parOf([])).toBeNull()
   expect(PAR_ROUNDS).toBe(100)
   expect(round(1)).toEqual(rounds[0])
   expect(par.low).toBeLessThan(par.high)
   // Every answer is somebody's.
-  expect(rounds.map(({ seats, right }) => (seats ?? []).reduce((sum, one) => sum + one, 0) - right)).toEqual(
+  expect(rounds.map(({ seats, right }) => seats.reduce((sum, one) => sum + one, 0) - right)).toEqual(
     rounds.map(() => 0),
   )
-  expect(par.seats?.map(({ low, total, high }) => low <= total && total <= high)).toEqual([
-    true,
-    true,
-    true,
-    true,
-    true,
-  ])
+  expect(par.seats.map(({ low, total, high }) => low <= total && total <= high)).toEqual([true, true, true, true, true])
   expect(par.total).toBeGreaterThanOrEqual(par.low)
   expect(Math.abs(par.total - watch.result(replayed.endMs).total)).toBeLessThan(10)
 })
@@ -86,4 +80,44 @@ test('[PAR-5] par of a recording as text, as the debrief asks for it; none of on
     null,
     null,
   ])
+})
+
+test('[PAR-6] a stale read that breaks two claims costs once, and the right answer before it stays right', () => {
+  const watch = watchEarned(scenarios['quorum-store'] as Scenario, startOf({ seed: 1, nodes: 3 }))
+  const facts = [
+    { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
+    { kind: 'replied', node: 'B', reply: { kind: 'value' } },
+    { kind: 'breached', claim: 'linearizable', severity: 'severe', because: [0, 1] },
+    { kind: 'breached', claim: 'read-your-writes', severity: 'severe', because: [0, 1] },
+  ]
+  facts.forEach((fact, n) => watch.take({ before: [], because: [], ...fact, n } as unknown as Fact))
+  const earned = watch.result(1_000)
+  expect(earned).toMatchObject({ right: 1, wrong: 1, seats: [1, -earned.wrongCosts, 0] })
+})
+
+test('[PAR-7] without customers a seat earns the share of time in which it believed right, and pays its own breaches', () => {
+  const watch = watchEarned(scenarios['heartbeat'] as Scenario, startOf({ seed: 1, nodes: 3 }))
+  // C is dead for the second half of the round. A says so at once, B never does.
+  const facts = [
+    { kind: 'crashed', node: 'C' },
+    { kind: 'acted', node: 'A', action: { kind: 'suspect', peer: 'C' } },
+    { kind: 'breached', severity: 'severe', values: { node: 'B' } },
+  ]
+  facts.forEach((fact, n) => watch.take({ before: [], because: [], atMs: 50_000, ...fact, n } as unknown as Fact))
+  const { seats, wrongCosts } = watch.result(100_000)
+  expect(seats).toEqual([100, 75 - wrongCosts, 100])
+})
+
+test('[PAR-8] bots that play well are at par, though faults were aimed at their leader and par has other leaders', () => {
+  const election = scenarios['election'] as Scenario
+  const overPar = seedsTo(12).map(seed => {
+    const replayed = replay(
+        recordRound(election, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
+      ),
+      watch = watchEarned(election, replayed.recording.header)
+    for (const fact of replayed.facts) watch.take(fact)
+    return watch.result(replayed.endMs).total - parOf(seedsTo(7).map(parRounds(originOf(election, replayed, 0))))!.total
+  })
+  // With faults at the same letters instead, they are six customers below it.
+  expect(Math.abs(overPar.reduce((sum, one) => sum + one, 0) / overPar.length)).toBeLessThan(2.5)
 })

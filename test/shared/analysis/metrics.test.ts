@@ -7,7 +7,6 @@ import {
   BUCKET_MS,
   BUCKETS_KEPT,
   foldMetrics,
-  LATENCY_STEP_MS,
   metricsOf,
   newMetrics,
   WINDOW_BUCKETS,
@@ -20,6 +19,7 @@ import { nodeIds } from '../../../shared/sim/create.ts'
 import type { Fact, FactOf } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { start } from '../../../shared/sim/simulation.ts'
+import { STEP_MS } from '../../../shared/scenarios/percentiles.ts'
 
 const mission = scenarios['election']!
 
@@ -49,9 +49,7 @@ function folded(
 
 /** Nearest rank over the exact times, each rounded up to its step. */
 function slowPercentile(tookMs: readonly number[], percent: number): number | null {
-  const sorted = tookMs
-    .map(ms => Math.max(1, Math.ceil(ms / LATENCY_STEP_MS)) * LATENCY_STEP_MS)
-    .toSorted((a, b) => a - b)
+  const sorted = tookMs.map(ms => Math.max(1, Math.ceil(ms / STEP_MS)) * STEP_MS).toSorted((a, b) => a - b)
   return sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? null
 }
 

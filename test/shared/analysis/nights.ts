@@ -1,7 +1,6 @@
 import { watchEarned } from '../../../shared/analysis/earned.ts'
 import type { Earned } from '../../../shared/analysis/earned.ts'
-import { playRound } from '../../../shared/recording/play-headless.ts'
-import { nodeIds } from '../../../shared/sim/create.ts'
+import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
 import type { Rule, Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Shape } from '../../../shared/sim/model/types.ts'
 
@@ -81,7 +80,10 @@ const agreeing: typeof refusing = {
 export const changesOf = (mission: Scenario, way: string): { readonly [rule: string]: Changed } =>
   (way === 'refusing' ? refusing : way === 'agreeing' ? agreeing : {})[mission.id] ?? {}
 
-/** The mission as a whole cluster plays it: `good`, `idle`, `refusing`, `agreeing`, or with the misconception that all believe. */
+/**
+ * The mission as a whole cluster plays it: `good`, `idle`, `refusing`, `agreeing`, or with the misconception
+ * that all believe.
+ */
 export function playedBy(mission: Scenario, way: string, level: 'L0' | 'L2' = 'L2'): Scenario {
   const { rules, levels, misconceptions } = mission,
     belief = misconceptions[way]
@@ -99,7 +101,7 @@ function earnedBy(
   chaos: 'default' | 'monkey' = seed % 2 === 0 ? 'default' : 'monkey',
 ): Earned {
   const scenario = playedBy(mission, way),
-    earned = watchEarned(scenario, nodeIds(NODES), { level: 'L2' })
+    earned = watchEarned(scenario, startOf({ seed, nodes: NODES }))
   playRound(
     scenario,
     {
@@ -122,7 +124,7 @@ export function meanOf(mission: Scenario, way: string, nights: number, chaos?: '
     right: mean('right'),
     wrong: mean('wrong'),
     wrongCosts: mean('wrongCosts'),
-    seats: null,
+    seats: [],
     total: mean('total'),
   }
 }

@@ -1,16 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '../../../shared/recording/play-headless.ts'
-import {
-  foldScore,
-  LATENCY_STEP_MS,
-  newScore,
-  publicScoreOf,
-  SAFETY_COST,
-  scoreOf,
-} from '../../../shared/analysis/score.ts'
+import { foldScore, newScore, publicScoreOf, SAFETY_COST, scoreOf } from '../../../shared/analysis/score.ts'
 import type { Draft, Fact, Severity } from '../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { Need, Scenario } from '../../../shared/sim/model/scenario.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
+import { STEP_MS } from '../../../shared/scenarios/percentiles.ts'
 
 const ids = ['A', 'B', 'C', 'D', 'E']
 const deadlineMs = 20_000
@@ -54,7 +48,7 @@ const healed = (atMs: number, fault = 'f') => at(atMs, 'fault-ended', { fault, t
 const breach = (severity: Severity) => at(1, 'breached', { claim: 'c', key: 'k', severity, values: {} })
 
 /** A mission in which some answers are none. */
-const mission: Pick<Scenario, 'outcome'> = {
+const mission: Pick<Scenario, 'outcome' | 'needs'> = {
   outcome: ({ kind }) => (kind === 'sorry' ? 'refused' : kind === 'perhaps' ? 'unknown' : 'served'),
 }
 
@@ -63,6 +57,16 @@ const score = (...facts: Fact[]) => {
   for (const fact of facts) foldScore(state, fact, mission)
   return scoreOf(state, true)
 }
+
+test('[NEEDS-1] who asks a node that is cut off is excused, unless that node alone could have served them, or whom it needed was on its side', () => {
+  const cutOff = (needs: Need) => {
+    const state = newScore(ids)
+    for (const fact of [cut(0, ['A', 'B']), asked(1_000, 'A'), expired(1_000 + deadlineMs)])
+      foldScore(state, fact, { needs: () => needs })
+    return scoreOf(state, true).missed
+  }
+  expect([cutOff('majority'), cutOff('itself'), cutOff({ node: 'B' }), cutOff({ node: 'C' })]).toEqual([0, 1, 1, 0])
+})
 
 describe('safety', () => {
   test('is whole without a breach', () => expect(score(replied(2, 1)).safety).toBe(100))
@@ -171,7 +175,7 @@ describe('latency', () => {
     const expected = took.toSorted((a, b) => a - b)[Math.ceil(250 * 0.99) - 1] ?? 0
     const { p99Ms } = score(...took.map((ms, n) => replied(n, ms, `c0/${n}`)))
     expect(p99Ms).toBeGreaterThanOrEqual(expected)
-    expect((p99Ms ?? 0) - expected).toBeLessThan(LATENCY_STEP_MS)
+    expect((p99Ms ?? 0) - expected).toBeLessThan(STEP_MS)
   })
   test('of fewer than a hundred answers it is the slowest, which is said', () => {
     const fewOf = (answers: number): boolean => {

@@ -11,6 +11,7 @@ import type { ActionSpec, Scenario } from '../../../shared/sim/model/scenario.ts
 import { start } from '../../../shared/sim/simulation.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Shape } from '../../../shared/sim/model/types.ts'
+import { startOf } from '../../../shared/recording/play-headless.ts'
 
 const missionOf = (id: string): Scenario => scenarios[id] as Scenario
 const MINUTE_MS = 60_000
@@ -113,7 +114,7 @@ describe('a number that a rule sets too', () => {
 test('[BY-HAND-4] logical-clocks: who sends again more often has it everywhere sooner, and pays with messages', () => {
   const scenario = missionOf('logical-clocks')
   const after = (repeatMs: number): { [figure: string]: number | null } => {
-    const folds = figureFolds(scenario, 3, 'L3'),
+    const folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' })),
       sim = atL3(scenario, 7, fact => foldFigures(folds, fact))
     sim.submit({
       kind: 'fault',

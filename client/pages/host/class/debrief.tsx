@@ -13,9 +13,9 @@ import { HostBar } from './lobby.tsx'
 import { followFacts } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { Setup } from '../setup/setup.tsx'
-import { usePars } from '../state/use-pars.ts'
 import { texts as hostTexts } from '../../../texts/host.ts'
 import { clockText, lengthText } from '../../../../shared/i18n/format.ts'
+import { usePars } from '../../../components/hooks/use-pars.ts'
 
 const words = hostTexts.debrief,
   askTexts = directTexts.ask

@@ -79,7 +79,15 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
     <div class="setup">
       <label class="setup-field">
         <span>{words.mission}</span>
-        <select class="field" value={lobby.scenario} onChange={event => setUp({ scenario: event.currentTarget.value })}>
+        <select
+          class="field"
+          value={lobby.scenario}
+          onChange={event => {
+            const scenario = event.currentTarget.value,
+              { usualLevel } = scenarios[scenario] ?? {}
+            setUp({ scenario, ...(usualLevel === undefined ? {} : { level: usualLevel }) })
+          }}
+        >
           {Object.values(scenarios).map(one => (
             <option key={one.id} value={one.id}>
               {one.title}

@@ -53,6 +53,7 @@ function bent(): Cockpit['clusters'][number] {
           cluster: 4,
           name: 'Heron',
           nodes,
+          seed: 1,
           chosen: {},
           clockOffsetsMs: [...settings.clockOffsetsMs],
           nowMs: 60_000,

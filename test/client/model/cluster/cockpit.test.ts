@@ -43,6 +43,7 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
     cluster,
     name: `Cluster ${cluster}`,
     nodes: ids,
+    seed: 1,
     chosen: {},
     clockOffsetsMs: [0, 0, 0, 0, 0],
     nowMs: 0,

@@ -31,6 +31,7 @@ function clustersOf(rules: readonly string[]): Cockpit['clusters'] {
           cluster,
           name: `Cluster ${cluster}`,
           nodes: ['A', 'B', 'C', 'D', 'E'],
+          seed: 1,
           chosen: {},
           clockOffsetsMs: [0, 0, 0, 0, 0],
           nowMs: 300_000,

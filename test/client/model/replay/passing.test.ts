@@ -83,6 +83,7 @@ describe("the stage through a node's eyes", () => {
           cluster: 0,
           name: 'Heron',
           nodes: ids,
+          seed: 1,
           chosen: {},
           clockOffsetsMs: [1_500, -700, 0, 0, 0],
           nowMs: 60_000,

@@ -37,8 +37,7 @@ export function clickAtRandom(scenario: Scenario, from: Seed, to: Seed): void {
           level: LEVELS[seed % LEVELS.length] ?? 'L0',
         },
         sim => {
-          const { nodes, level } = sim.world.settings,
-            trials = watchTrials(scenario, nodes, level)
+          const trials = watchTrials(scenario, sim.world)
           const laws = physics(cloneJson(sim.world), sim.world.settings, faults)
           return fact => {
             laws.watch(fact, sim.world)

@@ -1,5 +1,5 @@
 import { figureFold, meets } from '../../../../shared/analysis/figures.ts'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
+import { playRound, startOf } from '../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import type { Seed } from '../../../../shared/sim/model/types.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
@@ -46,7 +46,7 @@ export function missed(scenario: Scenario, plan: RoundPlan, id: string): { value
   const figure = scenario.figures[id]
   if (figure === undefined || figure.objective === null)
     throw new Error(`mission ${scenario.id} has no objective for a figure ${id}`)
-  const { state } = figureFold(scenario, id, figure, plan.nodes, plan.level ?? 'L2')
+  const { state } = figureFold(scenario, id, figure, startOf(plan))
   playRound(scenario, plan, fact => figure.fold(state, fact))
   const value = figure.value(state, plan.durationMs)
   if (value === null) throw new Error(`figure ${id} has no value after a whole round`)

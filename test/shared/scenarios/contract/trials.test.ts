@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { watchTrials } from '../../../../shared/analysis/trials.ts'
 import type { TrialsWatch } from '../../../../shared/analysis/trials.ts'
 import { eachTries } from '../../../../shared/invariants/common/trials.ts'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
+import { playRound, startOf } from '../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import type { Claim } from '../../../../shared/sim/model/claim.ts'
@@ -28,7 +28,7 @@ function watched(
   plan: RoundPlan,
   onBreach: (claim: string, trials: TrialsWatch) => void = () => {},
 ): TrialsWatch {
-  const trials = watchTrials(scenario, plan.nodes, plan.level ?? 'L2')
+  const trials = watchTrials(scenario, startOf(plan))
   playRound(scenario, plan, fact => {
     if (fact.kind === 'breached') onBreach(fact.claim, trials)
     trials.take(fact)
@@ -109,7 +109,7 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, scenario)
     ])
     const alone = leftBy({ ...scenario, claims: Object.fromEntries(claims) as Scenario['claims'] })
     expect(alone.digest).toBe(digest)
-    const trials = watchTrials(scenario, 5, 'L2')
+    const trials = watchTrials(scenario, startOf({ seed: 1, nodes: 5 }))
     for (const fact of facts) trials.take(fact)
     expect(JSON.stringify(facts)).toBe(before)
     expect(JSON.stringify(alone.facts)).toBe(before)

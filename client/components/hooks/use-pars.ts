@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Par } from '../../../../shared/report/par.ts'
-import type { ParAsked, ParTold } from '../../../workers/par-worker.ts'
+import type { Par } from '../../../shared/report/par.ts'
+import type { ParAsked, ParTold } from '../../workers/par-worker.ts'
 
 /** Par of each recording of a round, by its id, as they come: reckoned beside the page, one after the other. */
 export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
@@ -9,7 +9,7 @@ export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
   useEffect(() => {
     if (ids.length === 0) return
     const mine = new AbortController(),
-      worker = new Worker(new URL('../../../workers/par-worker.ts', import.meta.url), { type: 'module' }),
+      worker = new Worker(new URL('../../workers/par-worker.ts', import.meta.url), { type: 'module' }),
       left = [...ids]
     const next = async (): Promise<void> => {
       const id = left.shift()
