@@ -14,6 +14,8 @@ import { OwnRounds } from './own-rounds.tsx'
 import { Scores } from './round/scores.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked } from '../../model/cluster/has-clients.ts'
+import { usePars } from '../../components/hooks/use-pars.ts'
+import { AgainstPar } from './against-par.tsx'
 
 const questionsShown = 3
 
@@ -23,7 +25,9 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
     place = game.place.value,
     recording = game.student.recording.value
   const quality = game.student.quality.value,
-    seat = game.student.seat.value
+    seat = game.student.seat.value,
+    score = game.student.score.value,
+    par = usePars(recording === null ? [] : [recording.id]).get(recording?.id ?? '') ?? null
   return (
     <div class="play">
       <Top game={game}>
@@ -40,14 +44,18 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
               <b>{texts.youWere(place.node, place.cluster)}</b>
             </div>
           )}
-          {game.student.score.value !== null && (
-            <p>
-              <Scores
-                score={game.student.score.value}
-                asked={mission === undefined || isAsked(mission, lobby.clusterSize)}
-                over
-              />
-            </p>
+          {score !== null && (
+            <>
+              <p>
+                <Scores
+                  par={par}
+                  score={score}
+                  asked={mission === undefined || isAsked(mission, lobby.clusterSize)}
+                  over
+                />
+              </p>
+              <AgainstPar earned={score.earned} par={par} />
+            </>
           )}
           {recording === null ? (
             <p class="quiet" role="status">

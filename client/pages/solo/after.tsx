@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import { worstFirst } from '../../../shared/analysis/worst-first.ts'
 import { encodeRecording } from '../../../shared/recording/format.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
@@ -12,9 +12,29 @@ import type { Hidden, Solo } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 import { Decisions } from '../play/decisions.tsx'
 import { Scores } from '../play/round/scores.tsx'
+import { AgainstPar } from '../play/against-par.tsx'
+import { parSteps } from '../../../shared/report/par.ts'
+import { originOf } from '../../../shared/fork/run.ts'
+import { replay } from '../../../shared/recording/replay.ts'
+import { inSlices } from '../../model/what-if/in-slices.ts'
+import type { Par } from '../../../shared/report/par.ts'
 
 /** A server that is there answers sooner, in ms. */
 const answerWithinMs = 4_000
+
+/** Par of a round, reckoned in the page itself: a worker's script would have to come from the server. */
+function usePar(solo: Solo): Par | null {
+  const [par, setPar] = useState<Par | null>(null)
+  useEffect(() => {
+    const mine = new AbortController(),
+      origin = originOf(solo.choice.mission, replay(solo.recording()), 0)
+    inSlices(parSteps(origin), mine.signal, () => undefined).then(setPar, (error: unknown) => {
+      if (!mine.signal.aborted) console.error(error)
+    })
+    return () => mine.abort()
+  }, [solo])
+  return par
+}
 
 /** After the round: who believed what, what broke, and where to look. */
 export function After({
@@ -31,6 +51,7 @@ export function After({
   const text = useMemo(() => encodeRecording(solo.recording()), [solo])
   const quality = useMemo(() => solo.quality(), [solo]),
     seat = solo.game.student.seat.value
+  const par = usePar(solo)
   const [said, setSaid] = useState<string | null>(null)
   const watch = async (): Promise<void> => {
     if (!handOver(text)) return setSaid(texts.tooLarge)
@@ -50,9 +71,9 @@ export function After({
       tab?.close()
       return setSaid(texts.noNetwork)
     }
-    const replay = `/replay${HANDED_OVER}`
-    if (tab === null) location.assign(replay)
-    else tab.location.replace(replay)
+    const address = `/replay${HANDED_OVER}`
+    if (tab === null) location.assign(address)
+    else tab.location.replace(address)
   }
   const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text], 'application/jsonl')
   const broke = worstFirst(solo.breaches),
@@ -68,7 +89,7 @@ export function After({
           <b>{mission.title}</b>
         </div>
         <div class="topbar-right">
-          <Scores score={solo.score()} asked={isAsked(mission, nodes)} over />
+          <Scores score={solo.score()} asked={isAsked(mission, nodes)} par={par} over />
         </div>
       </header>
       <main class="solo-after">
@@ -89,6 +110,7 @@ export function After({
               )
             })}
           </ul>
+          <AgainstPar earned={solo.score().earned} par={par} />
         </section>
         {quality !== null && seat !== null && (
           <Decisions told={quality} scenario={mission} level={solo.choice.level} selfAt={() => seat.self} />

@@ -92,12 +92,15 @@ export function Island({
   place,
   open,
   over,
+  par,
   mission,
 }: {
   cluster: WallCluster
   place: Place
   open: boolean
   over: boolean
+  /** Absent until the round is over and par is reckoned. */
+  par?: number | undefined
   mission: Scenario | undefined
 }) {
   const { play, score, broken } = cluster,
@@ -138,7 +141,7 @@ export function Island({
       {score !== null && open && (
         <p class="island-figure">
           {broken.length > 0 && <LampGlyph state="broken" sizePx={Math.round(40 * sizeIn(place))} />}
-          <b>{score.earned}</b> <span>{texts.earned}</span>
+          <b>{score.earned}</b> <span>{par === undefined ? texts.earned : texts.earnedBesidePar(par)}</span>
         </p>
       )}
       {play !== null &&
@@ -153,7 +156,7 @@ export function Island({
       {over && whole && score?.p99Ms !== null && score !== null && (
         <p>{(score.few ? texts.slowest : texts.p99)(inSeconds(score.p99Ms, 'tenths'))}</p>
       )}
-      {play !== null && whole && play.last.length > 0 && (
+      {play !== null && !over && play.last.length > 0 && (
         <p class="island-tickets" role="group" aria-label={texts.lastCustomers}>
           {play.last.map(outcome => (
             <Ticket outcome={outcome} />

@@ -108,7 +108,7 @@ export function howManyFit(sentences: readonly string[], place: Size): number {
     size = sizeIn(place),
     // The first line of text has a figure in it that is larger.
     figures = LINE.name * lettersPx('name', place) + LINE.figure * lettersPx('figure', place) + 1.2 * LINE.text * text,
-    others = hasRoom(place) ? LINE.text * text + 28 * size : 0,
+    others = hasRoom(place) ? LINE.text * text : 0,
     room = place.height - ABOVE_PX - figures - others - 8 * size,
     inLine = (0.9 * place.width - 14) / (WIDE * text),
     highPx = (lines: number): number => lines * LINE.sentence * text + SENTENCE_GAP_PX,

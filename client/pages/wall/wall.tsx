@@ -12,6 +12,7 @@ import { Island, Ticket } from './island.tsx'
 import { WallLobby } from './lobby.tsx'
 import { Sea } from './sea.tsx'
 import { lengthText } from '../../../shared/i18n/format.ts'
+import { usePars } from '../../components/hooks/use-pars.ts'
 
 /** One sentence on an empty wall, with what to do. */
 export function WallNotice({ title, note = null }: { title: string; note?: string | null }) {
@@ -158,7 +159,8 @@ function useElapsed(view: WallView, link: WallLink): number {
 
 /** Live and afterwards: an island of light for each cluster in the fog. */
 function Islands({ view, link }: { view: WallView; link: WallLink }) {
-  const elapsedMs = useElapsed(view, link)
+  const elapsedMs = useElapsed(view, link),
+    pars = usePars(view.clusters.flatMap(({ recording }) => recording ?? []))
   const over = view.phase === 'debrief',
     open = view.live || over,
     mission = scenarios[view.scenario]
@@ -174,7 +176,15 @@ function Islands({ view, link }: { view: WallView; link: WallLink }) {
             const place = places[at]
             return (
               place && (
-                <Island key={cluster.name} cluster={cluster} place={place} open={open} over={over} mission={mission} />
+                <Island
+                  key={cluster.name}
+                  cluster={cluster}
+                  place={place}
+                  open={open}
+                  over={over}
+                  par={pars.get(cluster.recording ?? '')?.total}
+                  mission={mission}
+                />
               )
             )
           })
@@ -183,7 +193,8 @@ function Islands({ view, link }: { view: WallView; link: WallLink }) {
       <footer class="wall-foot">
         <Icon name="eye" sizePx={34} />
         <b>{over ? texts.lifted : view.paused ? texts.stopped : texts.fog}</b>
-        {asked && (
+        {over && <span>{asked ? texts.howEarned : texts.howEarnedAlone}</span>}
+        {asked && !over && (
           <>
             <span>
               <Ticket outcome="answered" />

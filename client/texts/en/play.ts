@@ -203,7 +203,15 @@ export const texts = {
   },
   // Score
   earned: 'Earned',
-  earnedNote: 'One for each customer served right, less many for each wrong answer. Your report compares it with bots.',
+  earnedNote: 'One for each customer served right, less many for each wrong answer.',
+  par: 'Par',
+  againstPar: {
+    below: (by: number): string => `Your cluster is ${by} below par.`,
+    above: (by: number): string => `Your cluster is ${by} above par.`,
+    level: 'Your cluster is at par.',
+    what: (total: number, low: number, high: number): string =>
+      `Bots that play well earn ${total} with the same faults: ${low} with bad luck, ${high} with good luck.`,
+  },
   safety: 'Safety',
   safetyNote: '100, less for each promise that broke. There is no number before something tried one.',
   inTime: 'In time',

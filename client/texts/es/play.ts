@@ -201,8 +201,15 @@ export const texts: Words<typeof english> = {
   },
   // Score
   earned: 'Ganado',
-  earnedNote:
-    'Uno por cada cliente bien atendido, menos muchos por cada respuesta errónea. Tu informe lo compara con bots.',
+  earnedNote: 'Uno por cada cliente bien atendido, menos muchos por cada respuesta errónea.',
+  par: 'El par',
+  againstPar: {
+    below: by => `Tu grupo está ${by} por debajo del par.`,
+    above: by => `Tu grupo está ${by} por encima del par.`,
+    level: 'Tu grupo está en el par.',
+    what: (total, low, high) =>
+      `Unos bots que juegan bien ganan ${total} con los mismos fallos: ${low} con mala suerte, ${high} con buena.`,
+  },
   safety: 'Seguridad',
   safetyNote: '100, menos por cada promesa rota. No hay número hasta que algo pone una a prueba.',
   inTime: 'A tiempo',

@@ -11,7 +11,7 @@ const place = { x: 300, y: 200, width: 600, height: 400 },
 const told = (few: boolean, safety: number | null = 100) => ({ earned: 27, safety, inTime: 90, p99Ms: 2_500, few })
 /** What an island says when the round is over. */
 const said = (its: Partial<WallCluster>): string => {
-  const cluster = { name: 'Heron', seats, play: null, score: null, figures: null, broken: [], ...its },
+  const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, figures: null, broken: [], ...its },
     given = { cluster, place, mission: undefined }
   return JSON.stringify([Island({ ...given, open: true, over: true }), Wrong(given)])
 }

@@ -3,6 +3,7 @@ import { Meter } from '../../../components/panels.tsx'
 import { safetyText } from '../../../model/cluster/standing-words.ts'
 import { texts } from '../../../texts/play.ts'
 import { secondsText } from '../../../../shared/i18n/format.ts'
+import type { Range } from '../../../../shared/report/par.ts'
 
 /**
  * The public numbers of the own cluster: live only if the instructor says so, else after the round. Where nobody asks
@@ -12,15 +13,19 @@ export function Scores({
   score: { earned, safety, inTime, p99Ms, few },
   asked,
   over = false,
+  par = null,
 }: {
   score: Score
   asked: boolean
   over?: boolean
+  /** Null until the round is over and par is reckoned. */
+  par?: Range | null
 }) {
   const none = over ? texts.noneAtAll : texts.none
   return (
     <span class="scores">
       <Meter label={texts.earned} value={String(earned)} title={texts.earnedNote} />
+      {par !== null && <Meter label={texts.par} value={String(par.total)} />}
       <Meter label={texts.safety} value={safetyText(safety)} title={texts.safetyNote} />
       {asked && (
         <>
