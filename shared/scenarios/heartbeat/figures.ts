@@ -6,6 +6,7 @@ import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from '
 import type { Change, Watch } from './claims/watch.ts'
 import type { ClaimId } from './claims/index.ts'
 import { english } from './words/en.ts'
+import { rightBeliefs } from './right-beliefs.ts'
 
 /**
  * The quality of service of a failure detector (Chen, Toueg and Aguilera, 2002): how soon a crash is noticed, how often
@@ -15,12 +16,6 @@ import { english } from './words/en.ts'
 interface State {
   cluster: ClusterInfo
   watch: Watch
-  /** Since when each pair, observer first, is wrong in its belief; absent while it is right, or the observer down. */
-  wrong: { [pair: string]: SimMs }
-  /** By observer: how long its beliefs were wrong, of what is over; and how long it was up, to `lastMs`. */
-  wrongMs: { [observer: NodeId]: number }
-  upMs: { [observer: NodeId]: number }
-  lastMs: SimMs
   /** Crashes not noticed yet, by pair, since when. */
   unseen: { [pair: string]: SimMs }
   /** Those noticed, whose node is still down: a late beat may make its observer trust it again. */
@@ -46,10 +41,6 @@ interface State {
 const init = (cluster: ClusterInfo): State => ({
   cluster,
   watch: newWatch(),
-  wrong: {},
-  wrongMs: {},
-  upMs: {},
-  lastMs: 0,
   unseen: {},
   seen: {},
   detectedMs: 0,
@@ -67,31 +58,12 @@ const init = (cluster: ClusterInfo): State => ({
 const up = (state: State, node: NodeId): boolean => state.watch.crashed[node] === undefined
 const pairOf = (observer: NodeId, peer: NodeId): string => `${observer}>${peer}`
 
-const upMs = (state: State, node: NodeId, nowMs: SimMs): number =>
-  (state.upMs[node] ?? 0) + (up(state, node) ? nowMs - state.lastMs : 0)
-
-/** Time goes on: it counts for every observer that is up. */
-function pass(state: State, nowMs: SimMs): void {
-  for (const node of state.cluster.nodes) state.upMs[node] = upMs(state, node, nowMs)
-  state.lastMs = nowMs
-}
-
-/** Looks again at who is wrong about whom. */
+/** Looks again at whether every node that is up suspects the dead, and nobody else. */
 function judge(state: State, nowMs: SimMs): void {
-  for (const observer of state.cluster.nodes) {
-    for (const peer of state.cluster.nodes) {
-      if (peer === observer) continue
-      const pair = pairOf(observer, peer),
-        since = state.wrong[pair]
-      const wrong = up(state, observer) && (state.watch.suspects[observer]?.[peer] !== undefined) === up(state, peer)
-      if (wrong && since === undefined) state.wrong[pair] = nowMs
-      if (!wrong && since !== undefined) {
-        state.wrongMs[observer] = (state.wrongMs[observer] ?? 0) + nowMs - since
-        delete state.wrong[pair]
-      }
-    }
-  }
-  if (Object.keys(state.wrong).length === 0) {
+  const { nodes } = state.cluster,
+    isRight = (observer: NodeId): boolean =>
+      nodes.every(peer => (state.watch.suspects[observer]?.[peer] === undefined) === up(state, peer))
+  if (nodes.every(observer => !up(state, observer) || isRight(observer))) {
     if (state.calmMs !== null) state.agreedMs ??= Math.max(nowMs, state.calmMs)
   } else state.agreedMs = null
 }
@@ -185,7 +157,6 @@ function fold(raw: object, fact: Fact): void {
     fact.kind !== 'fault-ended'
   )
     return
-  pass(state, fact.atMs)
   switch (fact.kind) {
     case 'acted': {
       const change = foldActed(state.watch, fact)
@@ -260,29 +231,6 @@ const mistakeTime: Figure = {
   objective: null,
 }
 
-function rightPercent(state: State, observers: readonly NodeId[], nowMs: SimMs): number | null {
-  const { nodes } = state.cluster
-  let allMs = 0,
-    wrongMs = 0
-  for (const observer of observers) {
-    allMs += (nodes.length - 1) * upMs(state, observer, nowMs)
-    wrongMs += state.wrongMs[observer] ?? 0
-    for (const peer of nodes) wrongMs += nowMs - (state.wrong[pairOf(observer, peer)] ?? nowMs)
-  }
-  return allMs === 0 ? null : Math.floor((100 * (allMs - wrongMs)) / allMs)
-}
-
-/** Of all times and pairs of nodes, how many a question "is it alive?" would have been answered right. */
-const accuracy: Figure = {
-  title: english.figures.accuracy,
-  unit: 'percent',
-  init,
-  fold,
-  value: (raw, nowMs) => rightPercent(raw as State, (raw as State).cluster.nodes, nowMs),
-  valueAt: (raw, nowMs, node) => rightPercent(raw as State, [node], nowMs),
-  objective: { atLeast: 80 },
-}
-
 /**
  * Liveness: from the last heal until everybody believes right of everybody. Nothing to say while something is broken.
  */
@@ -305,6 +253,12 @@ const agreement: Figure = {
   ],
 }
 
-export const figures = { detection, mistakes, 'mistake-time': mistakeTime, accuracy, agreement } as const satisfies {
+export const figures = {
+  detection,
+  mistakes,
+  'mistake-time': mistakeTime,
+  accuracy: rightBeliefs,
+  agreement,
+} as const satisfies {
   [id: string]: Figure
 }

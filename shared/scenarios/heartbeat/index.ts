@@ -21,7 +21,7 @@ const base: Omit<
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'heartbeat',
-  version: 5,
+  version: 6,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
   speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),

@@ -27,12 +27,10 @@ const folds = joined<State>(
       if (change?.now !== 'suspected' || isBelated(state.work, fact)) return
       const heard = state.watch.news[change.observer]?.[change.peer],
         { earnedMs = 0, beatIntervalMs = 0 } = cluster.timings,
-        set = state.watch.interval[change.peer],
-        least = earnedMs + (set?.ms ?? beatIntervalMs) - beatIntervalMs
+        intervalMs = state.watch.intervalMs[change.peer] ?? beatIntervalMs,
+        least = earnedMs - Math.max(0, beatIntervalMs - intervalMs)
       if (heard !== undefined && fact.atMs - heard.atMs < least) {
-        // That a peer beats more seldom is part of what makes it too soon.
-        const seldom = set !== undefined && set.ms > beatIntervalMs ? [set.fact] : []
-        judge.breach(`${change.observer} ${change.peer} ${fact.n}`, inOrder(...seldom, heard.fact, fact.n), {
+        judge.breach(`${change.observer} ${change.peer} ${fact.n}`, inOrder(heard.fact, fact.n), {
           node: change.observer,
           peer: change.peer,
           afterMs: fact.atMs - heard.atMs,
@@ -70,8 +68,9 @@ const suspicionsTry = trials<State>({
 })
 
 /**
- * Nobody is suspected so soon after a new beat of theirs arrived that a usual gap could explain it; who beats more
- * seldom has longer ones. Clocks run true here, so the observer's own time is the true one. A student whose node stood
+ * Nobody is suspected so soon after a new beat of theirs arrived that a usual gap could explain it. A peer that beats
+ * more often has shorter gaps. A peer that beats more seldom binds nobody to wait longer: no message tells of it.
+ * Clocks run true here, so the observer's own time is the true one. A student whose node stood
  * still or was slow decided by what it could see, which was silence: such a click is not judged. Constant time a fact.
  */
 export const suspicionEarned: Claim<State> = {

@@ -15,7 +15,7 @@ export interface Watch {
   /** The same of the last one that said anything new, and its number. */
   news: { [observer: NodeId]: { [peer: NodeId]: Mark & { beat: number } } }
   /** How often each beats, where somebody has set it. */
-  interval: { [node: NodeId]: { ms: SimMs; fact: FactNo } }
+  intervalMs: { [node: NodeId]: SimMs }
   crashed: { [node: NodeId]: Mark }
   /** By node: the sender of each letter that may still be answered. */
   senders: { [node: NodeId]: { [letter: string]: NodeId } }
@@ -29,7 +29,7 @@ export const newWatch = (): Watch => ({
   suspects: {},
   heard: {},
   news: {},
-  interval: {},
+  intervalMs: {},
   crashed: {},
   senders: {},
 })
@@ -45,7 +45,7 @@ export function foldActed(watch: Watch, fact: FactOf<'acted'>): Change {
     suspects[action.peer] = { atMs: fact.atMs, fact: fact.n }
     return { observer: fact.node, peer: action.peer, now: 'suspected' }
   }
-  if (action.kind === 'set-interval') watch.interval[fact.node] = { ms: action.intervalMs, fact: fact.n }
+  if (action.kind === 'set-interval') watch.intervalMs[fact.node] = action.intervalMs
   if (action.kind !== 'trust') return null
   const peer = watch.senders[fact.node]?.[action.letter] ?? ''
   if (suspects[peer] === undefined) return null

@@ -54,9 +54,9 @@ const lesson: Lesson = {
     },
     {
       atMs: 130_000,
-      say: 'Pause one node for 45 seconds. It will not know.',
+      say: 'Pause one node for 45 seconds. A real process may wake, look at its timers first, and suspect everybody.',
       does: 'pause',
-      ask: 'The paused node wakes, and looks at its letters before its timers. Whom does it suspect?',
+      ask: 'Our node wakes, and looks at its letters before its timers. Whom does it suspect?',
       answers: ['Nobody who beats', 'Everybody', 'Only who crashed', 'It cannot know'],
     },
     {
@@ -95,7 +95,7 @@ const lesson: Lesson = {
     suspect: 'To believe that a node is dead. It may be taken back.',
     completeness: 'In the end every node that lives suspects every node that crashed, for good.',
     accuracy: 'Nodes that live are not suspected, or not for long.',
-    'detection time': 'From a crash to the moment when it is suspected.',
+    'detection time': 'From a crash to the moment when the node is suspected for good.',
     'one-way link': 'A link that carries messages in one direction only.',
   },
 }

@@ -47,9 +47,9 @@ export const spanish: HeartbeatWords = {
       },
       {
         atMs: 130_000,
-        say: 'Pausa un nodo 45 segundos. No lo sabrá.',
+        say: 'Pausa un nodo 45 segundos. Un proceso real puede despertar, mirar antes sus relojes y sospechar de todos.',
         does: 'pause',
-        ask: 'El nodo en pausa despierta, y mira sus cartas antes que sus relojes. ¿De quién sospecha?',
+        ask: 'Nuestro nodo despierta, y mira sus cartas antes que sus relojes. ¿De quién sospecha?',
         answers: ['De nadie que lata', 'De todos', 'Solo de quien cayó', 'No puede saberlo'],
       },
       {
@@ -88,7 +88,7 @@ export const spanish: HeartbeatWords = {
       sospechar: 'Creer que un nodo está muerto. Se puede retirar.',
       completitud: 'Al final todo nodo vivo sospecha para siempre de todo nodo caído.',
       acierto: 'De los nodos vivos no se sospecha, o no por mucho tiempo.',
-      'tiempo de detección': 'Desde una caída hasta que se sospecha.',
+      'tiempo de detección': 'Desde una caída hasta que se sospecha para siempre.',
       'enlace de un sentido': 'Un enlace que lleva mensajes en una sola dirección.',
     },
   },

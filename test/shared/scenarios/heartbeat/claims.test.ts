@@ -186,7 +186,7 @@ describe('suspicion-earned', () => {
     expect(one.verdicts).toEqual([])
   })
 
-  test('who beats more often may be suspected sooner, who beats more seldom later, which the witness says', () => {
+  test('a peer that beats more often may be suspected sooner; that one beats more seldom nobody can know', () => {
     const beatsEvery = (intervalMs: number) => ({ kind: 'set-interval', intervalMs }) as { kind: 'set-interval' }
     const often = court('suspicion-earned')
     often.does(1_000, 'B', beatsEvery(2_000))
@@ -194,10 +194,10 @@ describe('suspicion-earned', () => {
     often.does(17_000, 'A', suspect('B'))
     expect(often.verdicts).toEqual([])
     const seldom = court('suspicion-earned')
-    const set = seldom.does(1_000, 'B', beatsEvery(12_000)),
-      heard = seldom.hears(9_000, 'A', 'B', beat()),
-      doubt = seldom.does(26_999, 'A', suspect('B'))
-    expect(seldom.verdicts.map(({ witness }) => witness)).toEqual([[set, heard, doubt]])
+    seldom.does(1_000, 'B', beatsEvery(12_000))
+    seldom.hears(9_000, 'A', 'B', beat())
+    seldom.does(21_000, 'A', suspect('B'))
+    expect(seldom.verdicts).toEqual([])
   })
 
   test('holds at 12 s, for whom nobody heard, for what is suspected already, and after a crash of the observer', () => {
