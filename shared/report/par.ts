@@ -8,6 +8,7 @@ import type { Origin } from '../fork/run.ts'
 import { nearestRank } from './watch.ts'
 import { leadersAtFaults, withSwapped } from '../fork/same-aim.ts'
 import { watchLeaders } from '../chaos/leaders.ts'
+import { clusterOf, createWorld } from '../sim/create.ts'
 
 /**
  * Par: what a cluster earns in which bots play well, from the first moment on, under the same faults at the same times.
@@ -31,11 +32,19 @@ export interface Par extends Range {
   seats: readonly Range[]
 }
 
+/** Where bots begin. To play well is also to put numbers right with which nobody can, such as R = W = 1. */
+function startOfPar(origin: Origin): Origin {
+  const { scenario, header } = origin
+  return scenario.isSafeWith?.(clusterOf(scenario, header)) === false
+    ? { ...origin, ready: createWorld(scenario, header.seed, { ...header.settings, chosen: {} }) }
+    : broughtTo(origin, 0)
+}
+
 /** What round `n` earned, from 1. `origin`: the beginning of the round. */
 export function parRounds(origin: Origin): (n: number) => Earned {
   const { nodes, seed } = origin.header,
     led = leadersAtFaults(origin.scenario, origin.facts ?? []),
-    near = { ...broughtTo(origin, 0), facts: null },
+    near = { ...startOfPar(origin), facts: null },
     plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, belief: null })) }
   return n => {
     const earned = watchEarned(origin.scenario, origin.header),

@@ -82,6 +82,7 @@ const base: Omit<
   },
   history,
   outcome: reply => (reply.kind !== 'failed' ? 'served' : reply.sure ? 'refused' : 'unknown'),
+  isSafeWith: cluster => quorumOf(cluster).read + quorumOf(cluster).write > cluster.nodes.length,
   pay: { wrongCosts: 100 },
   claims,
   figures,

@@ -16,10 +16,11 @@ const progress = (one: Coordination, { kind, read, write }: Operation, say: Say)
 
 function view(self: Self, say: Say): StudentView {
   const { read, write } = quorumOf(self),
+    { epoch = 1 } = self.timings,
     all = under(self)
   const copies: Panel = {
     kind: 'table',
-    title: say.copies.title,
+    title: epoch === 1 ? say.copies.title : say.newKeys(epoch),
     head: [say.copies.key, say.copies.value, say.copies.version],
     empty: say.copies.none,
     rows: keysOf(self).map(key => {

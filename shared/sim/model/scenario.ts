@@ -259,6 +259,8 @@ export interface Scenario<S extends Shape = Shape> {
   usualLevel?: Level
   /** Numbers that the whole cluster shares, by the names that they have among the timings. */
   choices?: { readonly [name: string]: Choice }
+  /** Whether good rules keep the claims with the numbers that were chosen; absent where they do with any. */
+  isSafeWith?(cluster: ClusterInfo): boolean
   /** Simulation speed at the start of a round of this level. */
   speed(level: Level): number
   latency: LatencyShape

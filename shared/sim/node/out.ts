@@ -23,7 +23,8 @@ function choose(run: Run, seat: number, values: { readonly [name: string]: numbe
   // Before anybody has asked for anything there is nothing to be set apart from.
   const epoch = (before['epoch'] ?? 1) + (world.customers.some(({ n }) => n > 0) ? 1 : 0),
     timings = { ...before, ...values, epoch },
-    by = run.ids[seat] as string
+    by = run.ids[seat] as string,
+    decision = nodeAt(run, seat).lastFact
   for (const node of world.nodes) {
     node.self.timings = timings
     if (node.up && node.pausedAtMs === null)
@@ -35,7 +36,7 @@ function choose(run: Run, seat: number, values: { readonly [name: string]: numbe
         by,
         values,
         before: since(node),
-        because: [],
+        because: node.self.id === by ? [] : [decision],
       })
   }
 }

@@ -23,9 +23,9 @@ const lesson: Lesson = {
       { strong: 'A higher term wins.', rest: 'Take it over, and follow.' },
       { strong: 'Lead with a majority,', rest: 'your own vote included.' },
       {
-        strong: 'Only a leader under lease stamps.',
+        strong: 'Stamp only as leader with a lease:',
         rest: time =>
-          `A majority must have answered a heartbeat that it sent in the last ${time('leaseMs')}. Everyone else redirects.`,
+          `a majority, you included, answered a heartbeat that you sent in the last ${time('leaseMs')}. If not, redirect.`,
       },
       { strong: 'Silence has three causes:', rest: 'dead, slow, or cut off. You cannot tell which.' },
     ],
@@ -219,7 +219,7 @@ export const english = {
   facts,
   figures: {
     leaderless: 'Without a leader',
-    recovery: 'Until a leader is back',
+    recovery: 'Last heal to leader',
     'split-votes': 'Split votes',
     'two-believe': 'Two believe they lead',
   },

@@ -14,9 +14,9 @@ export const spanish: ElectionWords = {
         { strong: 'El mandato mayor gana.', rest: 'Adóptalo, y sigue.' },
         { strong: 'Manda con una mayoría,', rest: 'tu propio voto incluido.' },
         {
-          strong: 'Solo sella un líder con permiso.',
+          strong: 'Sella solo como líder con permiso:',
           rest: time =>
-            `Una mayoría tiene que haber respondido a un latido que envió en los últimos ${time('leaseMs')}. Los demás redirigen.`,
+            `una mayoría, contigo, respondió a un latido que enviaste en los últimos ${time('leaseMs')}. Si no, redirige.`,
         },
         { strong: 'El silencio tiene tres causas:', rest: 'muerto, lento o aislado. No puedes saber cuál.' },
       ],
@@ -206,7 +206,7 @@ export const spanish: ElectionWords = {
   facts,
   figures: {
     leaderless: 'Sin líder',
-    recovery: 'Hasta que vuelve un líder',
+    recovery: 'De la última cura al líder',
     'split-votes': 'Votos divididos',
     'two-believe': 'Dos creen que mandan',
   },

@@ -59,8 +59,8 @@ const lesson: Lesson = {
     },
     {
       atMs: 240_000,
-      say: 'The trade with five copies: how many seconds half of the answers take, and 99% of them. Which customers would you rather keep waiting?',
-      table: { head: ['R, W', 'read p50', 'p99', 'write p50', 'p99'], rows: TRADE },
+      say: 'Seconds for half of the answers, and for 99%. R 1 is slow: a read must know that W copies have it. With a 5, one dead node stops the store.',
+      table: { head: ['R, W', 'read 50%', '99%', 'write 50%', '99%'], rows: TRADE },
     },
   ],
   questions: [
@@ -110,6 +110,7 @@ const screen = {
   of: (count: number, all: number): string => `${count} of ${all}`,
   overlap: 'overlap',
   noOverlap: 'do not overlap',
+  newKeys: (epoch: number): string => `R or W was changed: epoch ${epoch}, new keys`,
   copies: { title: 'Your copies', key: 'Key', value: 'Value', version: 'Version', none: 'None yet.' },
   open: { title: 'Under way', what: 'Request', state: 'So far', none: 'You coordinate nothing now.' },
   command: (operation: Operation): string =>
@@ -163,7 +164,7 @@ const keys = {
   setQuorum: 'Set R and W',
   read: 'R, copies to read',
   write: 'W, copies to write',
-  nowQuorum: (read: number, write: number): string => `now ${read} and ${write}`,
+  nowQuorum: (read: number, write: number): string => `for all; now ${read} and ${write}`,
   tooFewAnswers: (count: number, wanted: number): string =>
     `Only ${count} of ${wanted} copies have answered: a newer one may exist. Press again to go on anyway.`,
   tooFewStored: (count: number, wanted: number): string =>

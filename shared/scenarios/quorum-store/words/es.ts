@@ -50,8 +50,8 @@ export const spanish: QuorumWords = {
       },
       {
         atMs: 240_000,
-        say: 'El trueque con cinco copias: cuántos segundos tarda la mitad de las respuestas, y cuántos el 99 %. ¿A qué clientes harías esperar antes?',
-        table: { head: ['R, W', 'leer p50', 'p99', 'escribir p50', 'p99'], rows: TRADE },
+        say: 'Segundos para la mitad y para el 99 %. R 1 es lento: una lectura debe saber que W copias lo tienen. Con un 5, un nodo caído lo para todo.',
+        table: { head: ['R, W', 'leer 50%', '99%', 'escribir 50%', '99%'], rows: TRADE },
       },
     ],
     questions: [
@@ -95,6 +95,7 @@ export const spanish: QuorumWords = {
     of: (count, all) => `${count} de ${all}`,
     overlap: 'se cruzan',
     noOverlap: 'no se cruzan',
+    newKeys: epoch => `Cambió R o W: época ${epoch}, claves nuevas`,
     copies: { title: 'Tus copias', key: 'Clave', value: 'Valor', version: 'Versión', none: 'Aún ninguna.' },
     open: { title: 'En curso', what: 'Petición', state: 'Hasta ahora', none: 'Ahora no coordinas nada.' },
     command: operation =>
@@ -146,7 +147,7 @@ export const spanish: QuorumWords = {
     setQuorum: 'Fijar R y W',
     read: 'R, copias para leer',
     write: 'W, copias para escribir',
-    nowQuorum: (read, write) => `ahora ${read} y ${write}`,
+    nowQuorum: (read, write) => `para todos; ahora ${read} y ${write}`,
     tooFewAnswers: (count, wanted) =>
       `Solo respondieron ${count} de ${wanted} copias: puede haber una más nueva. Pulsa otra vez para seguir igualmente.`,
     tooFewStored: (count, wanted) =>
