@@ -113,7 +113,7 @@ export function startSolo(choice: SoloChoice): Solo {
     hidden,
     over,
     breaches,
-    score: () => publicScoreOf(score, earned.result(own.link.sim.world.nowMs).total, trials.isSafetyTried()),
+    score: () => publicScoreOf(score, earned.result(own.link.sim.world.nowMs), trials.isSafetyTried()),
     quality: () => toldAt(watch, SEAT),
     recording: () => recordInputs(mission, seed, settings, own.link.inputs, texts.cluster),
   }

@@ -190,13 +190,14 @@ export class ClassSession implements Commandable {
     }
     const { id, token, gaveWay } = listed
     if (gaveWay !== null) this.dismiss(gaveWay, 'gaveWay')
-    await this.#seatStudent(id, page, token)
+    await this.#seatStudent(id, page, token, true)
     return { role: 'student', id }
   }
 
-  async #seatStudent(id: string, page: Page, token: string): Promise<void> {
+  async #seatStudent(id: string, page: Page, token: string, isNewcomer = false): Promise<void> {
+    const hadSeat = seatOf(this.record, id) !== null
     // Refused when every seat is taken: then there is none in this round, and the page is told so by hearing of none.
-    if (seatOf(this.record, id) === null && this.record.clusters.length > 0)
+    if (!hadSeat && this.record.clusters.length > 0)
       await this.recordStore.change(record => takeSeat(record, id, this.absent))
     this.connections.enter({ role: 'student', id }, page)
     this.newcomers.enter(id)
@@ -206,7 +207,7 @@ export class ClassSession implements Commandable {
     this.scores.tellAnew(id)
     this.#rounds.tellRecordings()
     this.changed()
-    this.seats.enter(id)
+    this.seats.enter(id, isNewcomer || !hadSeat)
   }
 
   /** A page is gone. If a newer one has its place, nothing happens. */

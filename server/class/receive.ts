@@ -33,7 +33,8 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
       const { seq } = message.body
       if (who.role !== 'student') return page.send('nack', { seq, reason: 'Only a student has a node to act on.' })
       session.idle.acted(who.id)
-      return answer(page, seq, () => session.seats.takeBack(who.id).then(() => null))
+      session.seats.takeBack(who.id)
+      return answer(page, seq, () => Promise.resolve(null))
     }
     case 'look': {
       const { cluster, seat } = message.body,
@@ -70,7 +71,7 @@ async function act(
   action: Extract<FromPage, { type: 'act' }>['body']['action'],
 ): Promise<string | Refused | null> {
   session.idle.acted(id)
-  await session.seats.takeBack(id)
+  session.seats.takeBack(id)
   // From here to the log nothing waits: of two copies of one action the second must find the first.
   const author = authorOf(id)
   const before = session.log.sent(author, seq)

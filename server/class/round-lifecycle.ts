@@ -68,6 +68,7 @@ export class RoundLifecycle {
     this.current?.dispose()
     // Who let a bot play in the last round plays this one.
     this.#class.seats.standIns.clear()
+    this.#class.idle.clear()
     const scenario = scenarios[setUp.scenario]
     this.current = new Round(
       logged,

@@ -81,7 +81,7 @@ class Tally {
 
   score(): Score {
     this.#take()
-    return publicScoreOf(this.#score, this.#earned.result(this.#cluster.nowMs).total, this.#trials.isSafetyTried())
+    return publicScoreOf(this.#score, this.#earned.result(this.#cluster.nowMs), this.#trials.isSafetyTried())
   }
 
   /** How the decisions at a seat were; null where no student ever sat. */

@@ -1,4 +1,4 @@
-import type { PlayedBy, SimMs } from '../../shared/sim/model/types.ts'
+import type { PlayedBy, SeatReason, SimMs } from '../../shared/sim/model/types.ts'
 import { actionOf } from '../../shared/seat/action.ts'
 import type { SentAction } from '../../shared/seat/action.ts'
 import { NotStored } from './class-log.ts'
@@ -167,10 +167,14 @@ export class Round {
   }
 
   /** A seat changes hands. Nothing happens if it is in those hands. */
-  async hand(cluster: number, seat: number, playedBy: PlayedBy): Promise<void> {
+  async hand(cluster: number, seat: number, playedBy: PlayedBy, reason?: SeatReason): Promise<void> {
     const one = this.clusters[cluster]
     if (one !== undefined && !one.ended) {
-      await this.enter([one], atMs => ({ kind: 'seat', atMs, seat, playedBy }), null)
+      await this.enter(
+        [one],
+        atMs => ({ kind: 'seat', atMs, seat, playedBy, ...(reason === undefined ? {} : { reason }) }),
+        null,
+      )
       this.#ports.handed(cluster, seat, playedBy)
     }
   }

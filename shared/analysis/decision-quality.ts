@@ -139,6 +139,8 @@ export function watchQuality(scenario: Scenario, simOf: () => Simulation): Quali
   return {
     take(fact) {
       const sim = simOf()
+      // A latecomer does not answer for the student who had the seat before.
+      if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') seats[sim.ids.indexOf(fact.node)] = newSeat()
       for (const [at, node] of sim.world.nodes.entries()) {
         const seat = (seats[at] ??= newSeat())
         if (isPlayed(node)) seat.isHeld = true

@@ -5,24 +5,20 @@ import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/t
 import { figureFold } from './figures.ts'
 import { serves } from './score.ts'
 import { nodeIds } from '../sim/create.ts'
+import type { EarnedSum } from './public-figures.ts'
 
 /**
  * What a cluster earned: one number that neither silence nor gambling wins. Each customer who was served right in time
  * is worth one, and a wrong answer costs as many as the mission says. Where nobody asks for anything, the mission names
- * a figure of its own that is paid instead.
+ * a figure of its own that is paid instead. What bots earn in the place of idle students is not the cluster's: it
+ * forfeits the share of its seats' time in which they did.
  */
 
 /** Answers remembered, by which a breach can say that one was wrong. */
 const ANSWERS_KEPT = 64
 
-export interface Earned {
-  /** Customers served, those with wrong answers left out; or what the mission's own figure pays. */
-  right: number
-  /** Wrong answers, and severe breaches that are about no answer. */
-  wrong: number
-  /** What each wrong one cost. */
-  wrongCosts: number
-  /** `right`, less that. */
+export interface Earned extends EarnedSum {
+  /** `right`, less what wrong answers cost and what was forfeited. */
   total: number
   /** The same of each seat. They need not add up: a breach that is about no answer may be nobody's alone. */
   seats: readonly number[]
@@ -38,6 +34,21 @@ export interface EarnedWatch {
 export const wrongCostsIn = (mission: Pick<Scenario, 'pay'>, { chosen }: Pick<Settings, 'chosen'>): number =>
   chosen?.[WRONG_COSTS] ?? mission.pay.wrongCosts
 
+interface Seat {
+  right: number
+  wrong: number
+  /** How long a bot stood in for its idle student, of what is over; and since when one does now. */
+  idleMs: number
+  idleSinceMs: SimMs | null
+}
+const newSeat = (): Seat => ({ right: 0, wrong: 0, idleMs: 0, idleSinceMs: null })
+const idleMsOf = ({ idleMs, idleSinceMs }: Seat, nowMs: SimMs): number => idleMs + nowMs - (idleSinceMs ?? nowMs)
+
+function forfeitedBy(seats: readonly Seat[], right: number, nowMs: SimMs): number {
+  const idleMs = seats.reduce((sum, seat) => sum + idleMsOf(seat, nowMs), 0)
+  return idleMs <= 0 ? 0 : Math.round((right * idleMs) / (seats.length * nowMs))
+}
+
 /** Watches a round from its beginning. */
 export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
   const wrongCosts = wrongCostsIn(mission, round.settings),
@@ -46,7 +57,7 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
     own = id === undefined || figure === undefined ? null : figureFold(mission, id, figure, round)
   const answers: { fact: FactNo; node: NodeId; isWrong: boolean }[] = [],
     cluster = { right: 0, wrong: 0 },
-    seats = new Map(nodeIds(round.settings.nodes).map(node => [node, { right: 0, wrong: 0 }]))
+    seats = new Map(nodeIds(round.settings.nodes).map(node => [node, newSeat()]))
   const count = (what: 'right' | 'wrong', by: number, node: NodeId | undefined): void => {
     cluster[what] += by
     const seat = node === undefined ? undefined : seats.get(node)
@@ -55,6 +66,11 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
   return {
     take(fact) {
       own?.figure.fold(own.state, fact)
+      if (fact.kind === 'seat-changed') {
+        const seat = seats.get(fact.node) ?? newSeat()
+        seat.idleMs = idleMsOf(seat, fact.atMs)
+        seat.idleSinceMs = fact.reason === 'idle' ? fact.atMs : null
+      }
       if (fact.kind === 'replied' && serves(mission, fact)) {
         count('right', 1, fact.node)
         answers.push({ fact: fact.n, node: fact.node, isWrong: false })
@@ -72,15 +88,18 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
     },
     result(nowMs) {
       const right = own?.figure.value(own.state, nowMs) ?? cluster.right,
+        forfeited = forfeitedBy([...seats.values()], right, nowMs),
         { wrong } = cluster
       return {
         right,
         wrong,
         wrongCosts,
-        total: right - wrongCosts * wrong,
-        seats: [...seats].map(
-          ([node, seat]) => (own?.figure.valueAt?.(own.state, nowMs, node) ?? seat.right) - wrongCosts * seat.wrong,
-        ),
+        forfeited,
+        total: right - forfeited - wrongCosts * wrong,
+        seats: [...seats].map(([node, seat]) => {
+          const here = own?.figure.valueAt?.(own.state, nowMs, node) ?? seat.right
+          return here - forfeitedBy([seat], here, nowMs) - wrongCosts * seat.wrong
+        }),
       }
     },
   }

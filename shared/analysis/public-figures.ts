@@ -10,6 +10,8 @@ import type { Decision } from './judge-decision.ts'
  */
 export interface Score {
   earned: number
+  /** How that came about; absent where nothing was taken off. */
+  sum?: EarnedSum
   safety: number | null
   inTime: number | null
   p99Ms: SimMs | null
@@ -27,3 +29,15 @@ export interface QualityTold {
 }
 
 export const MISSED_TOLD = 12
+
+/** What the result of a cluster is made of. */
+export interface EarnedSum {
+  /** Customers served, those with wrong answers left out; or what the mission's own figure pays. */
+  right: number
+  /** Wrong answers, and severe breaches that are about no answer. */
+  wrong: number
+  /** What each wrong one cost. */
+  wrongCosts: number
+  /** The part of `right` that goes to the bots that stood in for idle students. */
+  forfeited: number
+}

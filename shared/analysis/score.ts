@@ -4,7 +4,7 @@ import { closes, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
 import type { Need, Scenario } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
-import type { Score as PublicScore } from './public-figures.ts'
+import type { EarnedSum, Score as PublicScore } from './public-figures.ts'
 
 /**
  * The score of a cluster: safety, availability and latency, as one fold over its facts. Plain JSON state, and each fact
@@ -236,7 +236,18 @@ export function scoreOf(state: ScoreState, isTried: boolean): Score {
 }
 
 /** What of the score so far all may see, when they may. */
-export function publicScoreOf(state: ScoreState, earned: number, isTried: boolean): PublicScore {
+export function publicScoreOf(
+  state: ScoreState,
+  { total, right, wrong, wrongCosts, forfeited }: EarnedSum & { total: number },
+  isTried: boolean,
+): PublicScore {
   const { safety, inTime, p99Ms, served } = scoreOf(state, isTried)
-  return { earned, safety, inTime, p99Ms, few: served < P99_ANSWERS_LEAST }
+  return {
+    earned: total,
+    ...(total === right ? {} : { sum: { right, wrong, wrongCosts, forfeited } }),
+    safety,
+    inTime,
+    p99Ms,
+    few: served < P99_ANSWERS_LEAST,
+  }
 }

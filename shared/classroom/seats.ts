@@ -76,7 +76,7 @@ export function takeSeat(record: ClassRecord, student: string, absent = NOBODY):
   // Between rounds there is nothing to be late for: the next briefing makes room.
   return record.phase === 'debrief'
     ? yes(record)
-    : no('This class is full: every seat has its student. Ask your instructor.')
+    : no('This class is full: every seat has its student. Try again after this round.')
 }
 
 /** Gives a student another seat; whoever sits there takes theirs. */

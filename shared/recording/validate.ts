@@ -9,6 +9,7 @@ import { nodeIds, wrongSettings } from '../sim/create.ts'
 import { CAUGHT_HOW } from '../sim/model/inputs.ts'
 import { NODES_MAX, TIME_MS_MAX, TRAVEL_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
+import { SEAT_REASONS } from '../sim/model/types.ts'
 
 /**
  * The shapes of a recording from outside, checked once at the edge. Unknown fields are refused: a reader that ignores
@@ -101,6 +102,7 @@ const input = z.discriminatedUnion('kind', [
     atMs,
     seat,
     playedBy,
+    reason: z.enum(SEAT_REASONS).exactOptional(),
     belief: z.string().max(80).nullable().exactOptional(),
     leaves: z.array(shortText).max(LEAVES_MAX).exactOptional(),
   }),

@@ -34,6 +34,7 @@ export function classOf(reports: readonly Report[]): ClassFigures {
       right: sum(reports.map(({ figures }) => figures.earned.right)),
       wrong: sum(reports.map(({ figures }) => figures.earned.wrong)),
       wrongCosts: reports[0]?.figures.earned.wrongCosts ?? 0,
+      forfeited: sum(reports.map(({ figures }) => figures.earned.forfeited)),
       total: sum(reports.map(({ figures }) => figures.earned.total)),
       seats: reports.length === 1 ? (reports[0]?.figures.earned.seats ?? []) : [],
     },

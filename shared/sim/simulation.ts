@@ -239,7 +239,7 @@ function submit(run: Run, input: Input): void {
   }
 }
 
-function submitSeat(run: Run, { seat, playedBy, belief, leaves }: Extract<Input, { kind: 'seat' }>): void {
+function submitSeat(run: Run, { seat, playedBy, reason, belief, leaves }: Extract<Input, { kind: 'seat' }>): void {
   const { playedBy: before, belief: believed } = nodeAt(run, seat)
   if (before === playedBy && (belief === undefined || belief === believed) && leaves === undefined) return
   reoffer(run, seat, node => {
@@ -253,6 +253,7 @@ function submitSeat(run: Run, { seat, playedBy, belief, leaves }: Extract<Input,
       kind: 'seat-changed',
       node: node.self.id,
       playedBy,
+      ...(reason === undefined ? {} : { reason }),
       before: since(node),
       because: [],
     })

@@ -193,6 +193,8 @@ export interface IdleSeat {
   letters: number
   requests: number
   rule: string | null
+  /** Whether the node plays by its rules by now: then its student holds nobody up. */
+  isStoodIn: boolean
 }
 
 export interface CockpitCluster {

@@ -19,19 +19,19 @@ export type Need = {
   idle: readonly IdleSeat[]
 } & (
   | { kind: 'stuck'; forMs: SimMs }
-  | { kind: 'idle' }
+  | { kind: 'idle' | 'stood-in' }
   | { kind: 'leaders'; leaders: readonly NodeId[] }
   | { kind: 'breach'; breach: BreachSeen }
 )
 
-const ORDER: readonly Need['kind'][] = ['stuck', 'idle', 'leaders', 'breach']
+const ORDER: readonly Need['kind'][] = ['stuck', 'idle', 'leaders', 'breach', 'stood-in']
 const longest = (seats: readonly IdleSeat[]): number => Math.max(0, ...seats.map(({ forMs }) => forMs))
 const weightOf = (need: Need): number => (need.kind === 'stuck' ? need.forMs : longest(need.idle) + need.idle.length)
 
 /**
  * The clusters that need their instructor, first those where nothing goes on: nobody leads, then students who do
- * nothing. What broke comes last, since it is for the debrief. Each cluster once; none while all is well. `nowMs`: the
- * simulated time of a cluster.
+ * nothing. What broke comes after, since it is for the debrief. Each cluster once; none while all is well. `nowMs`:
+ * the simulated time of a cluster.
  */
 export function needsOf(
   scenario: Scenario,
@@ -46,10 +46,12 @@ export function needsOf(
       const atMs = nowMs(cluster),
         leaders = cluster.leaders(),
         forMs = atMs - cluster.leadersSinceMs,
+        here = idle.filter(one => one.cluster === cluster.cluster),
+        stoodIn = here.filter(one => one.isStoodIn),
         own = {
           cluster: cluster.cluster,
           name: cluster.name,
-          idle: idle.filter(one => one.cluster === cluster.cluster),
+          idle: here.filter(one => !one.isStoodIn),
         }
       if (cluster.ended) return []
       if (cluster.led && leaders.length === 0 && forMs >= (own.idle.length > 0 ? LASTS_MS : soonMs))
@@ -57,7 +59,9 @@ export function needsOf(
       if (own.idle.length > 1 || longest(own.idle) >= ALONE_IDLE_MS) return [{ ...own, kind: 'idle' }]
       if (leaders.length > 1 && forMs >= LASTS_MS) return [{ ...own, kind: 'leaders', leaders }]
       const breach = cluster.above.breaches.findLast(one => one.severity === 'severe' && one.atMs > atMs - NEWS_MS)
-      return breach === undefined ? [] : [{ ...own, kind: 'breach', breach }]
+      if (breach !== undefined) return [{ ...own, kind: 'breach', breach }]
+      // Bots keep this cluster going, but its students learn nothing.
+      return stoodIn.length > 1 ? [{ ...own, idle: stoodIn, kind: 'stood-in' }] : []
     })
     .toSorted(
       (a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind) || weightOf(b) - weightOf(a) || a.cluster - b.cluster,

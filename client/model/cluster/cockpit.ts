@@ -24,6 +24,7 @@ import type { Above, BreachSeen } from './observer.ts'
 import { cockpitClock } from './cockpit-clock.ts'
 import type { CockpitClock } from './cockpit-clock.ts'
 import { isAsked } from './has-clients.ts'
+import type { Earned } from '../../../shared/analysis/earned.ts'
 
 /** Packets older than this are forgotten: the cockpit looks only at now. */
 const packetsKeptMs = 60_000
@@ -82,7 +83,7 @@ export interface ClusterSeen {
   readonly marks: readonly SimMs[]
   score(): Score
   /** What it has earned by a time of the round. */
-  earned(nowMs: SimMs): number
+  earned(nowMs: SimMs): Earned
   lamps(nowMs: SimMs): Lamp[]
   figures(nowMs: SimMs): FigureSeen[]
   /** Latency, errors, queues and the like over the last minutes. */
@@ -260,7 +261,7 @@ function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wa
       return true
     },
     score: () => scoreOf(score, trials.isSafetyTried()),
-    earned: nowMs => earned.result(nowMs).total,
+    earned: nowMs => earned.result(nowMs),
     metrics: () => metricsOf(metrics, scenario),
     fact: n => {
       const found = recent[n % FACTS_KEPT]

@@ -1,6 +1,7 @@
 import type { Figure } from '../../../shared/sim/model/scenario.ts'
 import { texts } from '../../texts/common.ts'
 import { secondsText } from '../../../shared/i18n/format.ts'
+import type { EarnedSum } from '../../../shared/analysis/public-figures.ts'
 
 /** A figure in words: `12 s`, `3`, `40%`; `none` stands for nothing to say. */
 export function figureText({ unit, value }: { unit: Figure['unit']; value: number | null }, none: string): string {
@@ -23,3 +24,11 @@ export function offsetText(ms: number): string {
   const tenthsMs = Math.round(ms / 100) * 100
   return `${tenthsMs < 0 ? '−' : '+'}${secondsText(Math.abs(tenthsMs), 'tenths')}`
 }
+
+/** A result as its sum: `11 right − 20 for a mistake − 3 for idle time`. */
+export const sumText = ({ right, wrong, wrongCosts, forfeited }: EarnedSum): string =>
+  [
+    texts.sum.right(right),
+    ...(wrong === 0 ? [] : [texts.sum.wrong(wrong * wrongCosts, wrong)]),
+    ...(forfeited === 0 ? [] : [texts.sum.idle(forfeited)]),
+  ].join(' − ')

@@ -1,11 +1,14 @@
 import type { Range } from '../../../shared/report/par.ts'
 import { texts } from '../../texts/play.ts'
+import type { Score } from '../../../shared/analysis/public-figures.ts'
+import { sumText } from '../../model/cluster/figure-words.ts'
 
-/** What par is, and whether the difference from it is more than luck. Empty while par is being reckoned. */
-export function AgainstPar({ earned, par }: { earned: number; par: Range | null }) {
+/** How a result came about; once par is reckoned, whether the difference from it is more than luck. */
+export function AgainstPar({ score: { earned, sum }, par }: { score: Score; par: Range | null }) {
   const words = texts.againstPar
   return (
     <p class="against-par" aria-live="polite">
+      {sum !== undefined && `${sumText(sum)} = ${earned}. `}
       {par !== null && (
         <>
           <b>

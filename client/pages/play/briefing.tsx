@@ -9,6 +9,8 @@ import { Mates } from './mates.tsx'
 import { HowTo, Rules } from './round/rule-card.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked } from '../../model/cluster/has-clients.ts'
+import { texts as common } from '../../texts/common.ts'
+import { wrongCostsIn } from '../../../shared/analysis/earned.ts'
 
 /** The mission in sixty words, its rules, and how to hold the screen. */
 export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
@@ -31,6 +33,9 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
                 <Glossed text={mission.lesson.brief} glossary={mission.lesson.glossary} />
               </p>
             </Explained>
+          )}
+          {mission && (
+            <p class="quiet">{common.pays(isAsked(mission, lobby.clusterSize), wrongCostsIn(mission, lobby))}</p>
           )}
           {place !== null && (
             <div class="briefing-you">

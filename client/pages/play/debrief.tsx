@@ -54,7 +54,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                   over
                 />
               </p>
-              <AgainstPar earned={score.earned} par={par} />
+              <AgainstPar score={score} par={par} />
             </>
           )}
           {recording === null ? (

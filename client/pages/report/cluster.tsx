@@ -15,6 +15,7 @@ import type { Loaded } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
 import { LatencyStrip } from './strip.tsx'
 import { clockText } from '../../../shared/i18n/format.ts'
+import { texts as common } from '../../texts/common.ts'
 
 /** So many breaches are told; a round with more has few stories to tell, and the table has all. */
 const breachesMost = 60
@@ -113,12 +114,13 @@ export function Warnings({ report }: { report: Report }) {
 
 /** What the first of them is made of. */
 function HowEarned({ report, scenario, withPar }: { report: Report; scenario: Scenario; withPar: boolean }) {
-  const { right, wrong, wrongCosts } = report.figures.earned,
+  const { right, wrong, wrongCosts, forfeited } = report.figures.earned,
     { figure } = scenario.pay,
     paid = figure === undefined ? texts.paid.customers(right) : texts.paid.figure(scenario.figures[figure]?.title ?? '')
   return (
     <p class="quiet">
-      {texts.paid.how(paid, wrong, wrongCosts)} {withPar && texts.paid.par}
+      {texts.paid.how(paid, wrong, wrongCosts)} {forfeited > 0 && common.forfeited(forfeited)}{' '}
+      {withPar && texts.paid.par}
     </p>
   )
 }

@@ -110,7 +110,7 @@ export function After({
               )
             })}
           </ul>
-          <AgainstPar earned={solo.score().earned} par={par} />
+          <AgainstPar score={solo.score()} par={par} />
         </section>
         {quality !== null && seat !== null && (
           <Decisions told={quality} scenario={mission} level={solo.choice.level} selfAt={() => seat.self} />

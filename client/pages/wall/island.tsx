@@ -6,7 +6,7 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/wall.ts'
 import { meets } from '../../../shared/analysis/figures.ts'
 import { Icon } from '../../components/icon.tsx'
-import { figureText, objectiveText } from '../../model/cluster/figure-words.ts'
+import { figureText, objectiveText, sumText } from '../../model/cluster/figure-words.ts'
 import { isAsked } from '../../model/cluster/has-clients.ts'
 import { inSeconds } from '../../../shared/i18n/format.ts'
 import { hasRoom, howManyFit, lettersPx, rimOf, sizeIn } from './places.ts'
@@ -153,7 +153,8 @@ export function Island({
             <b>{play.inTime}%</b> <span>{texts.inTime}</span>
           </p>
         ))}
-      {over && whole && score?.p99Ms !== null && score !== null && (
+      {over && whole && score?.sum !== undefined && <p>{sumText(score.sum)}</p>}
+      {over && whole && score?.sum === undefined && score?.p99Ms !== null && score !== null && (
         <p>{(score.few ? texts.slowest : texts.p99)(inSeconds(score.p99Ms, 'tenths'))}</p>
       )}
       {play !== null && !over && play.last.length > 0 && (

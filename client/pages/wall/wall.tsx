@@ -196,6 +196,7 @@ function Islands({ view, link }: { view: WallView; link: WallLink }) {
         {over && <span>{asked ? texts.howEarned : texts.howEarnedAlone}</span>}
         {asked && !over && (
           <>
+            <span>{texts.lastTen}</span>
             <span>
               <Ticket outcome="answered" />
               {texts.answered}

@@ -23,7 +23,7 @@ export const texts = {
   stage: {
     truth: (cluster: string): string => `${cluster}, as it really is`,
     paused: 'All clusters stand still.',
-    keys: 'Space pauses. Digits, N and P choose a cluster. C cut, E see as, F ask, K mark, M catch a message, R students.',
+    keys: 'Space pauses. R students, M catch a message, F ask, C cut, E see as, K mark. Digits, N and P choose a cluster.',
     bot: 'bot',
     clock: (offset: string, bent: boolean): string => `clock ${offset}${bent ? ', bent' : ''}`,
     crashed: 'crashed',
@@ -58,6 +58,11 @@ export const texts = {
     hurry: 'Deliver it now',
     double: 'Send it twice',
     hold: 'Only hold it',
+    done: {
+      lose: 'The message is lost.',
+      hurry: 'The message arrives now.',
+      double: 'The message arrives now, and once more later.',
+    },
     none: 'No message is on its way that you could catch.',
   },
   eyes: {
@@ -85,6 +90,7 @@ export const texts = {
       `${cluster}, look right. ${count === 1 ? 'A customer waits' : `${count} customers wait`}.`,
     whoStands: (cluster: string): string => `${cluster}, who of you hears a leader?`,
     idleWho: (nodes: string, seconds: number): string => `${nodes}, for ${seconds} s. Go and see.`,
+    stoodIn: (nodes: string): string => `Bots play ${nodes}. Go and see.`,
     idleFor: (seconds: number, letters: number, requests: number): string =>
       [
         `idle for ${seconds} s`,
@@ -95,7 +101,7 @@ export const texts = {
   },
   tiles: {
     label: 'Clusters',
-    safety: 'Safety',
+    earned: (total: number): string => `earned ${total}`,
     breaches: (count: number): string => `${count} ${count === 1 ? 'breach' : 'breaches'}`,
     nobody: 'nobody leads',
     calm: 'nothing is broken',

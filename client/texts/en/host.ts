@@ -81,7 +81,7 @@ export const texts = {
     sameLuck: 'Same luck for all',
     sameLuckNote: 'One seed for all clusters, so that their replays can be compared.',
     numbers: 'Numbers of the round',
-    wrongCosts: 'A wrong answer costs',
+    wrongCosts: 'A severe mistake costs',
     wrongCostsNote: 'So many customers served right. With the usual price neither gambling nor refusing pays.',
     title: 'Next round',
     mission: 'Mission',

@@ -198,12 +198,12 @@ export const texts = {
   // A student who let things wait, or whose instructor gave the node to a bot
   standIn: {
     title: 'Your node plays by its rules.',
-    how: 'So your cluster goes on. Press any number to play it yourself.',
+    how: 'A bot earns nothing for you. Press any number to play it yourself.',
     button: 'Play it myself',
   },
   // Score
   earned: 'Earned',
-  earnedNote: 'One for each customer served right, less many for each wrong answer.',
+  earnedNote: 'One for each customer served right, less many for each severe mistake.',
   par: 'Par',
   againstPar: {
     below: (by: number): string => `Your cluster is ${by} below par.`,

@@ -56,6 +56,11 @@ export const texts: Words<typeof english> = {
     hurry: 'Entregarlo ya',
     double: 'Enviarlo dos veces',
     hold: 'Solo retenerlo',
+    done: {
+      lose: 'El mensaje se perdió.',
+      hurry: 'El mensaje llega ya.',
+      double: 'El mensaje llega ya, y otra vez más tarde.',
+    },
     none: 'No hay ningún mensaje en camino que puedas atrapar.',
   },
   eyes: {
@@ -81,6 +86,7 @@ export const texts: Words<typeof english> = {
       `${cluster}, mirad a la derecha. ${count === 1 ? 'Espera un cliente' : `Esperan ${count} clientes`}.`,
     whoStands: cluster => `${cluster}, ¿quién oye a un líder?`,
     idleWho: (nodes, seconds) => `${nodes}, desde hace ${seconds} s. Ve a ver.`,
+    stoodIn: nodes => `Juegan bots en ${nodes}. Ve a ver.`,
     idleFor: (seconds, letters, requests) =>
       [
         `sin hacer nada ${seconds} s`,
@@ -91,7 +97,7 @@ export const texts: Words<typeof english> = {
   },
   tiles: {
     label: 'Grupos',
-    safety: 'Seguridad',
+    earned: total => `gana ${total}`,
     breaches: count => plural(count, 'ruptura', 'rupturas'),
     nobody: 'no manda nadie',
     calm: 'nada está roto',

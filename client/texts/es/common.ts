@@ -6,8 +6,16 @@ const timesText = (times: number): string => (times === 1 ? 'una vez' : `${times
 export const texts: Words<typeof english> = {
   onDisk: 'en el disco',
   inMemory: 'en la memoria',
+  sum: {
+    right: right => `${right} bien`,
+    wrong: (cost, count) => `${cost} por ${count === 1 ? 'un error' : `${count} errores`}`,
+    idle: cost => `${cost} por inactividad`,
+  },
+  pays: (isAsked, costs) =>
+    `${isAsked ? 'Cada cliente bien atendido gana 1' : 'Las creencias acertadas ganan hasta 100'}. Un error grave cuesta ${costs}. No hacer nada no compensa.`,
+  forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos.`,
   committed: 'comprometido',
-  levels: { L0: 'L0 Todo', L1: 'L1 Mensajes', L2: 'L2 Decisiones', L3: 'L3 Números' },
+  levels: { L0: 'L0 A mano', L1: 'L1 Mensajes', L2: 'L2 Decisiones', L3: 'L3 Números' },
   lamp: {
     kept: times => `cumplida ${timesText(times)}`,
     broken: times => `rota ${timesText(times)}`,

@@ -79,7 +79,7 @@ export const texts: Words<typeof english> = {
   },
   setup: {
     numbers: 'Números de la ronda',
-    wrongCosts: 'Una respuesta falsa cuesta',
+    wrongCosts: 'Un error grave cuesta',
     wrongCostsNote: 'Tantos clientes bien atendidos. Con el precio habitual no compensa ni arriesgar ni negarse.',
     sameLuck: 'Misma suerte',
     sameLuckNote: 'Una sola semilla para todos los grupos, para poder comparar sus repeticiones.',

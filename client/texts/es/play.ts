@@ -196,12 +196,12 @@ export const texts: Words<typeof english> = {
   putAway: 'Quitar',
   standIn: {
     title: 'Tu nodo juega según sus reglas.',
-    how: 'Así tu grupo sigue. Pulsa cualquier número para jugarlo tú.',
+    how: 'Un bot no gana nada por ti. Pulsa cualquier número para jugarlo tú.',
     button: 'Lo juego yo',
   },
   // Score
   earned: 'Ganado',
-  earnedNote: 'Uno por cada cliente bien atendido, menos muchos por cada respuesta errónea.',
+  earnedNote: 'Uno por cada cliente bien atendido, menos muchos por cada error grave.',
   par: 'El par',
   againstPar: {
     below: by => `Tu grupo está ${by} por debajo del par.`,

@@ -34,8 +34,8 @@ export const sentences: Sayings = {
   // At the door
   'This class has ended.': 'Esta clase ha acabado.',
   'This class is full.': 'Esta clase está llena.',
-  'This class is full: every seat has its student. Ask your instructor.':
-    'Esta clase está llena: cada puesto tiene su estudiante. Pregunta a quien dirige.',
+  'This class is full: every seat has its student. Try again after this round.':
+    'Esta clase está llena: cada puesto tiene su estudiante. Prueba otra vez tras esta ronda.',
   'Your seat is not known here any more. Join again with your name.':
     'Aquí ya no se conoce tu puesto. Entra otra vez con tu nombre.',
   'This code has no class.': 'Este código no tiene clase.',
@@ -44,6 +44,7 @@ export const sentences: Sayings = {
     'De esta red llegaron demasiados códigos falsos. Espera cinco minutos.',
   'Too many classes were opened from here. Try again in five minutes.':
     'Desde aquí se abrieron demasiadas clases. Inténtalo en cinco minutos.',
+  'A latecomer now plays node {0} of {1}.': 'Alguien llegó tarde y ahora juega el nodo {0} de {1}.',
   'This server has {0} classes open and takes no more. Close one.':
     'Este servidor tiene {0} clases abiertas y no acepta más. Cierra una.',
   'No free class code was found. Try again.': 'No se encontró ningún código libre. Inténtalo otra vez.',

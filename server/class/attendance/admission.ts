@@ -77,6 +77,6 @@ export function admits(record: ClassRecord, hostSecretHash: string, options: Joi
   const name = cleanName(options.name.trim() === '' ? proposeName(randomInt(2 ** 32)) : options.name)
   if (!name.ok) return no(REFUSED.malformed, name.reason)
   if ((record.students.length >= STUDENTS_MAX || !hasSeat(record, inside.absent)) && !inside.makesRoom())
-    return no(REFUSED.full, 'This class is full: every seat has its student. Ask your instructor.')
+    return no(REFUSED.full, 'This class is full: every seat has its student. Try again after this round.')
   return { ok: true, who: { role: 'newcomer', name: name.name } }
 }

@@ -83,6 +83,11 @@ export class Connections {
     )
   }
 
+  /** Whether a student is gone, and still waited for. */
+  isExpected(student: string): boolean {
+    return this.#awaited.has(student)
+  }
+
   /** Waits for nobody any more. */
   expectNobody(): void {
     for (const student of [...this.#awaited.keys()]) this.#expectNoMore(student)

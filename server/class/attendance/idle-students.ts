@@ -27,6 +27,8 @@ interface Idle {
   forMs: number
   waits: Waits
   calmMs: number
+  /** Whether the node plays by its rules by now. */
+  isStoodIn: boolean
 }
 const NOTHING: Waits = { letters: 0, requests: 0, rule: null }
 
@@ -67,22 +69,38 @@ export class IdleStudents {
     const { seats, record } = this.#context,
       node = cluster.sim.world.nodes[seat],
       before = this.#idle.get(student),
-      standIn = seats.standIns.get(student)
-    if (node === undefined || cluster.ended || standIn === 'wished') {
+      standIn = seats.standIns.get(student),
+      afterS = record.standInAfterS ?? STAND_IN_S_USUAL,
+      // A student who was given the node back begins anew.
+      isBack = standIn === undefined && before?.isStoodIn === true
+    if (node === undefined || cluster.ended || standIn === 'wished' || isBack) {
       this.#idle.delete(student)
+      return
+    }
+    if (standIn === 'idle') {
+      const forMs = Math.max(before?.forMs ?? 0, afterS * 1_000) + passedMs
+      this.#idle.set(student, { forMs, waits: NOTHING, calmMs: 0, isStoodIn: true })
+      if (afterS === 0) seats.takeBack(student)
       return
     }
     // Nobody can act at a node that stands still.
     if (node.pausedAtMs !== null) return
-    if (standIn === 'idle') {
-      if (before !== undefined) before.forMs += passedMs
-      return
-    }
     const waits = node.up ? waitsFor(cluster.scenario, node.level, cluster.sim.self(seat)) : NOTHING,
       forMs = (before?.forMs ?? 0) + (waits.rule === null ? 0 : passedMs),
-      afterS = record.standInAfterS ?? STAND_IN_S_USUAL
-    this.#idle.set(student, { forMs, waits, calmMs: waits.rule === null ? (before?.calmMs ?? 0) + passedMs : 0 })
-    if (afterS > 0 && forMs >= afterS * 1_000) seats.standIn(student)
+      isStoodIn = afterS > 0 && forMs >= afterS * 1_000
+    this.#idle.set(student, {
+      forMs,
+      waits,
+      calmMs: waits.rule === null ? (before?.calmMs ?? 0) + passedMs : 0,
+      isStoodIn,
+    })
+    if (isStoodIn) seats.standIn(student)
+  }
+
+  /** A round begins: nobody has let anything wait in it. */
+  clear(): void {
+    this.#idle.clear()
+    this.#tellIfNew()
   }
 
   /** A student has touched a key. */
@@ -92,11 +110,11 @@ export class IdleStudents {
 
   /** What an instructor's page is told. */
   get told(): ToClient['idle'] {
-    const seats = [...this.#idle].flatMap(([student, { forMs, waits, calmMs }]): IdleSeat[] => {
+    const seats = [...this.#idle].flatMap(([student, { forMs, waits, calmMs, isStoodIn }]): IdleSeat[] => {
       const at = seatOf(this.#context.record, student)
       return at === null || forMs < TOLD_FROM_MS || calmMs > STAYS_MS
         ? []
-        : [{ ...at, ...waits, forMs: Math.floor(forMs / TOLD_STEP_MS) * TOLD_STEP_MS }]
+        : [{ ...at, ...waits, isStoodIn, forMs: Math.floor(forMs / TOLD_STEP_MS) * TOLD_STEP_MS }]
     })
     return { seats }
   }

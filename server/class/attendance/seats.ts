@@ -1,8 +1,9 @@
 import { seatOf } from '../../../shared/classroom/seats.ts'
 import type { Place } from '../../../shared/classroom/seats.ts'
-import type { PlayedBy } from '../../../shared/sim/model/types.ts'
+import type { PlayedBy, SeatReason } from '../../../shared/sim/model/types.ts'
 import { NotStored } from '../../round/class-log.ts'
 import type { ClassContext } from '../context.ts'
+import { NODE_IDS } from '../../../shared/sim/model/types.ts'
 
 type Needs = Pick<ClassContext, 'record' | 'round' | 'connections' | 'isServed'>
 
@@ -32,20 +33,39 @@ export class Seats {
     return at === null || record.phase !== 'round' || round === null ? null : round.playedBy(at.cluster, at.seat)
   }
 
-  /** Students who are gone for so long that a bot plays their node. */
+  /** Students who are gone for so long that a bot plays their node. A page that reloads is still waited for. */
   get absent(): ReadonlySet<string> {
     const { record, round, connections } = this.#context,
       absent = new Set<string>()
     if (record.phase !== 'round' || round === null) return absent
     for (const [cluster, { seats }] of record.clusters.entries())
       for (const [seat, who] of seats.entries())
-        if (who !== null && !connections.students.has(who) && round.playedBy(cluster, seat) === 'bot') absent.add(who)
+        if (
+          who !== null &&
+          !connections.students.has(who) &&
+          !connections.isExpected(who) &&
+          round.playedBy(cluster, seat) === 'bot'
+        )
+          absent.add(who)
     return absent
   }
 
-  /** A student came: the bot gives their seat back. */
-  enter(student: string): void {
-    if (this.#playedBy(student) === 'bot' && !this.standIns.has(student)) this.#hand(student, 'student')
+  /** A student came: the bot gives their seat back. `isNew`: the seat was not theirs before. */
+  enter(student: string, isNew: boolean): void {
+    if (isNew) this.standIns.delete(student)
+    if (this.#playedBy(student) !== 'bot' || this.standIns.has(student)) return
+    this.#hand(student, 'student', isNew ? 'latecomer' : undefined)
+    if (isNew) this.#tellOfLatecomer(student)
+  }
+
+  /** The seat is named and the student is not: the instructor's screen may be on the projector. */
+  #tellOfLatecomer(student: string): void {
+    const { record, connections } = this.#context,
+      at = seatOf(record, student)
+    if (at === null) return
+    const node = NODE_IDS[at.seat],
+      cluster = record.clusters[at.cluster]?.name
+    connections.toHosts('notice', { text: `A latecomer now plays node ${node} of ${cluster}.`, kind: 'info' })
   }
 
   /** A student is gone: their node's steps wait for nobody, and after a while the bot plays. */
@@ -67,11 +87,11 @@ export class Seats {
    * Gives a student's seat to them or to the bot, and looks again when that is written down: they may have come or gone
    * meanwhile.
    */
-  #hand(student: string, to: PlayedBy): void {
+  #hand(student: string, to: PlayedBy, reason?: SeatReason): void {
     const { record, round, connections } = this.#context
     const at = seatOf(record, student)
     if (at === null || round === null) return
-    round.hand(at.cluster, at.seat, to).then(
+    round.hand(at.cluster, at.seat, to, reason).then(
       () => {
         const isHere = connections.students.has(student) && !this.standIns.has(student)
         if (isHere && to === 'bot') this.#hand(student, 'student')
@@ -83,6 +103,7 @@ export class Seats {
       (error: unknown) => {
         if (!(error instanceof NotStored)) this.#broke(error)
         // A busy disk: looked at again after a while.
+        else if (reason === 'idle') this.standIns.delete(student)
         else if (to === 'bot') this.expect(student)
       },
     )
@@ -99,13 +120,17 @@ export class Seats {
   /** A student lets things wait: their node plays by its rules from now on. */
   standIn(student: string): void {
     this.standIns.set(student, 'idle')
-    this.#hand(student, 'bot')
+    this.#hand(student, 'bot', 'idle')
   }
 
-  /** A student plays their own node again. What they do next happens after that. */
-  async takeBack(student: string): Promise<void> {
-    const at = seatOf(this.#context.record, student)
-    if (this.standIns.delete(student) && at !== null) await this.handOver(at)
+  /**
+   * A student plays their own node again. The change takes its place in the order at once, before what they do next.
+   * If a busy disk refuses it, their next key tries again.
+   */
+  takeBack(student: string): void {
+    const wasStoodIn = this.standIns.delete(student),
+      playedBy = this.#playedBy(student)
+    if (playedBy === 'bot' || (wasStoodIn && playedBy !== null)) this.#hand(student, 'student')
   }
 
   /** Tells a student's page what their node knows, if there is a round. */

@@ -1,4 +1,4 @@
-import type { FactNo, Json, Level, MessageId, NodeId, PlayedBy, RequestId, Shape, SimMs } from './types.ts'
+import type { FactNo, Json, Level, MessageId, NodeId, PlayedBy, RequestId, SeatReason, Shape, SimMs } from './types.ts'
 import type { CaughtHow } from './inputs.ts'
 import type { FaultRefusal, Refusal } from './refusals.ts'
 import type { ParkReason } from './world.ts'
@@ -157,7 +157,7 @@ export type Fact =
     })
   /** A fault was asked for that physics does not allow (unknown, out of limits, already there). */
   | (Base & { kind: 'fault-refused'; node: null; fault: string; reason: FaultRefusal | Sentence })
-  | (Base & { kind: 'seat-changed'; node: NodeId; playedBy: PlayedBy })
+  | (Base & { kind: 'seat-changed'; node: NodeId; playedBy: PlayedBy; reason?: SeatReason })
   | (Base & { kind: 'level-changed'; node: NodeId; level: Level })
   /** `because` is the witness in causal order; `values` are what the claim's sentence is made of. */
   | (Base & {

@@ -1,4 +1,4 @@
-import type { Seed, Json, Level, MessageId, PlayedBy, RequestId, SimMs } from './types.ts'
+import type { Json, Level, MessageId, PlayedBy, RequestId, SeatReason, Seed, SimMs } from './types.ts'
 import type { PlanStep } from './plan.ts'
 
 /**
@@ -23,7 +23,15 @@ export type Input =
    * and requests that a bot leaves to inputs to come, by identity, and with them the alarms that went off before: so a
    * fork keeps what a student decided.
    */
-  | { kind: 'seat'; atMs: SimMs; seat: number; playedBy: PlayedBy; belief?: string | null; leaves?: readonly string[] }
+  | {
+      kind: 'seat'
+      atMs: SimMs
+      seat: number
+      playedBy: PlayedBy
+      reason?: SeatReason
+      belief?: string | null
+      leaves?: readonly string[]
+    }
   /** One message on its way is caught by hand; nothing happens to one that has arrived. */
   | { kind: 'catch'; atMs: SimMs; message: MessageId; copy: number; how: CaughtHow }
   | { kind: 'level'; atMs: SimMs; seat: number; level: Level }

@@ -20,6 +20,9 @@ export type Level = 'L0' | 'L1' | 'L2' | 'L3'
 export const LEVELS: readonly Level[] = ['L0', 'L1', 'L2', 'L3']
 /** Who decides at a seat. `away`: its student is gone, and the bot plays until they return. */
 export type PlayedBy = 'student' | 'bot'
+/** Why a seat changes hands, where scores have to know: its student lets things wait, or another student takes it. */
+export const SEAT_REASONS = ['idle', 'latecomer'] as const
+export type SeatReason = (typeof SEAT_REASONS)[number]
 
 /**
  * What a mission fills in: the types of its state, messages, actions, operations and replies, and of what it refuses an

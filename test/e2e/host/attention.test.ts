@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
 import { needs } from '../../needs.ts'
-import { done } from '../../server/harness/classroom.ts'
+import { classOf, done, startRound } from '../../server/harness/classroom.ts'
 import { fortyAt } from '../../server/harness/forty.ts'
 import { site } from '../browser.ts'
 
@@ -33,15 +33,56 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
       steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
     }
     await done(host.command({ kind: 'run-plan', cluster: 0, plan }))
+    await page.locator('.tile', { hasText: '2 lead' }).waitFor()
     const reasons = (): Promise<string[]> => line.locator('b').allTextContents()
     await expect
-      .poll(async () => (await reasons()).map(words => words.replace(/,? \d+ s$/, '')))
+      .poll(async () => (await reasons()).map(words => words.replace(/,? \d+ s$/, '')), { timeout: 15_000 })
       .toEqual([`${names[2]}: nobody leads`, `${names[5]}: 2 idle`, `${names[0]}: two leaders`])
 
     await line.getByRole('button', { name: /idle/ }).click()
     await expect.poll(() => page.locator('.stage-label.is-idle').count()).toBe(2)
+    await page.keyboard.press('r')
+    await page.locator('.people .seat', { hasText: 'idle for' }).first().waitFor()
     await bots([...(students[2] ?? []), ...(students[5] ?? [])], true)
     await done(host.command({ kind: 'halt', cluster: null }))
     await expect.poll(() => line.textContent()).toBe('Nobody needs you.')
+  })
+
+  test('[IDLEPAGE-1] a student reads that a bot plays, and takes the node back with one key; par is there after the round', async () => {
+    const { opened, host } = await classOf(own.served.url, 0),
+      page = await own.visit(`/?code=${opened.code}`),
+      told = page.getByText('Your node plays by its rules.')
+    await page.getByRole('button', { name: 'Join' }).click()
+    await page.locator('.meet-node').waitFor()
+    await startRound(host, 3)
+    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await page.locator('.dock').waitFor()
+    await done(host.command({ kind: 'bot', student: host.lobby.clusters[0]?.seats[0]?.student ?? '', on: true }))
+    await told.waitFor()
+    await page.keyboard.press('9')
+    await told.waitFor({ state: 'detached' })
+    await done(host.command({ kind: 'end' }))
+    await page.getByText('Your cluster is at par.').waitFor()
+    await page.goto(`${own.served.url}/wall#${opened.code}.${(await host.first('hostWelcome')).links?.wall}`)
+    await page.getByText('earned, par 0').waitFor()
+  })
+
+  test('[CATCHPAGE-1] M catches a message, Space then pauses and loses nothing, and what is done to it is said', async () => {
+    const { opened, host } = await classOf(own.served.url, 1)
+    await startRound(host, 7, false, { scenario: 'heartbeat', level: 'L2' })
+    await done(host.command({ kind: 'speed', speed: 1 }))
+    const page = await own.visit(`/host?renderer=canvas#${opened.code}.${opened.secret}`),
+      bar = page.getByRole('group', { name: 'A message in your hand' })
+    await expect
+      .poll(async () => {
+        await page.keyboard.press('m')
+        await page.waitForTimeout(500)
+        return bar.count()
+      })
+      .toBe(1)
+    await page.keyboard.press('Space')
+    await expect.poll(() => host.lobby.paused).toBe(true)
+    await bar.getByRole('button', { name: 'Send it twice' }).click()
+    await page.getByText('The message arrives now, and once more later.').waitFor()
   })
 })

@@ -141,4 +141,83 @@ describe('idle students', () => {
     const dan = await Visitor.student(session, 'Dan')
     expect(session.record.clusters.map(({ seats }) => seats.includes(dan.id))).toEqual([false, true])
   })
+
+  const setTimeoutTo = (timeoutMs: number) => ({ kind: 'set-timeout', timeoutMs })
+  const facts = () => session.round?.clusters[0]?.facts ?? []
+
+  test('[IDLE-9] three of five never touch a key: customers are served, and each of the three is back with one key', async () => {
+    const three = await play(['Ann', 'Ben', 'Cho'], 5)
+    await until('three stand-ins', () => players() === 'bot bot bot bot bot')
+    await pass(60)
+    expect(facts().filter(({ kind }) => kind === 'replied').length).toBeGreaterThan(5)
+    expect(idle().map(({ isStoodIn }) => isStoodIn)).toEqual([true, true, true])
+    for (const one of three) expect(await one.act(setTimeoutTo(33_000))).toBeNull()
+    await pass(1)
+    expect(players()).toBe('student student student bot bot')
+  })
+
+  test('[IDLE-10] five who do nothing do not earn what their stand-ins serve', async () => {
+    await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
+    await pass(302)
+    const { earned = 0, sum } = session.scores.wall(0).score ?? {},
+      forfeited = sum?.forfeited ?? 0
+    expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
+    expect(forfeited).toBeGreaterThan(2 * earned)
+  })
+
+  test('[IDLE-11] two keys in the very moment of the stand-in take the node back, and act in their order', async () => {
+    const [ann] = await play(['Ann'])
+    session.seats.standIn(ann!.id)
+    await Promise.all([ann!.act(setTimeoutTo(31_000)), ann!.act(setTimeoutTo(32_000))])
+    await pass(1)
+    expect(players()).toMatch(/^student/)
+    expect(facts().flatMap(fact => (fact.kind === 'acted' && fact.rule === null ? [fact.action] : []))).toEqual(
+      [31_000, 32_000].map(setTimeoutTo),
+    )
+  })
+
+  test.each(['bot', 'stand-in'] as const)(
+    '[IDLE-12] a node that the instructor gives back by "%s" stays with its student',
+    async kind => {
+      const [ann] = await play(['Ann'], 5)
+      await until('the bot', () => players().startsWith('bot'))
+      await done(kind === 'bot' ? { kind, student: ann!.id, on: false } : { kind, afterS: 0 })
+      await pass(10)
+      expect(players()).toMatch(/^student/)
+    },
+  )
+
+  test('[IDLE-13] an idle student who reloads keeps the seat, and stays on the list', async () => {
+    const [ann] = await play(['Ann'], 5)
+    await until('the bot', () => players().startsWith('bot'))
+    ann?.leave()
+    await pass(2)
+    expect(session.absent.size).toBe(0)
+    await ann?.comeBack()
+    await pass(2)
+    expect(idle()).toMatchObject([{ seat: 0, isStoodIn: true }])
+  })
+
+  test('[IDLE-14] a latecomer does not inherit the mistakes of the seat, and the instructor is told', async () => {
+    const [ann] = await play(['Ann', 'Ben', 'Cho']),
+      offered = (): number => session.round?.clusters[0]?.quality.result()[0]?.offered ?? 0
+    await until('a decision', () => offered() > 0)
+    ann?.leave()
+    await pass(11)
+    await Visitor.student(session, 'Dan')
+    await pass(1)
+    expect(offered()).toBe(0)
+    expect(host.heard.notice?.at(-1)?.text).toBe('A latecomer now plays node A of Heron.')
+  })
+
+  test('[IDLE-15] what a student let wait in one round is forgotten in the next', async () => {
+    await play(['Ann'], 5)
+    await until('somebody idle', () => idle().length > 0)
+    await done({ kind: 'end' })
+    await until('the end', () => session.record.phase === 'debrief')
+    await done({ kind: 'brief' })
+    await done({ kind: 'start', chaos: false })
+    await pass(2)
+    expect(idle()).toEqual([])
+  })
 })

@@ -95,7 +95,7 @@ describe('the life of a class', () => {
     await until('the bot gives way', () => host.lobby.clusters[1]?.seats[2]?.playedBy === 'student')
     await expect(joinAt(served.url, opened.code, { role: 'student', name: 'Too late' })).rejects.toMatchObject({
       code: 409,
-      message: 'This class is full: every seat has its student. Ask your instructor.',
+      message: 'This class is full: every seat has its student. Try again after this round.',
     })
     // Once a bot plays for somebody who is gone, whoever comes next has their seat.
     await done(students[0]!.act({ kind: 'stand' }))

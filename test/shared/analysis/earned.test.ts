@@ -3,13 +3,15 @@ import { watchEarned } from '../../../shared/analysis/earned.ts'
 import { parOf, parOfText, parRounds, PAR_ROUNDS } from '../../../shared/report/par.ts'
 import { originOf } from '../../../shared/fork/run.ts'
 import { encodeRecording } from '../../../shared/recording/format.ts'
-import { recordRound, startOf } from '../../../shared/recording/play-headless.ts'
+import { recordInputs, recordRound, startOf } from '../../../shared/recording/play-headless.ts'
 import { replay } from '../../../shared/recording/replay.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../draws.ts'
 import { meanOf } from './nights.ts'
+import { play } from './decisions.ts'
+import { settingsFor } from '../../../shared/recording/header.ts'
 
 const missions = Object.values(scenarios) as Scenario[]
 const NIGHTS = draws({ test: 4, soak: 500 })
@@ -39,7 +41,7 @@ test('[PAR-3] a customer who was served counts, unless the answer was wrong, whi
     { kind: 'breached', severity: 'minor', before: [0], because: [] },
   ]
   facts.forEach((fact, n) => watch.take({ before: [], because: [], ...fact, n } as unknown as Fact))
-  expect(watch.result(1_000)).toEqual({ right: 1, wrong: 1, wrongCosts: 7, total: -6, seats: [-6, 0, 0] })
+  expect(watch.result(1_000)).toEqual({ right: 1, wrong: 1, wrongCosts: 7, forfeited: 0, total: -6, seats: [-6, 0, 0] })
 })
 
 test('[PAR-4] par is the median of rounds that bots play under the same faults; the same each time, and near what bots got', () => {
@@ -120,4 +122,34 @@ test('[PAR-8] bots that play well are at par, though faults were aimed at their 
   })
   // With faults at the same letters instead, they are six customers below it.
   expect(Math.abs(overPar.reduce((sum, one) => sum + one, 0) / overPar.length)).toBeLessThan(2.5)
+})
+
+test('[PAR-9] in heartbeat, never to suspect anybody does not win a round with a long cut', () => {
+  const heartbeat = scenarios['heartbeat'] as Scenario,
+    more = [
+      { kind: 'fault', atMs: 20_000, id: 'cut', type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 },
+    ] as const
+  const [idle = 0, good = 0] = ['idle', 'good'].map(who => {
+    const { recording } = play(heartbeat, {
+        seed: 1,
+        level: 'L2',
+        who,
+        together: true,
+        minutes: 3,
+        chaos: false,
+        more,
+      }),
+      watch = watchEarned(heartbeat, recording.header)
+    for (const fact of replay(recording).facts) watch.take(fact)
+    return watch.result(180_000).total
+  })
+  expect(idle).toBeLessThan(good - 10)
+})
+
+test('[PAR-10] bots put quorums right that do not overlap: par is never so low that silence beats it', () => {
+  const store = scenarios['quorum-store'] as Scenario,
+    settings = settingsFor(store, 1, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 }),
+    replayed = replay(recordInputs(store, 1, settings, [{ kind: 'end', atMs: 300_000 }]))
+  expect(replayed.breaches).not.toEqual([])
+  expect(parOf(seedsTo(5).map(parRounds(originOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
 })

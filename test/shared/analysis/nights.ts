@@ -124,6 +124,7 @@ export function meanOf(mission: Scenario, way: string, nights: number, chaos?: '
     right: mean('right'),
     wrong: mean('wrong'),
     wrongCosts: mean('wrongCosts'),
+    forfeited: mean('forfeited'),
     seats: [],
     total: mean('total'),
   }

@@ -181,7 +181,7 @@ describe('latency', () => {
     const fewOf = (answers: number): boolean => {
       const state = newScore(ids)
       for (let n = 0; n < answers; n++) foldScore(state, replied(n, n + 1, `c0/${n}`), mission)
-      return publicScoreOf(state, 0, true).few
+      return publicScoreOf(state, { total: 0, right: 0, wrong: 0, wrongCosts: 0, forfeited: 0 }, true).few
     }
     expect([fewOf(10), fewOf(99), fewOf(100)]).toEqual([true, true, false])
   })

@@ -96,7 +96,7 @@ describe('the record of a class', () => {
     record = must(joinClass(record, 'late', 'Late', 'hash'))
     expect(seatOf(record, 'late')).toEqual({ cluster: 1, seat: 2 })
     expect(refusal(joinClass(record, 'later', 'Later', 'hash'))).toBe(
-      'This class is full: every seat has its student. Ask your instructor.',
+      'This class is full: every seat has its student. Try again after this round.',
     )
     expect(takeSeat(record, 's1')).toEqual({ ok: true, record })
     // Who has no seat any more finds one when it is free.

@@ -4,7 +4,7 @@ import { BreachItem, Button, Icon, Verdict } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
 import { evidence } from '../../../model/replay/evidence.ts'
-import { figureText, objectiveText } from '../../../model/cluster/figure-words.ts'
+import { figureText, objectiveText, sumText } from '../../../model/cluster/figure-words.ts'
 import { isTried, safetyText } from '../../../model/cluster/standing-words.ts'
 import { texts } from '../../../texts/cockpit.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
@@ -14,7 +14,7 @@ import { followFacts } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { Setup } from '../setup/setup.tsx'
 import { texts as hostTexts } from '../../../texts/host.ts'
-import { clockText, lengthText } from '../../../../shared/i18n/format.ts'
+import { clockText, secondsText } from '../../../../shared/i18n/format.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
 
 const words = hostTexts.debrief,
@@ -152,7 +152,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
           cluster: one.cluster,
           breaches: one.above.breaches,
           leaderless: one.leaderless(nowMs(one)),
-          overPar: par === undefined ? null : one.earned(nowMs(one)) - par.total,
+          overPar: par === undefined ? null : one.earned(nowMs(one)).total - par.total,
         }
       }),
     ),
@@ -164,7 +164,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
       found.why === 'breach'
         ? (session.scenario()?.claims[breach?.claim ?? '']?.sentence(breach?.values ?? {}) ?? '')
         : found.why === 'leaderless'
-          ? words.noLeader(lengthText(found.forMs))
+          ? words.noLeader(secondsText(found.forMs, 'running'))
           : words.offPar(found.overPar)
   return (
     <p class="debrief-show">
@@ -207,20 +207,21 @@ function Figures({ session, replayOf, pars }: Kept) {
       <tbody>
         {clusters.map(cluster => {
           const score = cluster.score(),
+            earned = cluster.earned(cluster.clock.at(performance.now())),
             id = replayOf(cluster.cluster),
             par = pars.get(id ?? '')
           return (
             <tr key={cluster.name}>
               <th scope="row">{cluster.name}</th>
-              <td>
-                {cluster.earned(cluster.clock.at(performance.now()))}
+              <td title={sumText(earned)}>
+                {earned.total}
                 {par !== undefined && <small title={words.parNote(par.low, par.high)}> {words.par(par.total)}</small>}
               </td>
               <td>{safetyText(score.safety)}</td>
               {asked && (
                 <>
                   <td>{score.inTime === null ? words.none : `${score.inTime}%`}</td>
-                  <td>{figureText({ unit: 'ms', value: score.p99Ms }, words.none)}</td>
+                  <td>{score.p99Ms === null ? words.none : secondsText(score.p99Ms, 'tenths')}</td>
                 </>
               )}
               {cluster.figures(cluster.clock.at(performance.now())).map(figure => (

@@ -7,6 +7,8 @@ import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '../../../texts/direct.ts'
 import { RemoveAlike } from './roster.tsx'
 import type { Session } from '../state/session.ts'
+import type { IdleSeat } from '../../../../shared/wire/messages.ts'
+import { idleWords } from '../cockpit/clusters/attention.tsx'
 
 const words = texts.people
 type Seat = LobbyView['clusters'][number]['seats'][number]
@@ -31,7 +33,9 @@ export function PeopleSheet({
   const all = lobby.clusters.flatMap(({ seats }, cluster) => seats.map((seat, at): Seated => ({ seat, cluster, at }))),
     students = all.filter(({ seat }) => seat.student !== '')
   const one = students.find(({ seat }) => seat.student === chosen)
-  const found = students.filter(({ seat }) => seat.name.toLowerCase().includes(filter.trim().toLowerCase()))
+  const found = students.filter(({ seat }) => seat.name.toLowerCase().includes(filter.trim().toLowerCase())),
+    idleAt = (cluster: number, seat: number): IdleSeat | undefined =>
+      session.idle.value.find(each => each.cluster === cluster && each.seat === seat)
   return (
     <Sheet
       title={one === undefined ? words.title : one.seat.name}
@@ -68,7 +72,7 @@ export function PeopleSheet({
             found.length === 0 && <p class="quiet">{words.none}</p>
           )}
           <ul class="people">
-            {found.map(({ seat, cluster }) => (
+            {found.map(({ seat, cluster, at }) => (
               <li key={seat.student}>
                 <button type="button" class="seat" onClick={() => setChosen(seat.student)}>
                   <NodeGlyph
@@ -80,6 +84,7 @@ export function PeopleSheet({
                   <b>{seat.name}</b>
                   <small>
                     {lobby.clusters[cluster]?.name}, {stateOf(seat)}
+                    <IdleFor idle={idleAt(cluster, at)} />
                   </small>
                 </button>
               </li>
@@ -92,6 +97,8 @@ export function PeopleSheet({
 }
 
 const stateOf = (seat: Seat): string => (!seat.here ? words.away : seat.playedBy === 'bot' ? words.bot : words.here)
+
+const IdleFor = ({ idle }: { idle: IdleSeat | undefined }) => idle !== undefined && <strong>, {idleWords(idle)}</strong>
 
 function Student({
   session,

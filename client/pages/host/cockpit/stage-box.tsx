@@ -73,7 +73,10 @@ export function StageBox(props: StageBoxProps) {
           nowMs,
           node => seats.find(one => one.node === node)?.playedBy !== 'student',
         )
-      : { ...cluster.above.sceneAt(nowMs, cluster.badges, look.current.look), aim: aim.peek() }
+      : {
+          ...cluster.above.sceneAt(nowMs, cluster.badges, look.current.look),
+          aim: caught === null ? aim.peek() : { nodes: [], links: [[caught.fact.node, caught.fact.to]] },
+        }
   }
   const cut = (side: readonly string[]): void => {
     setCutting(null)

@@ -65,33 +65,38 @@ export function CaughtBar({
   const place = useRef<HTMLDivElement>(null),
     [isSent, setSent] = useState(false)
   useLayoutEffect(() => {
-    place.current?.querySelector('button')?.focus()
+    // The bar and none of its keys: Space pauses the round, and must not lose the message.
+    place.current?.focus()
   }, [])
   const leftMs = caught.atMs + CAUGHT_MS - cluster.clock.at(performance.now()),
     isOver = leftMs <= 0
   useEffect(() => {
     if (isOver) onDone()
   }, [isOver])
-  const does = (how: CaughtHow): void => {
+  const does = async (how: Exclude<CaughtHow, 'hold'>): Promise<void> => {
     if (isSent) return
     setSent(true)
-    void send(session, cluster, caught.fact, caught.copy, how).then(onDone)
+    const isDone = await send(session, cluster, caught.fact, caught.copy, how)
+    // Of two copies the first leaves the hand at once.
+    if (isDone && how === 'double') await send(session, cluster, caught.fact, caught.copy, 'hurry')
+    if (isDone) session.say(texts.done[how])
+    onDone()
   }
   const { body, node, to } = caught.fact,
     name = (session.scenario()?.messages as { readonly [kind: string]: { name: string } | undefined } | undefined)?.[
       body.kind
     ]?.name
   return (
-    <div class="cut-bar caught-bar" ref={place} role="group" aria-label={texts.label}>
+    <div class="cut-bar caught-bar" ref={place} tabIndex={-1} role="group" aria-label={texts.label}>
       <p role="status">{texts.inHand(name ?? body.kind, node, to, Math.ceil(Math.max(0, leftMs) / 1_000))}</p>
       <div class="cut-side">
-        <Button icon="cross" onClick={() => does('lose')}>
+        <Button icon="cross" onClick={() => void does('lose')}>
           {texts.lose}
         </Button>
-        <Button icon="step" onClick={() => does('hurry')}>
+        <Button icon="step" onClick={() => void does('hurry')}>
           {texts.hurry}
         </Button>
-        <Button icon="duplicate" onClick={() => does('double')}>
+        <Button icon="duplicate" onClick={() => void does('double')}>
           {texts.double}
         </Button>
         <Button kind="quiet" onClick={onDone}>

@@ -80,7 +80,7 @@ function useKeys(game: Game, desk: Desk, openRules: () => void, on: boolean): vo
       if (event.key === 'Escape') return game.hands.cancel()
       if (event.key === '?') return openRules()
       const figure = figureOf(event)
-      if (figure === null || figure > KEYS_MAX) return
+      if (figure === null) return
       // While a question is open the figures answer it: the world stands still.
       if (game.student.question.value?.open === true) {
         event.preventDefault()
@@ -88,6 +88,7 @@ function useKeys(game: Game, desk: Desk, openRules: () => void, on: boolean): vo
       }
       event.preventDefault()
       if (game.stoodIn.value) game.playAgain()
+      if (figure > KEYS_MAX) return
       if (desk.dials.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${figure}"]`)?.focus()
       else game.hands.pressNumber(desk, figure)
     }

@@ -26,6 +26,7 @@ const idleAt = (cluster: number, seat: number, forMs: number): IdleSeat => ({
   letters: 1,
   requests: 0,
   rule: 'grant',
+  isStoodIn: false,
 })
 const kinds = (clusters: readonly ClusterSeen[], idle: readonly IdleSeat[], atMs: number): string[] =>
   needsOf(election, 'L2', clusters, idle, () => atMs).map(({ cluster, kind }) => `${cluster} ${kind}`)
@@ -68,4 +69,14 @@ describe('which cluster needs the instructor', () => {
     expect(kinds([clusterOf(0, ['A'], 0, [70_000])], [], 100_000)).toEqual([])
     expect(kinds([{ ...clusterOf(0, [], 0), ended: true }], [], 100_000)).toEqual([])
   })
+})
+
+test('[ATTENTION-6] students for whom bots stand in hide nothing else, and come last', () => {
+  const stoodIn = [0, 1].map(seat => ({ ...idleAt(0, seat, 200_000), isStoodIn: true }))
+  expect(kinds([clusterOf(0, ['A', 'B'], 0)], stoodIn, 100_000)).toEqual(['0 leaders'])
+  expect(kinds([clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0, [95_000])], stoodIn, 100_000)).toEqual([
+    '1 breach',
+    '0 stood-in',
+  ])
+  expect(kinds([clusterOf(0, ['A'], 0)], stoodIn.slice(1), 100_000)).toEqual([])
 })

@@ -1,11 +1,9 @@
 import { and } from '../../../../../shared/i18n/format.ts'
 import { saidAt } from '../../../../../shared/scenarios/said-at.ts'
 import type { Scenario } from '../../../../../shared/sim/model/scenario.ts'
-import type { Level } from '../../../../../shared/sim/model/types.ts'
 import type { IdleSeat } from '../../../../../shared/wire/messages.ts'
 import { needsOf } from '../../../../model/cluster/attention.ts'
 import type { Need } from '../../../../model/cluster/attention.ts'
-import type { ClusterSeen } from '../../../../model/cluster/cockpit.ts'
 import { texts as all } from '../../../../texts/cockpit.ts'
 import { followTime } from '../../state/session.ts'
 import type { InRound } from '../../state/session.ts'
@@ -42,7 +40,7 @@ export function Attention({ session, lobby, onSelect }: InRound & { onSelect: (i
         return (
           <button type="button" key={need.cluster} onClick={() => onSelect(index)}>
             <b>{reasonOf(need)}</b>
-            <span>{scenario !== null && adviceOf(need, scenario, lobby.level, seen[index])}</span>
+            <span>{scenario !== null && adviceOf(need, scenario, lobby)}</span>
             {at === SHOWN_MAX - 1 && needs.length > SHOWN_MAX && <small>{texts.more(needs.length - SHOWN_MAX)}</small>}
           </button>
         )
@@ -55,8 +53,9 @@ export function Attention({ session, lobby, onSelect }: InRound & { onSelect: (i
 function reasonOf(need: Need): string {
   switch (need.kind) {
     case 'stuck':
-      return texts.stuck(need.name, Math.floor(need.forMs / 1_000))
+      return texts.stuck(need.name, Math.round(need.forMs / 1_000))
     case 'idle':
+    case 'stood-in':
       return texts.idle(need.name, need.idle.length)
     case 'leaders':
       return texts.leaders(need.name, need.leaders.length)
@@ -66,11 +65,15 @@ function reasonOf(need: Need): string {
 }
 
 /** What to say aloud, or to do. */
-function adviceOf(need: Need, scenario: Scenario, level: Level, cluster: ClusterSeen | undefined): string {
+function adviceOf(need: Need, scenario: Scenario, { level, clusters }: InRound['lobby']): string {
   const { name, idle } = need,
     sum = (of: 'letters' | 'requests'): number => idle.reduce((total, one) => total + one[of], 0),
-    who = and(idle.map(({ seat }) => cluster?.nodes[seat] ?? ''))
+    // An instructor looks for people, not for letters; but more than two names have no room.
+    who = and(
+      idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
+    )
   if (need.kind === 'idle') return texts.idleWho(who, Math.round(Math.max(...idle.map(({ forMs }) => forMs)) / 1_000))
+  if (need.kind === 'stood-in') return texts.stoodIn(who)
   if (need.kind === 'leaders') return texts.leadersAdvice(and(need.leaders))
   if (need.kind === 'breach') return scenario.claims[need.breach.claim]?.sentence(need.breach.values) ?? ''
   const rule = scenario.rules[idle.find(one => one.rule !== null)?.rule ?? ''],

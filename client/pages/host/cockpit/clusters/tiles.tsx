@@ -1,9 +1,8 @@
 import { meets } from '../../../../../shared/analysis/figures.ts'
-import { LampGlyph, MiniTopology, Verdict } from '../../../../components/index.ts'
+import { MiniTopology, Verdict } from '../../../../components/index.ts'
 import type { LobbyView } from '../../../../link/room/connection.ts'
 import type { ClusterSeen, FigureSeen } from '../../../../model/cluster/cockpit.ts'
 import { figureText, objectiveText } from '../../../../model/cluster/figure-words.ts'
-import { safetyText } from '../../../../model/cluster/standing-words.ts'
 import { texts } from '../../../../texts/cockpit.ts'
 import { needsNow } from './attention.tsx'
 import { followTime } from '../../state/session.ts'
@@ -55,7 +54,7 @@ export function Tiles({
             <span class="tile-head">
               <b>{cluster.name}</b>
               <Missed figures={cluster.figures(atMs)} />
-              <Safety cluster={cluster} />
+              <small>{texts.tiles.earned(cluster.earned(atMs).total)}</small>
             </span>
             <MiniTopology nodes={nodes} cutAfter={cutAfter(cluster, atMs)} />
             <small class={state.bad ? 'is-bad' : ''}>{state.words}</small>
@@ -76,26 +75,11 @@ function Missed({ figures }: { figures: readonly FigureSeen[] }) {
   )
 }
 
-/** Safety as a number, or that nothing tried it. */
-function Safety({ cluster }: { cluster: ClusterSeen }) {
-  const { safety } = cluster.score()
-  return (
-    <b title={`${texts.tiles.safety}: ${safetyText(safety)}`}>
-      {safety ?? (
-        <>
-          <LampGlyph state="untried" sizePx={16} />
-          <span class="sr-only">{safetyText(null)}</span>
-        </>
-      )}
-    </b>
-  )
-}
-
 /** The one thing to say of a cluster. */
 function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { words: string; bad: boolean } {
   const { breaches } = cluster.score()
   if (breaches > 0) return { words: texts.tiles.breaches(breaches), bad: true }
-  if (idle > 0) return { words: texts.tiles.idle(idle), bad: false }
+  if (idle > 0 && cluster.leaders().length < 2) return { words: texts.tiles.idle(idle), bad: false }
   const leads = cluster
     .leaders()
     .map(node => texts.tiles.leads(node, cluster.badges[cluster.nodes.indexOf(node)]?.tab ?? ''))
