@@ -170,9 +170,10 @@ export function tell(
     few = [(one: Operation): boolean => !isCast.has(one), (one: Operation): boolean => !isCast.has(one) && idle(one)]
   const start = few.map(which => relaxed(scene.operations, which, rules)).find(isSame) ?? scene.operations
   let operations = start.length <= RELAXED_MAX ? relax(start, isSame, rules, 1) : start
-  // Some may lose their answers, though the sentence would be another one without them.
+  // `relax` also leaves out what a step makes useless, without which the sentence may be another. Here that stays.
+  const keepingUseless: Rules = { idle, helpful: some => some }
   for (const one of operations.length <= RELAXED_MAX ? operations : []) {
-    const less = operations.map(other => (other === one && !idle(one) ? unanswered(one) : other))
+    const less = relaxed(operations, other => other === one, keepingUseless)
     if (one.status === 'ok' && isSame(less)) operations = less
   }
   return { operations: inOrder(operations), partition, from: scene.from, edges: [], shape, sentence }

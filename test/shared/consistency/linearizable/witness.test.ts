@@ -23,7 +23,7 @@ import { withPlanted } from './planted.ts'
 import { isTrue } from '../truth.ts'
 import { brokenHistory, compareCuts, compareUseless, faultOf, makeOf } from './witnesses.ts'
 import type { Cutting, Useless } from './witnesses.ts'
-import { draws } from '../../../draws.ts'
+import { draws, seedsTo } from '../../../draws.ts'
 
 const types = Object.keys(models),
   COUNT = draws({ test: 500, soak: 100_000 }),
@@ -178,7 +178,7 @@ describe('a witness breaks alone, from all of its states, is made of the history
   describe.each(orders)('where the order is that %s', (name, before) => {
     test.each(types)('of random histories: %s', type => {
       const shapes = new Map<string, number>()
-      for (let seed = 1; seed <= WITNESSES; seed++) {
+      for (const seed of seedsTo(WITNESSES, [5616])) {
         const { model, operations } = part(type, seed)
         if (hasOrder(model, operations, [model.init], before)) continue
         const witness = makeOf(type, model, operations, before)
