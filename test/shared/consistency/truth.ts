@@ -80,16 +80,21 @@ function canHold(
   first: Operation,
   until: Operation,
 ): boolean {
-  const held = new Set(start)
-  for (let known = -1; held.size > known;) {
-    known = held.size
+  // From when on each value can be there: a compare-and-set that was over by then has not found it.
+  const earliest = new Map(start.map(held => [held, -Infinity]))
+  const since = (held: string): number => earliest.get(held) ?? Infinity
+  for (let changed = true; changed;) {
+    changed = false
     for (const one of operations) {
       const left = leftBy(one)
       if (left === null || one === first || one === until || endOf(one) < first.call || one.call > until.ret!) continue
-      if (one.f !== 'cas' || held.has(foundBy(one))) held.add(left)
+      const at = one.f === 'cas' ? Math.max(one.call, since(foundBy(one))) : one.call
+      if (at > endOf(one) || at >= since(left)) continue
+      earliest.set(left, at)
+      changed = true
     }
   }
-  return held.has(value)
+  return earliest.has(value)
 }
 
 /** The last writer of a value of those called before `until` was over. */

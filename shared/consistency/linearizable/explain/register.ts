@@ -56,7 +56,7 @@ function heldAfter(one: Operation): Json | undefined {
 /**
  * Whether the register can hold `value` when `until` happens, if it held one of `start` at some time after all that is
  * `over`: either it still does, or changes led there, each of which is not over and does not come after `until`; a
- * compare-and-set among them found a value that can have come so itself.
+ * compare-and-set among them found a value that can have come so itself, by a change that does not come after it.
  */
 function canCome(
   scene: Scene,
@@ -70,17 +70,15 @@ function canCome(
   // Most often a write tells at once, or nothing does; what follows is for compare-and-sets, and takes longer.
   const bringing = bringers(scene, value).filter(isBetween)
   if (bringing.length === 0 || bringing.some(({ f }) => f !== 'cas')) return bringing.length > 0
-  const held = [...start],
-    changes = scene.operations.filter(one => leaves(one) !== undefined && isBetween(one))
-  const isHeld = (one: Json): boolean => held.some(other => sameJson(one, other))
-  for (let known = -1; held.length > known;) {
-    known = held.length
-    for (const change of changes) {
-      const left = leaves(change)!
-      if (!isHeld(left) && (change.f !== 'cas' || isHeld((change.arg as readonly [Json, Json])[0]))) held.push(left)
-    }
+  // Back from the value to a write or the start. The loop also visits what is added to the set meanwhile.
+  const leading = new Set(bringing)
+  for (const change of leading) {
+    if (change.f !== 'cas') return true
+    const [needed] = change.arg as readonly [Json, Json]
+    if (start.some(one => sameJson(one, needed))) return true
+    for (const one of bringers(scene, needed)) if (isBetween(one) && !scene.before(change, one)) leading.add(one)
   }
-  return isHeld(value)
+  return false
 }
 
 /** Answered operations that left a value for certain. */

@@ -44,8 +44,8 @@ export const plantedAnomalies: [string, string, Change[]][] = [
     [
       {
         file: register,
-        from: `(change.f !== 'cas' || isHeld((change.arg as readonly [Json, Json])[0]))`,
-        to: `change.f !== 'cas'`,
+        from: 'new Set(bringing)',
+        to: `new Set(bringing.filter(({ f }) => f !== 'cas'))`,
       },
     ],
   ],

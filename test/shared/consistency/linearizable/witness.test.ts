@@ -218,7 +218,7 @@ describe('a witness breaks alone, from all of its states, is made of the history
   }
   test.each(types)('what its sentence says is true of the whole history, too: %s', type => {
     let told = 0
-    for (let seed = 1; seed <= COUNT; seed++) {
+    for (const seed of seedsTo(COUNT, [9480, 13_241, 82_633])) {
       const { model, operations: all } = part(type, seed)
       // A put of a text with which no answer begins is not shown, though a shape would have to look at it.
       const operations = all.filter(({ f }) => f !== 'put')
@@ -235,6 +235,14 @@ describe('a witness breaks alone, from all of its states, is made of the history
       if (!holds(shape, type, scene)) throw new Error(`${shape} of ${type} ${seed} does not hold in the history`)
     }
     expect(told > 0).toBe(type !== 'counter')
+  })
+
+  test.each([9480, 13_241, 82_633])('a compare-and-set finds nothing that was written after its answer: %i', seed => {
+    const { model, operations } = part('cas-register', seed),
+      witness = makeOf('cas-register', model, operations, inTime)
+    expect(isTrue(witness, model.init, operations)).toBe(true)
+    const late = operations.map(one => (one.f === 'cas' && one.status === 'ok' ? { ...one, ret: 100 } : one))
+    expect(isTrue(witness, model.init, late)).toBe(false)
   })
 
   const sentences = (
