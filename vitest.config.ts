@@ -14,6 +14,8 @@ const pages = ['test/e2e/**/*.test.ts']
 const PAGES_AT_ONCE = 3
 /** What takes both cores by itself. */
 const onBothCores = ['test/shared/scenarios/contract/searched/searched.soak.ts']
+/** The longest searches. Projects begin in the order of their names, so these do not leave one core idle at the end. */
+const longest = ['test/shared/scenarios/contract/{hunt/hunt,clicking,good}.test.ts']
 /** Tests that draw (`test/draws.ts`): `npm run soak` runs them with all of their draws. */
 const drawing = globSync('test/**/*.test.ts').filter(path => /\b(draws|runs)\(/.test(readFileSync(path, 'utf8')))
 
@@ -26,12 +28,13 @@ export default defineConfig(({ mode }) => {
         passWithNoTests: true,
         projects: [
           { extends: true, test: { name: 'swarm', include: onBothCores, maxWorkers: 1, sequence: { groupOrder: 0 } } },
+          { extends: true, test: { name: 'longest', include: longest, maxWorkers: 2, sequence: { groupOrder: 1 } } },
           {
             extends: true,
             test: {
               name: 'soak',
               include: ['test/**/*.soak.ts', ...drawing],
-              exclude: onBothCores,
+              exclude: [...onBothCores, ...longest],
               globalSetup: 'test/tools/built.ts',
               maxWorkers: 2,
               sequence: { groupOrder: 1 },
