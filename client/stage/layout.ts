@@ -43,7 +43,9 @@ export function layoutNodes(
       ),
     }
   // Two of a kind stand left and right. In a student's ring of six nobody stands right above or below the own node.
-  const turn = ring.length === 2 || (own && ring.length === 6) ? 0 : 0.5
+  // From above no node stands right over another: on a low stage its name would cover that one.
+  const isStaggered = !own && scene.bare !== true && ring.length > 4,
+    turn = ring.length === 2 || (own && ring.length === 6) ? 0 : isStaggered ? 0.25 : 0.5
   ring.forEach((node, index) => {
     const angle = (Math.PI * 2 * (index + turn)) / ring.length - Math.PI
     const x = Math.cos(angle) * Math.min(reach.x, 340),

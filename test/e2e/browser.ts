@@ -75,16 +75,16 @@ export async function fitsAt(
   }
 }
 
-/** Draws a cut down the middle of the cockpit's stage, a little aslant. */
+/** Draws a cut down the cockpit's stage, left of its middle and a little aslant. */
 export async function drawCut(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Draw a cut' }).click()
   await page.getByText('Press, draw a line').waitFor()
   const stage = await page.locator('.stage-host').boundingBox()
   if (stage === null) throw new Error('no stage')
-  await page.mouse.move(stage.x + stage.width * 0.52, stage.y + 20)
+  await page.mouse.move(stage.x + stage.width * 0.44, stage.y + 20)
   await page.mouse.down()
-  await page.mouse.move(stage.x + stage.width * 0.5, stage.y + stage.height / 2, { steps: 4 })
-  await page.mouse.move(stage.x + stage.width * 0.48, stage.y + stage.height - 20, { steps: 4 })
+  await page.mouse.move(stage.x + stage.width * 0.42, stage.y + stage.height / 2, { steps: 4 })
+  await page.mouse.move(stage.x + stage.width * 0.4, stage.y + stage.height - 20, { steps: 4 })
   await page.mouse.up()
 }
 

@@ -115,7 +115,7 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
     await drawCut(page)
     await page.locator('.fault-chip', { hasText: 'Cut the network' }).waitFor()
     const cut = await page.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()
-    // Two nodes stand left of the middle, three right of it.
+    // Two nodes stand left of the line, three right of it.
     expect(cut).toMatch(/^Cut: (A E from B C D|B C D from A E), cut since \d\d:\d\d, heals in 0:\d\d$/)
     await page.getByRole('button', { name: /^Heron.*1 fault/ }).waitFor()
     await page.getByRole('button', { name: 'Stop: Cut the network' }).click()
