@@ -10,7 +10,7 @@ import type { EarnedSum } from './public-figures.ts'
 /**
  * What a cluster earned: one number that neither silence nor gambling wins. Each customer who was served right in time
  * is worth one, and a wrong answer costs as many as the mission says. Where nobody asks for anything, the mission names
- * a figure of its own that is paid instead. What bots earn in the place of idle students is not the cluster's: it
+ * a figure of its own that is paid instead. What bots earn for idle or absent students is not the cluster's: it
  * forfeits the share of its seats' time in which they did.
  */
 
@@ -37,7 +37,7 @@ export const wrongCostsIn = (mission: Pick<Scenario, 'pay'>, { chosen }: Pick<Se
 interface Seat {
   right: number
   wrong: number
-  /** How long a bot stood in for its idle student, of what is over; and since when one does now. */
+  /** How long a bot stood in for its student, of what is over; and since when one does now. */
   idleMs: number
   idleSinceMs: SimMs | null
 }
@@ -69,7 +69,7 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
       if (fact.kind === 'seat-changed') {
         const seat = seats.get(fact.node) ?? newSeat()
         seat.idleMs = idleMsOf(seat, fact.atMs)
-        seat.idleSinceMs = fact.reason === 'idle' ? fact.atMs : null
+        seat.idleSinceMs = fact.reason === 'idle' || fact.reason === 'absent' ? fact.atMs : null
       }
       if (fact.kind === 'replied' && serves(mission, fact)) {
         count('right', 1, fact.node)

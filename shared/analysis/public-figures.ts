@@ -38,6 +38,6 @@ export interface EarnedSum {
   wrong: number
   /** What each wrong one cost. */
   wrongCosts: number
-  /** The part of `right` that goes to the bots that stood in for idle students. */
+  /** The part of `right` that goes to the bots that stood in for idle or absent students. */
   forfeited: number
 }

@@ -20,18 +20,19 @@ export type Need = {
 } & (
   | { kind: 'stuck'; forMs: SimMs }
   | { kind: 'idle' | 'stood-in' }
+  | { kind: 'away'; count: number }
   | { kind: 'leaders'; leaders: readonly NodeId[] }
   | { kind: 'breach'; breach: BreachSeen }
 )
 
-const ORDER: readonly Need['kind'][] = ['stuck', 'idle', 'leaders', 'breach', 'stood-in']
+const ORDER: readonly Need['kind'][] = ['stuck', 'idle', 'leaders', 'breach', 'away', 'stood-in']
 const longest = (seats: readonly IdleSeat[]): number => Math.max(0, ...seats.map(({ forMs }) => forMs))
 const weightOf = (need: Need): number => (need.kind === 'stuck' ? need.forMs : longest(need.idle) + need.idle.length)
 
 /**
  * The clusters that need their instructor, first those where nothing goes on: nobody leads, then students who do
  * nothing. What broke comes after, since it is for the debrief. Each cluster once; none while all is well. `nowMs`:
- * the simulated time of a cluster.
+ * the simulated time of a cluster. `away`: by cluster, for how many absent students bots play.
  */
 export function needsOf(
   scenario: Scenario,
@@ -39,6 +40,7 @@ export function needsOf(
   clusters: readonly ClusterSeen[],
   idle: readonly IdleSeat[],
   nowMs: (cluster: ClusterSeen) => SimMs,
+  away: readonly number[] = [],
 ): Need[] {
   const soonMs = scenario.leading?.soonMs(scenario.timings(level)) ?? Infinity
   return clusters
@@ -56,11 +58,13 @@ export function needsOf(
       if (cluster.ended) return []
       if (cluster.led && leaders.length === 0 && forMs >= (own.idle.length > 0 ? LASTS_MS : soonMs))
         return [{ ...own, kind: 'stuck', forMs }]
-      if (own.idle.length > 1 || longest(own.idle) >= ALONE_IDLE_MS) return [{ ...own, kind: 'idle' }]
+      if (own.idle.length > 1 || longest(own.idle) >= ALONE_IDLE_MS) return [{ ...own, idle: here, kind: 'idle' }]
       if (leaders.length > 1 && forMs >= LASTS_MS) return [{ ...own, kind: 'leaders', leaders }]
       const breach = cluster.above.breaches.findLast(one => one.severity === 'severe' && one.atMs > atMs - NEWS_MS)
       if (breach !== undefined) return [{ ...own, kind: 'breach', breach }]
       // Bots keep this cluster going, but its students learn nothing.
+      const count = away[cluster.cluster] ?? 0
+      if (count > 1) return [{ ...own, kind: 'away', count }]
       return stoodIn.length > 1 ? [{ ...own, idle: stoodIn, kind: 'stood-in' }] : []
     })
     .toSorted(

@@ -25,7 +25,7 @@ export function offsetText(ms: number): string {
   return `${tenthsMs < 0 ? '−' : '+'}${secondsText(Math.abs(tenthsMs), 'tenths')}`
 }
 
-/** A result as its sum: `11 right − 20 for a mistake − 3 for idle time`. */
+/** A result as its sum: `11 right − 20 for a mistake − 3 by bots`. */
 export const sumText = ({ right, wrong, wrongCosts, forfeited }: EarnedSum): string =>
   [
     texts.sum.right(right),

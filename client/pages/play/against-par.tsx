@@ -3,12 +3,11 @@ import { texts } from '../../texts/play.ts'
 import type { Score } from '../../../shared/analysis/public-figures.ts'
 import { sumText } from '../../model/cluster/figure-words.ts'
 
-/** How a result came about; once par is reckoned, whether the difference from it is more than luck. */
+/** Once par is reckoned: how a result came about, and whether the difference from it is more than luck. */
 export function AgainstPar({ score: { earned, sum }, par }: { score: Score; par: Range | null }) {
   const words = texts.againstPar
   return (
     <p class="against-par" aria-live="polite">
-      {sum !== undefined && `${sumText(sum)} = ${earned}. `}
       {par !== null && (
         <>
           <b>
@@ -18,6 +17,8 @@ export function AgainstPar({ score: { earned, sum }, par }: { score: Score; par:
                 ? words.above(earned - par.total)
                 : words.level}
           </b>{' '}
+          {sum !== undefined && `${sumText(sum)} = ${earned}. `}
+          {sum !== undefined && sum.forfeited > 0 && `${words.stoodIn} `}
           {words.what(par.total, par.low, par.high)}
         </>
       )}

@@ -90,6 +90,8 @@ export const texts = {
       `${cluster}, look right. ${count === 1 ? 'A customer waits' : `${count} customers wait`}.`,
     whoStands: (cluster: string): string => `${cluster}, who of you hears a leader?`,
     idleWho: (nodes: string, seconds: number): string => `${nodes}, for ${seconds} s. Go and see.`,
+    away: (cluster: string, count: number): string => `${cluster}: ${count} are away`,
+    awayAdvice: 'Bots play for them. Are their laptops online?',
     stoodIn: (nodes: string): string => `Bots play ${nodes}. Go and see.`,
     idleFor: (seconds: number, letters: number, requests: number): string =>
       [

@@ -7,14 +7,14 @@ export const texts = {
   sum: {
     right: (right: number): string => `${right} right`,
     wrong: (cost: number, count: number): string => `${cost} for ${count === 1 ? 'a mistake' : `${count} mistakes`}`,
-    idle: (cost: number): string => `${cost} for idle time`,
+    idle: (cost: number): string => `${cost} by bots`,
   },
   pays: (isAsked: boolean, costs: number): string =>
-    `${isAsked ? 'Each customer served right earns 1' : 'Right beliefs earn up to 100'}. A severe mistake costs ${costs}. Doing nothing does not pay.`,
-  forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle students.`,
+    `${isAsked ? 'Each customer served right earns 1' : 'Right beliefs earn up to 100'}. A severe mistake costs ${costs}. While a bot stands in for you, your share does not count.`,
+  forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle or absent students.`,
   committed: 'committed',
   /** Help levels, by what is left to the student's hand. */
-  levels: { L0: 'L0 By hand', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },
+  levels: { L0: 'L0 Manual', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },
   /** What became of a promise. */
   lamp: {
     kept: (times: number): string => `kept ${timesText(times)}`,

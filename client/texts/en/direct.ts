@@ -85,6 +85,7 @@ export const texts = {
     empty: 'Nobody is here yet.',
     here: 'here',
     away: 'away',
+    idle: 'idle',
     bot: 'a bot plays',
     all: 'Tell everybody',
     tell: (name: string): string => `Tell ${name}`,

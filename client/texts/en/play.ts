@@ -198,7 +198,7 @@ export const texts = {
   // A student who let things wait, or whose instructor gave the node to a bot
   standIn: {
     title: 'Your node plays by its rules.',
-    how: 'A bot earns nothing for you. Press any number to play it yourself.',
+    how: 'Your cluster loses your share. Press any number to play it yourself.',
     button: 'Play it myself',
   },
   // Score
@@ -208,6 +208,7 @@ export const texts = {
   againstPar: {
     below: (by: number): string => `Your cluster is ${by} below par.`,
     above: (by: number): string => `Your cluster is ${by} above par.`,
+    stoodIn: 'Bots stood in for idle or absent students.',
     level: 'Your cluster is at par.',
     what: (total: number, low: number, high: number): string =>
       `Bots that play well earn ${total} with the same faults: ${low} with bad luck, ${high} with good luck.`,

@@ -43,7 +43,7 @@ export const texts = {
     figure: (title: string): string => `"${title}", in percent`,
     how: (paid: string, wrong: number, costs: number): string =>
       `Earned: ${paid}${wrong === 0 ? '' : `, less ${costs} for each of ${wrong} severe ${wrong === 1 ? 'mistake' : 'mistakes'}`}.`,
-    par: 'Par is what bots that play well earn under the same faults.',
+    par: 'Par is what bots that play well earn under the same faults. Customers who wait less ask more often.',
   },
   inTime: 'In time',
   p99: 'p99',

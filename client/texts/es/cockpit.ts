@@ -86,6 +86,8 @@ export const texts: Words<typeof english> = {
       `${cluster}, mirad a la derecha. ${count === 1 ? 'Espera un cliente' : `Esperan ${count} clientes`}.`,
     whoStands: cluster => `${cluster}, ¿quién oye a un líder?`,
     idleWho: (nodes, seconds) => `${nodes}, desde hace ${seconds} s. Ve a ver.`,
+    away: (cluster, count) => `${cluster}: faltan ${count}`,
+    awayAdvice: 'Juegan bots por ellos. ¿Tienen conexión?',
     stoodIn: nodes => `Juegan bots en ${nodes}. Ve a ver.`,
     idleFor: (seconds, letters, requests) =>
       [

@@ -9,11 +9,11 @@ export const texts: Words<typeof english> = {
   sum: {
     right: right => `${right} bien`,
     wrong: (cost, count) => `${cost} por ${count === 1 ? 'un error' : `${count} errores`}`,
-    idle: cost => `${cost} por inactividad`,
+    idle: cost => `${cost} de los bots`,
   },
   pays: (isAsked, costs) =>
-    `${isAsked ? 'Cada cliente bien atendido gana 1' : 'Las creencias acertadas ganan hasta 100'}. Un error grave cuesta ${costs}. No hacer nada no compensa.`,
-  forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos.`,
+    `${isAsked ? 'Cada cliente bien atendido gana 1' : 'Las creencias acertadas ganan hasta 100'}. Un error grave cuesta ${costs}. Mientras un bot te sustituye, tu parte no cuenta.`,
+  forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos o ausentes.`,
   committed: 'comprometido',
   levels: { L0: 'L0 A mano', L1: 'L1 Mensajes', L2: 'L2 Decisiones', L3: 'L3 Números' },
   lamp: {

@@ -82,6 +82,7 @@ export const texts: Words<typeof english> = {
     empty: 'Aún no hay nadie.',
     here: 'aquí',
     away: 'fuera',
+    idle: 'sin jugar',
     bot: 'juega un bot',
     all: 'Decir a todos',
     tell: name => `Decir a ${name}`,

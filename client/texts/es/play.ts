@@ -196,7 +196,7 @@ export const texts: Words<typeof english> = {
   putAway: 'Quitar',
   standIn: {
     title: 'Tu nodo juega según sus reglas.',
-    how: 'Un bot no gana nada por ti. Pulsa cualquier número para jugarlo tú.',
+    how: 'Tu grupo pierde tu parte. Pulsa cualquier número para jugarlo tú.',
     button: 'Lo juego yo',
   },
   // Score
@@ -206,6 +206,7 @@ export const texts: Words<typeof english> = {
   againstPar: {
     below: by => `Tu grupo está ${by} por debajo del par.`,
     above: by => `Tu grupo está ${by} por encima del par.`,
+    stoodIn: 'Unos bots sustituyeron a estudiantes inactivos o ausentes.',
     level: 'Tu grupo está en el par.',
     what: (total, low, high) =>
       `Unos bots que juegan bien ganan ${total} con los mismos fallos: ${low} con mala suerte, ${high} con buena.`,

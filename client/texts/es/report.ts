@@ -45,7 +45,7 @@ export const texts: Words<typeof english> = {
     figure: title => `«${title}», en tanto por ciento`,
     how: (paid, wrong, costs) =>
       `Ganado: ${paid}${wrong === 0 ? '' : `, menos ${costs} por cada uno de ${wrong} ${wrong === 1 ? 'error grave' : 'errores graves'}`}.`,
-    par: 'El par es lo que ganan unos bots que juegan bien con los mismos fallos.',
+    par: 'El par es lo que ganan unos bots que juegan bien con los mismos fallos. Los clientes que esperan menos piden más.',
   },
   inTime: 'A tiempo',
   p99: 'p99',

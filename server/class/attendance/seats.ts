@@ -79,7 +79,7 @@ export class Seats {
   expect(student: string): void {
     if (this.#context.record.phase !== 'round' || !this.#context.isServed) return
     this.#context.connections.expect(student, this.#dropMs, () => {
-      if (this.#playedBy(student) === 'student') this.#hand(student, 'bot')
+      if (this.#playedBy(student) === 'student') this.#hand(student, 'bot', 'absent')
     })
   }
 

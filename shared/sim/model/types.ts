@@ -20,8 +20,8 @@ export type Level = 'L0' | 'L1' | 'L2' | 'L3'
 export const LEVELS: readonly Level[] = ['L0', 'L1', 'L2', 'L3']
 /** Who decides at a seat. `away`: its student is gone, and the bot plays until they return. */
 export type PlayedBy = 'student' | 'bot'
-/** Why a seat changes hands, where scores have to know: its student lets things wait, or another student takes it. */
-export const SEAT_REASONS = ['idle', 'latecomer'] as const
+/** Why a seat changes hands, where scores have to know: its student is idle or gone, or another student takes it. */
+export const SEAT_REASONS = ['idle', 'absent', 'latecomer'] as const
 export type SeatReason = (typeof SEAT_REASONS)[number]
 
 /**

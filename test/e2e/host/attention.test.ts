@@ -42,7 +42,7 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
     await line.getByRole('button', { name: /idle/ }).click()
     await expect.poll(() => page.locator('.stage-label.is-idle').count()).toBe(2)
     await page.keyboard.press('r')
-    await page.locator('.people .seat', { hasText: 'idle for' }).first().waitFor()
+    await page.locator('.people .seat', { hasText: 'idle' }).first().waitFor()
     await bots([...(students[2] ?? []), ...(students[5] ?? [])], true)
     await done(host.command({ kind: 'halt', cluster: null }))
     await expect.poll(() => line.textContent()).toBe('Nobody needs you.')

@@ -32,7 +32,9 @@ const round = runThrough(
 )
 const chart = chartOf(round, 'true'),
   logical = chartOf(round, 'logical'),
-  walk = round.breaches[byWorst(round)[0]!]!
+  /** B goes to the first breach; the page opens at the worst. */
+  walk = round.breaches[0]!,
+  worst = round.breaches[byWorst(round)[0]!]!
 
 describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   const own = site('diagram')
@@ -108,7 +110,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
 
   test('[DIAGRAMPAGE-3] by keyboard alone it is filtered by node and by message, and searched', async () => {
     const page = await opened(),
-      view = fitted(chart.axis, walk, 0)
+      view = fitted(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(said(view))
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('Tab')
@@ -145,7 +147,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
 
   test('[DIAGRAMPAGE-4] with the mouse: the wheel zooms at the pointer, a drag moves, and a dot tells its fact and is chosen by a press', async () => {
     const page = await opened(),
-      view = fitted(chart.axis, walk, 0)
+      view = fitted(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(said(view))
     const box = (await page.locator('.diagram-plot').boundingBox())!,
       left = 52,
@@ -207,7 +209,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
 
   test('[DIAGRAMPAGE-6] who cannot see it is told what the stretch holds', async () => {
     const page = await opened(),
-      view = fitted(chart.axis, walk, 0)
+      view = fitted(chart.axis, worst, 0)
     const lines = chart.lines(view, NO_FILTER, Infinity) ?? [],
       count = new Set(lines.map(({ line }) => `${line.sent} ${line.again}`)).size
     await expect

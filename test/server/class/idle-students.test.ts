@@ -156,14 +156,18 @@ describe('idle students', () => {
     expect(players()).toBe('student student student bot bot')
   })
 
-  test('[IDLE-10] five who do nothing do not earn what their stand-ins serve', async () => {
-    await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
-    await pass(302)
-    const { earned = 0, sum } = session.scores.wall(0).score ?? {},
-      forfeited = sum?.forfeited ?? 0
-    expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
-    expect(forfeited).toBeGreaterThan(2 * earned)
-  })
+  test.each(['stay', 'leave'])(
+    '[IDLE-10] five who %s and do nothing do not earn what their stand-ins serve',
+    async way => {
+      const five = await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
+      if (way === 'leave') for (const one of five) one.leave()
+      await pass(302)
+      const { earned = 0, sum } = session.scores.wall(0).score ?? {},
+        forfeited = sum?.forfeited ?? 0
+      expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
+      expect(forfeited).toBeGreaterThan(2 * earned)
+    },
+  )
 
   test('[IDLE-11] two keys in the very moment of the stand-in take the node back, and act in their order', async () => {
     const [ann] = await play(['Ann'])

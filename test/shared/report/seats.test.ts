@@ -305,7 +305,14 @@ test('[REPORT-14] the JSON keeps its shape: whoever reads it relies on it', () =
         latencyMs: { '50': 'number', '95': 'number', '99': 'number', '99.9': 'number' },
         tookMs: ['number'],
       },
-      earned: { right: 'number', wrong: 'number', wrongCosts: 'number', total: 'number', seats: ['number'] },
+      earned: {
+        forfeited: 'number',
+        right: 'number',
+        wrong: 'number',
+        wrongCosts: 'number',
+        total: 'number',
+        seats: ['number'],
+      },
       errors: { timeout: 'number', unreachable: 'number', refused: 'number', wrong: 'number' },
       score: {
         safety: 'number',

@@ -213,9 +213,10 @@ function Figures({ session, replayOf, pars }: Kept) {
           return (
             <tr key={cluster.name}>
               <th scope="row">{cluster.name}</th>
-              <td title={sumText(earned)}>
+              <td>
                 {earned.total}
                 {par !== undefined && <small title={words.parNote(par.low, par.high)}> {words.par(par.total)}</small>}
+                {earned.total !== earned.right && <small class="debrief-sum">{sumText(earned)}</small>}
               </td>
               <td>{safetyText(score.safety)}</td>
               {asked && (

@@ -7,8 +7,6 @@ import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '../../../texts/direct.ts'
 import { RemoveAlike } from './roster.tsx'
 import type { Session } from '../state/session.ts'
-import type { IdleSeat } from '../../../../shared/wire/messages.ts'
-import { idleWords } from '../cockpit/clusters/attention.tsx'
 
 const words = texts.people
 type Seat = LobbyView['clusters'][number]['seats'][number]
@@ -34,8 +32,8 @@ export function PeopleSheet({
     students = all.filter(({ seat }) => seat.student !== '')
   const one = students.find(({ seat }) => seat.student === chosen)
   const found = students.filter(({ seat }) => seat.name.toLowerCase().includes(filter.trim().toLowerCase())),
-    idleAt = (cluster: number, seat: number): IdleSeat | undefined =>
-      session.idle.value.find(each => each.cluster === cluster && each.seat === seat)
+    isIdle = (cluster: number, seat: number): boolean =>
+      session.idle.value.some(each => each.cluster === cluster && each.seat === seat)
   return (
     <Sheet
       title={one === undefined ? words.title : one.seat.name}
@@ -83,8 +81,8 @@ export function PeopleSheet({
                   />
                   <b>{seat.name}</b>
                   <small>
-                    {lobby.clusters[cluster]?.name}, {stateOf(seat)}
-                    <IdleFor idle={idleAt(cluster, at)} />
+                    {lobby.clusters[cluster]?.name},{' '}
+                    {isIdle(cluster, at) ? <strong>{words.idle}</strong> : stateOf(seat)}
                   </small>
                 </button>
               </li>
@@ -97,8 +95,6 @@ export function PeopleSheet({
 }
 
 const stateOf = (seat: Seat): string => (!seat.here ? words.away : seat.playedBy === 'bot' ? words.bot : words.here)
-
-const IdleFor = ({ idle }: { idle: IdleSeat | undefined }) => idle !== undefined && <strong>, {idleWords(idle)}</strong>
 
 function Student({
   session,

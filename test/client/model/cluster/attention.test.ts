@@ -80,3 +80,8 @@ test('[ATTENTION-6] students for whom bots stand in hide nothing else, and come 
   ])
   expect(kinds([clusterOf(0, ['A'], 0)], stoodIn.slice(1), 100_000)).toEqual([])
 })
+
+test('[ATTENTION-7] two students who are gone are a reason, one is none', () => {
+  const clusters = [clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0)]
+  expect(needsOf(election, 'L2', clusters, [], () => 100_000, [1, 2])).toMatchObject([{ cluster: 1, kind: 'away' }])
+})

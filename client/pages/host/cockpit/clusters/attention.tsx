@@ -16,10 +16,13 @@ const SHOWN_MAX = 3
 export function needsNow({ session, lobby }: InRound): Need[] {
   const scenario = session.scenario(),
     clusters = session.cockpit.value?.clusters ?? [],
+    away = lobby.clusters.map(
+      ({ seats }) => seats.filter(seat => seat.student !== '' && !seat.here && seat.playedBy === 'bot').length,
+    ),
     wallMs = performance.now()
   return scenario === null
     ? []
-    : needsOf(scenario, lobby.level, clusters, session.idle.value, cluster => cluster.clock.at(wallMs))
+    : needsOf(scenario, lobby.level, clusters, session.idle.value, cluster => cluster.clock.at(wallMs), away)
 }
 
 /** What waits at a node whose student does nothing, and for how long. */
@@ -57,6 +60,8 @@ function reasonOf(need: Need): string {
     case 'idle':
     case 'stood-in':
       return texts.idle(need.name, need.idle.length)
+    case 'away':
+      return texts.away(need.name, need.count)
     case 'leaders':
       return texts.leaders(need.name, need.leaders.length)
     case 'breach':
@@ -73,6 +78,7 @@ function adviceOf(need: Need, scenario: Scenario, { level, clusters }: InRound['
       idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
     )
   if (need.kind === 'idle') return texts.idleWho(who, Math.round(Math.max(...idle.map(({ forMs }) => forMs)) / 1_000))
+  if (need.kind === 'away') return texts.awayAdvice
   if (need.kind === 'stood-in') return texts.stoodIn(who)
   if (need.kind === 'leaders') return texts.leadersAdvice(and(need.leaders))
   if (need.kind === 'breach') return scenario.claims[need.breach.claim]?.sentence(need.breach.values) ?? ''
