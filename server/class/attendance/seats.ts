@@ -58,7 +58,7 @@ export class Seats {
     if (isNew) this.#tellOfLatecomer(student)
   }
 
-  /** The seat is named and the student is not: the instructor's screen may be on the projector. */
+  /** The instructor learns that a seat has another student. */
   #tellOfLatecomer(student: string): void {
     const { record, connections } = this.#context,
       at = seatOf(record, student)

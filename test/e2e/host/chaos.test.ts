@@ -93,9 +93,9 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     const clip = { x: box.x, y: box.y + 60, width: box.width * 0.4, height: box.height * 0.5 }
     const left = (): Promise<string> => settled(page, () => page.screenshot({ clip }))
     const plain = await left()
-    await page.mouse.move(box.x + box.width * 0.5, box.y + 60)
+    await page.mouse.move(box.x + box.width * 0.42, box.y + 60)
     await page.mouse.down()
-    await page.mouse.move(box.x + box.width * 0.5, box.y + box.height * 0.6, { steps: 4 })
+    await page.mouse.move(box.x + box.width * 0.42, box.y + box.height * 0.6, { steps: 4 })
     await page.getByText('Let go to cut A E off from B C D.').waitFor()
     await expect.poll(async () => (await left()) === plain, { message: 'whom it would part is marked' }).toBe(false)
     await page.keyboard.press('Escape')
