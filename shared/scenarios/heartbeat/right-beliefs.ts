@@ -41,11 +41,14 @@ function note({ watch, silent, closed }: State, fact: Fact): boolean {
       delete silent[fact.node]
       return true
     case 'lost':
-    case 'held':
+    case 'held': {
       // One heartbeat that is lost by chance, or overtaken, cuts nobody off.
       if (fact.kind === 'lost' ? fact.reason !== 'cut' : fact.why !== 'hold') return false
-      closed[`${fact.from}>${fact.to}`] = true
+      const link = `${fact.from}>${fact.to}`
+      if (closed[link] === true) return false
+      closed[link] = true
       return true
+    }
     case 'delivered': {
       foldDelivered(watch, fact)
       const link = `${fact.from}>${fact.node}`
