@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import { CLOCK_OFFSET_MS_MAX, CLOCK_START_MS } from '../../../../shared/sim/model/limits.ts'
 import { leftAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -65,7 +65,8 @@ function OwnClock({ game }: { game: Game }) {
  * Keys that a hand finds without looking: figures act, ? opens the rules. Letters typed into a field are no commands.
  */
 function useKeys(game: Game, desk: Desk, openRules: () => void, on: boolean): void {
-  useEffect(() => {
+  // At once, not after the next frame: on a slow laptop a key was on the screen before anything listened for it.
+  useLayoutEffect(() => {
     if (!on) return
     const down = (event: KeyboardEvent): void => {
       if (
