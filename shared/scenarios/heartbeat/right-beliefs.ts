@@ -20,13 +20,15 @@ interface State {
   /** Nodes that are crashed or stand still. */
   silent: { [node: NodeId]: true }
   /** Directions of links, as `A>B`, on which a cut or a hold stopped a heartbeat, and none has arrived since. */
-  closed: { [link: string]: true }
+  closed: { [link: string]: { sinceMs: SimMs; isLasting: boolean } }
+  /** A cut lasts once it has stopped heartbeats for so long. A shorter one is best waited out. */
+  lastingMs: number
   beliefs: Beliefs[]
   lastMs: SimMs
 }
 
 /** Takes note of a fact; false if it changes no belief, and nothing that one is about. */
-function note({ watch, silent, closed }: State, fact: Fact): boolean {
+function note({ watch, silent, closed, lastingMs }: State, fact: Fact): boolean {
   if (fact.kind === 'crashed') foldCrashed(watch, fact)
   if (fact.kind === 'restarted') foldRestarted(watch, fact)
   switch (fact.kind) {
@@ -44,10 +46,10 @@ function note({ watch, silent, closed }: State, fact: Fact): boolean {
     case 'held': {
       // One heartbeat that is lost by chance, or overtaken, cuts nobody off.
       if (fact.kind === 'lost' ? fact.reason !== 'cut' : fact.why !== 'hold') return false
-      const link = `${fact.from}>${fact.to}`
-      if (closed[link] === true) return false
-      closed[link] = true
-      return true
+      const link = (closed[`${fact.from}>${fact.to}`] ??= { sinceMs: fact.atMs, isLasting: false })
+      if (link.isLasting) return false
+      link.isLasting = fact.atMs - link.sinceMs >= lastingMs
+      return link.isLasting
     }
     case 'delivered': {
       foldDelivered(watch, fact)
@@ -68,7 +70,7 @@ function fold(state: State, fact: Fact): void {
     own.heldMs += own.held * (fact.atMs - state.lastMs)
     own.rightMs += own.right * (fact.atMs - state.lastMs)
     const peers = silent[own.node] === true ? [] : nodes.filter(peer => peer !== own.node),
-      isGone = (peer: NodeId): boolean => silent[peer] === true || closed[`${peer}>${own.node}`] === true
+      isGone = (peer: NodeId): boolean => silent[peer] === true || closed[`${peer}>${own.node}`]?.isLasting === true
     own.held = peers.length
     own.right = peers.filter(peer => isGone(peer) === (watch.suspects[own.node]?.[peer] !== undefined)).length
   }
@@ -94,11 +96,12 @@ function rightPercent({ beliefs, lastMs }: State, nowMs: SimMs, only?: NodeId): 
 export const rightBeliefs: Figure = {
   title: english.figures.accuracy,
   unit: 'percent',
-  init: ({ nodes }): State => ({
+  init: ({ nodes, timings }): State => ({
     nodes,
     watch: newWatch(),
     silent: {},
     closed: {},
+    lastingMs: (timings['earnedMs'] ?? 0) + (timings['beatIntervalMs'] ?? 0),
     beliefs: nodes.map(node => ({ node, held: nodes.length - 1, right: nodes.length - 1, heldMs: 0, rightMs: 0 })),
     lastMs: 0,
   }),
