@@ -18,21 +18,23 @@ import { originOf } from '../../../shared/fork/run.ts'
 import { replay } from '../../../shared/recording/replay.ts'
 import { inSlices } from '../../model/what-if/in-slices.ts'
 import type { Par } from '../../../shared/report/par.ts'
+import type { Recording } from '../../../shared/recording/format.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 
 /** A server that is there answers sooner, in ms. */
 const answerWithinMs = 4_000
 
 /** Par of a round, reckoned in the page itself: a worker's script would have to come from the server. */
-function usePar(solo: Solo): Par | null {
+function usePar(mission: Scenario, recording: Recording): Par | null {
   const [par, setPar] = useState<Par | null>(null)
   useEffect(() => {
     const mine = new AbortController(),
-      origin = originOf(solo.choice.mission, replay(solo.recording()), 0)
+      origin = originOf(mission, replay(recording), 0)
     inSlices(parSteps(origin), mine.signal, () => undefined).then(setPar, (error: unknown) => {
       if (!mine.signal.aborted) console.error(error)
     })
     return () => mine.abort()
-  }, [solo])
+  }, [mission, recording])
   return par
 }
 
@@ -48,10 +50,11 @@ export function After({
 }) {
   const { mission, nodes } = solo.choice,
     { hidden } = solo
-  const text = useMemo(() => encodeRecording(solo.recording()), [solo])
+  const recording = useMemo(() => solo.recording(), [solo]),
+    text = useMemo(() => encodeRecording(recording), [recording])
   const quality = useMemo(() => solo.quality(), [solo]),
     seat = solo.game.student.seat.value
-  const par = usePar(solo)
+  const par = usePar(mission, recording)
   const [said, setSaid] = useState<string | null>(null)
   const watch = async (): Promise<void> => {
     if (!handOver(text)) return setSaid(texts.tooLarge)

@@ -105,7 +105,7 @@ export function Island({
 }) {
   const { play, score, broken } = cluster,
     rim = rimOf(cluster.seats.length, place),
-    whole = !over || hasRoom(place)
+    tellsMore = over && hasRoom(place)
   return (
     <section
       class={over ? 'island is-over' : 'island'}
@@ -153,8 +153,8 @@ export function Island({
             <b>{play.inTime}%</b> <span>{texts.inTime}</span>
           </p>
         ))}
-      {over && whole && score?.sum !== undefined && <p>{sumText(score.sum)}</p>}
-      {over && whole && score?.sum === undefined && score?.p99Ms !== null && score !== null && (
+      {tellsMore && score?.sum !== undefined && <p>{sumText(score.sum)}</p>}
+      {tellsMore && score?.sum === undefined && score?.p99Ms !== null && score !== null && (
         <p>{(score.few ? texts.slowest : texts.p99)(inSeconds(score.p99Ms, 'tenths'))}</p>
       )}
       {play !== null && !over && play.last.length > 0 && (
