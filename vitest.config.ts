@@ -18,6 +18,11 @@ const onBothCores = ['test/shared/scenarios/contract/searched/searched.soak.ts']
 const longest = ['test/shared/scenarios/contract/{hunt/hunt,clicking,good}.test.ts']
 /** Tests that draw (`test/draws.ts`): `npm run soak` runs them with all of their draws. */
 const drawing = globSync('test/**/*.test.ts').filter(path => /\b(draws|runs)\(/.test(readFileSync(path, 'utf8')))
+/**
+ * Tests make much garbage and keep little. With room for it (in MB), searches take a sixth less time, and a worker
+ * seldom looks through all modules that it has loaded.
+ */
+const execArgv = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--initial-old-space-size=512']
 
 export default defineConfig(({ mode }) => {
   if (mode === 'soak') {
@@ -26,6 +31,7 @@ export default defineConfig(({ mode }) => {
         testTimeout: 3_600_000,
         hookTimeout: 120_000,
         passWithNoTests: true,
+        execArgv,
         projects: [
           { extends: true, test: { name: 'swarm', include: onBothCores, maxWorkers: 1, sequence: { groupOrder: 0 } } },
           { extends: true, test: { name: 'longest', include: longest, maxWorkers: 2, sequence: { groupOrder: 1 } } },
@@ -47,6 +53,7 @@ export default defineConfig(({ mode }) => {
   return {
     test: {
       pool: 'forks',
+      execArgv,
       // The files of a worker share its modules, its browser, and the time that both take to start.
       isolate: false,
       unstubGlobals: true,

@@ -1,4 +1,4 @@
-import type { Browser, Page } from 'playwright-core'
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 
 export const laptop = { width: 1366, height: 768 }
 export const low = { width: 1366, height: 600 }
@@ -23,6 +23,11 @@ const PAUSE_MS = 400
  * that shows a round would take a quarter of a core.
  */
 function drawSeldom(pauseMs: number): void {
+  // A card that slides in costs ten frames, and at four times the pace one always does. Under reduced motion the page
+  // has to stand still by itself.
+  const sudden = new CSSStyleSheet({ media: '(prefers-reduced-motion: no-preference)' })
+  sudden.replaceSync(':root { --m-tap: 0ms; --m-move: 0ms; --m-arrive: 0ms; --m-breach: 0ms }')
+  document.adoptedStyleSheets = [sudden]
   const repeat = setInterval.bind(window)
   window.setInterval = ((callback: () => void, ms?: number) =>
     repeat(callback, Math.max(ms ?? 0, pauseMs))) as typeof setInterval
@@ -59,11 +64,17 @@ function drawSeldom(pauseMs: number): void {
   }
 }
 
-/** A page as on a laptop of its own. An error in it, or a try at what our headers forbid, fails the test. */
-export async function newLaptop(browser: Browser): Promise<Page> {
-  const context = await browser.newContext({ viewport: laptop })
+/** What the pages of one laptop share: storage, a size, and how seldom they draw. Who asks for it closes it. */
+export async function newContext(browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> {
+  const context = await browser.newContext({ viewport: laptop, ...options })
   context.setDefaultTimeout(WAIT_MS)
   if (!drawing.everyFrame) await context.addInitScript(drawSeldom, PAUSE_MS)
+  return context
+}
+
+/** A page as on a laptop of its own. An error in it, or a try at what our headers forbid, fails the test. */
+export async function newLaptop(browser: Browser): Promise<Page> {
+  const context = await newContext(browser)
   context.on('weberror', error => {
     throw error.error()
   })

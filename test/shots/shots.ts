@@ -9,6 +9,7 @@ import { misfits } from './fits.ts'
 import { tour } from './tour.ts'
 import type { Stop } from './tour.ts'
 import { naiveWalk } from './walk.ts'
+import { drawing } from '../e2e/laptops.ts'
 
 /**
  * `npm run shots -- [walk] [TEXT] [--to FOLDER] [--mock FOLDER]`: a picture of every page and state whose name holds
@@ -97,6 +98,7 @@ async function shoot({ name, page, fits }: Stop): Promise<void> {
   if (before !== null) await page.setViewportSize(before)
 }
 
+drawing.everyFrame = true
 try {
   if (walk) await naiveWalk(browser, served.url, to)
   else await tour(browser, served.url, shoot, only)

@@ -1,5 +1,6 @@
 import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import type { Walk } from './tour-class.ts'
+import { newContext } from '../e2e/laptops.ts'
 
 /** The same round once more: in Spanish, in light, and who does not get in. */
 export async function others({ browser, url, look, visit }: Walk): Promise<void> {
@@ -8,7 +9,7 @@ export async function others({ browser, url, look, visit }: Walk): Promise<void>
   const cockpit = await visit(`/host?lang=es#${code}.${secret}`)
   await cockpit.getByText('Aún no hay nadie').waitFor()
   await look('host-lobby-spanish', cockpit)
-  const light = await browser.newContext({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
+  const light = await newContext(browser, { reducedMotion: 'reduce' })
   try {
     await light.addInitScript(() => localStorage.setItem('netsplit-theme', 'light'))
     const student = await visit(`/play?code=${code}&lang=es#name=Marta`),

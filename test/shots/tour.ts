@@ -7,6 +7,7 @@ import { hostRound, hostSheets } from './tour-host.ts'
 import { others } from './tour-other.ts'
 import { solo } from './tour-solo.ts'
 import { studentAsked, studentDown, studentVotes } from './tour-student.ts'
+import { newContext } from '../e2e/laptops.ts'
 
 /**
  * A walk through every page and state, by what a person would see and press. Whoever walks along looks at each in turn.
@@ -47,9 +48,8 @@ export async function tour(
       if (name.includes(only)) await look({ name, page, fits })
     },
     async visit(path) {
-      const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
+      const context = await newContext(browser, { reducedMotion: 'reduce' })
       contexts.push(context)
-      context.setDefaultTimeout(30_000)
       const page = await context.newPage()
       page.on('pageerror', error => {
         throw error

@@ -28,7 +28,7 @@ const heron = reportOn('heron'),
 describe.skipIf(needs('chromium'))('the report page', () => {
   const at = site('report')
   async function opened(viewer: AboutViewer | null, recordings = texts): Promise<Page> {
-    const page = await at.visit('/report')
+    const page = await at.laptop()
     await answerFor(page, recordings, viewer)
     await page.goto(`${at.served.url}/report/heron`)
     await page.getByRole('heading', { name: 'Heron, round 2' }).waitFor()

@@ -3,6 +3,7 @@ import { launch } from '../../../e2e/browser.ts'
 import { done, joinAt, openAt, startRound } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
+import { newContext } from '../../../e2e/laptops.ts'
 
 /** Short enough for a name; a title and a question have room for more. */
 const NAME = '<img src=//e.x/a>',
@@ -32,7 +33,7 @@ export const pages: Attack = {
     const browser = await launch(),
       found = new Set<string>()
     try {
-      const context = await browser.newContext({ viewport: { width: 1366, height: 768 } }),
+      const context = await newContext(browser),
         seen: string[] = []
       const visit = async (path: string): Promise<Page> => {
         const page = await context.newPage()
