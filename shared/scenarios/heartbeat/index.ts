@@ -12,6 +12,7 @@ import { tellingIn } from './view.ts'
 import type { Action, Heartbeat, Self } from './types.ts'
 import { english } from './words/en.ts'
 import type { HeartbeatWords } from './words/en.ts'
+import type { ClockMs } from '../../sim/model/types.ts'
 
 /**
  * Mission 1: dead, slow or cut off? A failure detector of heartbeats and timeouts (after Chandra and Toueg, 1996).
@@ -31,10 +32,11 @@ const base: Omit<
   arrive,
   alarms(self) {
     const { memory } = self
-    return {
+    const alarms: { [name: string]: ClockMs | null } = {
       beat: memory.beatAtMs === null ? memory.wokeAtMs : memory.beatAtMs + self.disk.intervalMs,
-      ...Object.fromEntries(self.peers.map(peer => [doubtName(peer), doubtAtMs(self, peer)])),
     }
+    for (const peer of self.peers) alarms[doubtName(peer)] = doubtAtMs(self, peer)
+    return alarms
   },
   rules,
   levels,

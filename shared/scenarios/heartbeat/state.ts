@@ -1,6 +1,8 @@
 import type { ClockMs, Letter, Level, NodeId, Timings } from '../../sim/model/types.ts'
 import type { Heartbeat, Known, Message, Self } from './types.ts'
 import { GAPS_KEPT } from './types.ts'
+import { NODE_IDS } from '../../sim/model/types.ts'
+import { fail } from '../../sim/model/assert.ts'
 
 /**
  * Durations in ms. Nobody is suspected `earnedMs` after a beat of theirs arrived or sooner; a crash is suspected within
@@ -91,8 +93,11 @@ export function doubtAtMs(self: Self, peer: NodeId): ClockMs | null {
   return known === undefined || known.belief === 'suspected' ? null : silentSinceMs(self, peer) + waitMs(self, peer)
 }
 
+/** Made once: alarms are asked for after every step, and a name that is put together anew is hashed anew. */
+const DOUBT_NAMES = new Map<NodeId, string>(NODE_IDS.map(peer => [peer, `doubt-${peer}`]))
+
 /** The alarm of a peer's timeout, and whose it is. */
-export const doubtName = (peer: NodeId): string => `doubt-${peer}`
+export const doubtName = (peer: NodeId): string => DOUBT_NAMES.get(peer) ?? fail(`${peer} is no node`)
 export const doubted = (alarm: string): NodeId | null =>
   alarm.startsWith('doubt-') ? alarm.slice('doubt-'.length) : null
 
