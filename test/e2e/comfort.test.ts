@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { needs } from '../needs.ts'
-import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
+import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { site } from './browser.ts'
 
 /** For who magnifies, who wants no motion, whose system chooses the colours, and whose browser is too old. */
@@ -88,8 +88,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
       await join.locator('.slip-hot').waitFor()
       expect(await unreachable(join)).toEqual([])
       expect(await unreachable(cockpit)).toEqual([])
-      for (const page of [join, cockpit])
-        await until('a page at rest', async () => ((await endless(page)).length === 0 ? true : undefined))
+      for (const page of [join, cockpit]) await expect.poll(() => endless(page)).toEqual([])
       await done(host.command({ kind: 'end' }))
       await join.getByText('The round is over.').waitFor()
       expect(await unreachable(join)).toEqual([])
