@@ -12,8 +12,8 @@ const ROOMS_AT_ONCE = 4
 /** Pages draw all the time: with more files at once than cores each takes several times as long. */
 const pages = ['test/e2e/**/*.test.ts']
 const PAGES_AT_ONCE = 3
-/** What takes both cores by itself. */
-const onBothCores = ['test/shared/scenarios/contract/searched/searched.soak.ts']
+/** Some soaks wait for ten minutes: with one file a core, a core would be idle for as long. */
+const SOAKS_AT_ONCE = 3
 /** The longest searches. Projects begin in the order of their names, so these do not leave one core idle at the end. */
 const longest = ['test/shared/scenarios/contract/{hunt/hunt,clicking,good}.test.ts']
 /** Tests that draw (`test/draws.ts`): `npm run soak` runs them with all of their draws. */
@@ -31,19 +31,17 @@ export default defineConfig(({ mode }) => {
         testTimeout: 3_600_000,
         hookTimeout: 120_000,
         passWithNoTests: true,
+        maxWorkers: SOAKS_AT_ONCE,
         execArgv,
         projects: [
-          { extends: true, test: { name: 'swarm', include: onBothCores, maxWorkers: 1, sequence: { groupOrder: 0 } } },
-          { extends: true, test: { name: 'longest', include: longest, maxWorkers: 2, sequence: { groupOrder: 1 } } },
+          { extends: true, test: { name: 'longest', include: longest } },
           {
             extends: true,
             test: {
               name: 'soak',
               include: ['test/**/*.soak.ts', ...drawing],
-              exclude: [...onBothCores, ...longest],
+              exclude: longest,
               globalSetup: 'test/tools/built.ts',
-              maxWorkers: 2,
-              sequence: { groupOrder: 1 },
             },
           },
         ],

@@ -30,8 +30,8 @@ const planOf = (id: string, rules: string): RoundPlan => ({
 })
 
 /** A crew for as long as `use` takes. */
-async function withCrew<T>(threads: number, use: (crew: Crew) => Promise<T>): Promise<T> {
-  const crew = new Crew(threads)
+async function withCrew<T>(use: (crew: Crew) => Promise<T>): Promise<T> {
+  const crew = new Crew(availableParallelism())
   try {
     return await use(crew)
   } finally {
@@ -39,34 +39,16 @@ async function withCrew<T>(threads: number, use: (crew: Crew) => Promise<T>): Pr
   }
 }
 
-/** How long good rounds took, by the clock and by all processors. */
-export interface Took {
-  seeds: number
-  facts: number
-  threads: number
-  wallMs: number
-  cpuMs: number
-}
-
 /** Plays rounds of good rules from seed 1 on. None may break a claim, and the simulation may not stumble over any. */
-export function searchGood(id: string, seeds: number, threads = availableParallelism()): Promise<Took> {
-  return withCrew(threads, async crew => {
+export function searchGood(id: string, seeds: number): Promise<void> {
+  return withCrew(async crew => {
     const plan = planOf(id, 'good')
-    const [beganMs, cpu] = [performance.now(), process.cpuUsage()]
     const totals = await playSeeds(crew, scenarioOf(id), plan, seeds)
-    const { user, system } = process.cpuUsage(cpu)
     const first = [...totals.claims.values()].flatMap(claim => claim.first ?? []).toSorted((a, b) => a.seed - b.seed)[0]
     if (first !== undefined)
       expect.fail(`${inWords(id, first.breach)}\nRepeat: ${repeat(id, { ...plan, seed: first.seed })}`)
     for (const { seed, message } of totals.errors) expect.fail(`${message}\nRepeat: ${repeat(id, { ...plan, seed })}`)
     expect(totals.seeds).toBe(seeds)
-    return {
-      seeds,
-      facts: totals.facts,
-      threads: crew.size,
-      wallMs: performance.now() - beganMs,
-      cpuMs: (user + system) / 1_000,
-    }
   })
 }
 
@@ -94,7 +76,7 @@ const INPUTS_FEW = 7
  */
 export function searchMisconceptions(id: string, ideasMax = Infinity): Promise<Hunted[]> {
   const scenario = scenarioOf(id)
-  return withCrew(availableParallelism(), async crew => {
+  return withCrew(async crew => {
     const hunted: Hunted[] = []
     for (const rules of Object.keys(scenario.misconceptions).slice(0, ideasMax)) {
       const failures = failuresOf(scenario, rules)

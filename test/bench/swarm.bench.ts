@@ -1,0 +1,50 @@
+import { playSeeds } from '../../server/cli/swarm/play-seeds.ts'
+import { Crew } from '../../server/cli/swarm/worker-pool.ts'
+import type { RoundPlan } from '../../shared/recording/play-headless.ts'
+import { scenarios } from '../../shared/scenarios/index.ts'
+import { hashLoop, inTurn, jsonAsked, print, rateOf, short } from './table.ts'
+
+/**
+ * How long `netsplit sim` takes for ten thousand rounds of a monkey on two threads. The reference is a plain hash loop
+ * just before each mission: the ratio says what a round costs whatever the machine.
+ */
+const SEEDS = 10_000,
+  ROUND_MS = 300_000,
+  THREADS = 2,
+  HASHED_WORDS = 20_000_000,
+  WARM_UPS = 2,
+  RUNS = 9
+/** What the project promises, in ms. In `logical-clocks` every operation goes to every node and is stamped there. */
+const TOOK_MS_MAX = 60_000,
+  TOOK_MS_MAX_OF: { readonly [id: string]: number } = { 'logical-clocks': 150_000 }
+
+const json = jsonAsked(process.argv.slice(2))
+const results = []
+for (const [id, scenario] of Object.entries(scenarios)) {
+  const { reference } = inTurn({ reference: () => hashLoop(HASHED_WORDS) }, WARM_UPS, RUNS)
+  const plan: RoundPlan = { seed: 1, rules: 'good', nodes: scenario.nodes.usual, durationMs: ROUND_MS, chaos: 'monkey' }
+  const crew = new Crew(THREADS),
+    beganMs = performance.now(),
+    began = process.cpuUsage()
+  const { facts } = await playSeeds(crew, scenario, plan, SEEDS)
+  const tookMs = performance.now() - beganMs,
+    { user, system } = process.cpuUsage(began),
+    cpuMs = (user + system) / 1_000
+  await crew.close()
+  const hashedWordsPerRound = (rateOf(reference, 'cpuMs').median * cpuMs) / 1_000 / SEEDS
+  results.push({ id, facts, tookMs, cpuMs, hashedWordsPerRound, tookMsMax: TOOK_MS_MAX_OF[id] ?? TOOK_MS_MAX })
+}
+const missed = results.filter(one => one.tookMs > one.tookMsMax).map(one => one.id)
+
+print(
+  json,
+  { bench: 'swarm', seeds: SEEDS, threads: THREADS, results, ok: missed.length === 0 },
+  [`${SEEDS} rounds, ${THREADS} threads`, 's', 'at most', 'CPU s', 'facts', 'hashed words a round'],
+  results.map(one => [
+    one.id,
+    ...[one.tookMs, one.tookMsMax, one.cpuMs].map(ms => (ms / 1_000).toFixed(0)),
+    short(one.facts),
+    short(one.hashedWordsPerRound),
+  ]),
+  ['', missed.length === 0 ? 'The promise is kept.' : `The promise is missed by ${missed.join(', ')}.`],
+)
