@@ -5,6 +5,7 @@ import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { site } from './browser.ts'
 import type { Site } from './browser.ts'
 import { newLaptop } from './laptops.ts'
+import { STEADY_MS } from '../../client/model/student/selection.ts'
 
 /** Whole ways through the pages without a mouse; whoever clicks by one fails. */
 
@@ -118,6 +119,7 @@ describe.skipIf(needs('chromium'))('by keyboard alone', () => {
       await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'C'] }))
       await page.getByText('Your instructor asks').waitFor()
       await page.locator('.now', { hasText: 'Answer your instructor.' }).waitFor()
+      await page.waitForTimeout(STEADY_MS)
       await page.keyboard.press('2')
       await page.getByText('Answered.').waitFor()
       await page.locator('.now', { hasText: 'The world stands still until your instructor goes on.' }).waitFor()

@@ -1,5 +1,6 @@
 import { done, until } from '../server/harness/classroom.ts'
 import type { Class } from './tour-class.ts'
+import { STEADY_MS } from '../../client/model/student/selection.ts'
 
 /**
  * Two peers stand in one term, and the student votes for both: a hot card, a slip that is warned of, and a broken
@@ -81,6 +82,7 @@ export async function studentAsked({ student, cockpit, wall, host, own, others, 
   await cockpit.getByRole('button', { name: 'Freeze and ask the class' }).click()
   await student.getByText('Press its number, or click.').waitFor()
   await look('round-question', student, true)
+  await student.waitForTimeout(STEADY_MS)
   await student.keyboard.press('2')
   await student.getByText('Answered.').waitFor()
   await look('round-answered', student, true)

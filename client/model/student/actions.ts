@@ -6,9 +6,10 @@ import type { Letter, Level, NodeId, OpenRequest, Self, Shape } from '../../../s
 import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { dialsOf } from './sliders.ts'
+import { KEYS_MAX, numberKeys } from './key-numbers.ts'
+import { dueAlarms } from '../../../shared/analysis/waiting.ts'
+import { waitingRules } from '../../../shared/analysis/pending-rules.ts'
 
-/** Never more than six keys at once. */
-export const KEYS_MAX = 6
 /** A question that has at most so many answers is answered by one press: each has a key of its own. */
 const OPTIONS_MAX = 3
 /** A letter that nothing can be done about is old news after this long, by the node's own clock. */
@@ -67,7 +68,7 @@ function choicesOf(
         break
     }
   }
-  const choice = (own: Pick<Choice, 'id' | 'label' | 'consequence' | 'action' | 'asks' | 'inRow'>): Choice => {
+  const choice = (own: Pick<Choice, 'id' | 'verb' | 'label' | 'consequence' | 'action' | 'asks' | 'inRow'>): Choice => {
     const ready = own.asks.length === 0,
       refusal = ready ? (spec.refusal?.(self, own.action) ?? null) : null
     return {
@@ -86,7 +87,7 @@ function choicesOf(
     : (spec.consequence?.(self, on, aimed ? target : null) ?? (aimed && target !== null ? texts.toPeer(target) : null))
   const [{ name, field } = { name: '', field: null }] = asks
   if (asks.length !== 1 || field?.type !== 'choice' || field.options.length > OPTIONS_MAX)
-    return [choice({ id, label: spec.label(self), consequence, action, asks, inRow: false })]
+    return [choice({ id, verb: kind, label: spec.label(self), consequence, action, asks, inRow: false })]
   const row = field.options.map(word => ({
     word,
     ...(spec.option?.(self, word) ?? { label: field.names?.[word] ?? word, consequence }),
@@ -96,6 +97,7 @@ function choicesOf(
   return row.map(({ word, label, consequence: does }) =>
     choice({
       id: `${id} ${word} of ${about}`,
+      verb: `${kind} ${word}`,
       label,
       consequence: does,
       action: { ...action, [name]: word },
@@ -174,27 +176,35 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
     ...scenario.tellRequest(self, request),
   }))
 
-  const numbered = [...(letterHot ? hotLetter.choices : []), ...(requestHot ? hotRequest.choices : [])]
+  const letterKeys = letterHot ? hotLetter.choices : [],
+    requestKeys = requestHot ? hotRequest.choices : []
   // What does not fit waits until something hot is dealt with: the mission lists its actions in order of weight.
-  const shown = dock.slice(0, Math.max(0, KEYS_MAX - numbered.length))
-  numbered.push(...shown)
-  numbered.forEach((choice, index) => {
-    choice.number = index + 1
-  })
+  const shown = dock.slice(0, Math.max(0, KEYS_MAX - letterKeys.length - requestKeys.length))
+  const numbers = numberKeys({ letter: letterKeys, request: requestKeys, dock: shown }, before.numbers ?? {})
+  for (const choice of [...letterKeys, ...requestKeys, ...shown]) choice.number = numbers[choice.verb] ?? null
+  const chores = dueChores(scenario, level, self)
   return {
     view,
     cards: pinned(cards),
     tickets,
-    dock: shown,
+    dock: shown.sort((a, b) => (a.number ?? 0) - (b.number ?? 0)),
+    due: shown.filter(({ verb }) => chores.includes(verb)),
     dials: isPolicy ? dialsOf(scenario, self, target) : [],
     picked: {
       letter: letterHot ? hotLetter.letter.n : null,
       request: requestHot ? hotRequest.request.n : null,
       taken: before.taken,
       last: before.last,
+      numbers,
     },
   }
 }
+
+/** Chores that are left to the hand and whose alarm has gone off, such as the next heartbeat at L0. */
+const dueChores = (scenario: Scenario, level: Level, self: Self): string[] =>
+  dueAlarms(scenario, self)
+    .flatMap(alarm => waitingRules(scenario, level, self, alarm))
+    .flatMap(([id, rule]) => (rule.sort === 'chore' ? [id] : []))
 
 /**
  * What a card says. Of one that was dealt with, `why` would be about now and not about then: what the node's copy is
@@ -212,6 +222,7 @@ export function emptyDesk(view: StudentView): Desk {
     cards: [],
     tickets: [],
     dock: [],
+    due: [],
     dials: [],
     picked: { letter: null, request: null, taken: null, last: null },
   }

@@ -46,8 +46,12 @@ export interface Hands {
   cancel(): void
   /** The node did what was asked of it, or will not. */
   did(what: Did): void
-  /** The desk as it is now shown: what is hot stays hot. */
-  see(desk: Desk): void
+  /**
+   * The desk as it is now shown: what is hot stays hot. `question`: one that has taken the numbers for its answers.
+   */
+  see(desk: Desk, question?: string | null): void
+  /** Whether a number has meant nothing else just now. If it has, the student is told to look again. */
+  isSteady(number: number): boolean
 }
 /** What lies before a student: letters, requests, and the keys that can be pressed. */
 
@@ -57,8 +61,10 @@ export type Action = Shape['action'] & { [field: string]: Json }
 
 /** One key: what pressing it does. */
 export interface Choice {
-  /** The same for as long as the key means the same. */
+  /** The verb, and the letter or request that it is about. */
   id: string
+  /** The kind of action, and the answer where each has a key of its own. */
+  verb: string
   label: string
   consequence: string | null
   action: Action
@@ -74,7 +80,7 @@ export interface Choice {
   warning: string | null
   /** One of the answers to the same question, which stand in one row. */
   inRow: boolean
-  /** 1 to 6 in reading order; null when it has none. */
+  /** 1 to 6, the same while its verb is on the screen; null when it has none. */
   number: number | null
 }
 
@@ -95,6 +101,11 @@ export interface Ticket {
   choices: Choice[]
 }
 
+/** The number of each verb on the screen. */
+export interface KeyNumbers {
+  readonly [verb: string]: number
+}
+
 /**
  * What is in the student's hands. `taken`: the letter they took themselves, which stays hot however old it is. `last`:
  * the column they touched last, which keeps its keys when there are too many.
@@ -104,6 +115,8 @@ export interface Picked {
   request: number | null
   taken: number | null
   last: 'letter' | 'request' | null
+  /** Left out before the first screen. */
+  numbers?: KeyNumbers
 }
 
 export interface Desk {
@@ -111,6 +124,8 @@ export interface Desk {
   cards: LetterCard[]
   tickets: Ticket[]
   dock: Choice[]
+  /** Keys of the dock for chores whose time has come, where they are done by hand. */
+  due: Choice[]
   /** Where all rules run by themselves: the numbers that are left to the hand, and nothing else is. */
   dials: Dial[]
   picked: Picked

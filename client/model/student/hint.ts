@@ -24,13 +24,20 @@ function eventsOf(scenario: Scenario, self: Self, desk: Desk): NodeEvent[] {
 
 /**
  * Sentences of the rules that a node playing by them would follow now, of those that do not run by themselves at this
- * level. It knows what the student's node knows and nothing else.
+ * level. Where none would act, those that speak against a hot key: a leader without a lease reads why it has to wait.
+ * It knows what the student's node knows and nothing else.
  */
 export function hintsOf(scenario: Scenario, level: Level, self: Self, desk: Desk): string[] {
-  const hints = eventsOf(scenario, self, desk).flatMap(event =>
+  const fitting = eventsOf(scenario, self, desk).flatMap(event =>
     waitingRules(scenario, level, self, event)
       .slice(0, 1)
-      .map(([, rule]) => saidAt(rule.sentence, scenario, level)),
+      .map(([, rule]) => rule),
   )
+  const forbidding = [...desk.cards, ...desk.tickets]
+    .flatMap(({ choices }) => choices)
+    .flatMap(({ number, warning, action }) =>
+      number === null || warning === null ? [] : (scenario.rules[action.kind] ?? []),
+    )
+  const hints = (fitting.length > 0 ? fitting : forbidding).map(rule => saidAt(rule.sentence, scenario, level))
   return [...new Set(hints)].slice(0, hintsMost)
 }

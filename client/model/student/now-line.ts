@@ -8,15 +8,15 @@ const ended = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`
 
 /**
  * What to look at now, in at most two sentences. `spoken` leaves out whatever counts down, or it would be read out
- * every second.
+ * every second. `verbs`: keys of the dock that the sentences are about. They are yellow too.
  */
-export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken: string } {
-  const ticket = desk.tickets.find(each => each.hot) ?? desk.tickets[0],
+export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken: string; verbs: string[] } {
+  const ticket = desk.tickets.find(each => each.hot),
     card = desk.cards.find(each => each.state === 'hot')
-  const { ring, now } = desk.view
-  const parts: { seen: string; spoken: string }[] = []
-  const add = (seen: string, spoken = seen): void => {
-    parts.push({ seen: ended(seen), spoken: ended(spoken) })
+  const { ring, now, nowAbout } = desk.view
+  const parts: { seen: string; spoken: string; verb: string | null }[] = []
+  const add = (seen: string, spoken = seen, verb: string | null = null): void => {
+    parts.push({ seen: ended(seen), spoken: ended(spoken), verb })
   }
   if (card !== undefined) add(card.told.text)
   if (ticket !== undefined)
@@ -24,7 +24,8 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
       capital(texts.runsOutIn(ticket.command, Math.max(0, Math.ceil((ticket.request.deadlineAtMs - clockMs) / 1_000)))),
       texts.waitsSpoken(ticket.command),
     )
-  if (now !== null) add(now)
+  if (now !== null) add(now, now, nowAbout)
+  for (const { label, verb } of desk.due) add(texts.due(label), texts.due(label), verb)
   if (parts.length === 0) {
     const leftMs = ring === null ? 0 : ring.dueMs - clockMs
     add(
@@ -35,5 +36,9 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
     )
   }
   const shown = parts.slice(0, partsMax)
-  return { seen: shown.map(part => part.seen), spoken: shown.map(part => part.spoken).join(' ') }
+  return {
+    seen: shown.map(part => part.seen),
+    spoken: shown.map(part => part.spoken).join(' '),
+    verbs: shown.flatMap(part => part.verb ?? []),
+  }
 }

@@ -5,12 +5,13 @@ import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { keyAt } from './actions.ts'
 import type { Action, Choice, Picked, Hands } from './desk.ts'
+import { KEYS_MAX } from './key-numbers.ts'
 
 /** A second press does what a warning warns of: not at once, lest a double click count as two, and not for ever. */
 export const WARNED_MS_LEAST = 250,
   WARNED_MS_MOST = 8_000
 /** A number that has just come to mean something else is not pressed by a finger that was on its way to the old one. */
-export const STEADY_MS = 400
+export const STEADY_MS = 500
 
 export interface Tools {
   now(): number
@@ -23,6 +24,9 @@ export interface Tools {
 const sentOf = ({ action, fills }: Choice): Action =>
   Object.fromEntries(Object.entries(action).filter(([name]) => !fills.includes(name))) as Action
 
+/** What a press would do: "Suspect" for B is another thing than "Suspect" for C. */
+const meaningOf = (choice: Choice): string => JSON.stringify([choice.id, sentOf(choice)])
+
 export function makeHands({ now, live, act, say }: Tools): Hands {
   const picked = signal<Picked>({ letter: null, request: null, taken: null, last: null }),
     target = signal<NodeId | null>(null)
@@ -32,8 +36,16 @@ export function makeHands({ now, live, act, say }: Tools): Hands {
   const underWay = signal<ReadonlySet<string>>(new Set())
   /** What was asked of the node, oldest first: it does it in this order. */
   let asked: { id: string; action: Action }[] = []
-  let warnedAtMs = 0
-  const numbers = new Map<number, { id: string; sinceMs: number; moved: boolean }>()
+  let warnedAtMs = 0,
+    warnedOf = ''
+  /** What each number means now, and until when it meant something else. */
+  const numbers = new Map<number, { meaning: string | null; otherUntilMs: number }>()
+
+  const isSteady = (number: number): boolean => {
+    if (now() - (numbers.get(number)?.otherUntilMs ?? -Infinity) >= STEADY_MS) return true
+    say(texts.changed(number))
+    return false
+  }
 
   const setAsked = (next: typeof asked): void => {
     asked = next
@@ -63,9 +75,10 @@ export function makeHands({ now, live, act, say }: Tools): Hands {
     }
     if (choice.warning !== null) {
       const sinceMs = now() - warnedAtMs
-      if (warned.value !== choice.id || sinceMs > WARNED_MS_MOST) {
+      if (warned.value !== choice.id || warnedOf !== meaningOf(choice) || sinceMs > WARNED_MS_MOST) {
         warned.value = choice.id
         warnedAtMs = now()
+        warnedOf = meaningOf(choice)
         return
       }
       if (sinceMs < WARNED_MS_LEAST) return
@@ -81,6 +94,7 @@ export function makeHands({ now, live, act, say }: Tools): Hands {
     sending,
     underWay,
     press,
+    isSteady,
     take(column, n) {
       picked.value = { ...picked.value, [column]: n, last: column, ...(column === 'letter' ? { taken: n } : {}) }
     },
@@ -88,11 +102,8 @@ export function makeHands({ now, live, act, say }: Tools): Hands {
       target.value = target.value === peer ? null : peer
     },
     pressNumber(desk, number) {
-      const choice = keyAt(desk, number),
-        known = numbers.get(number)
-      if (choice === null) return
-      if (known !== undefined && known.moved && now() - known.sinceMs < STEADY_MS) return say(texts.changed(number))
-      press(choice)
+      const choice = keyAt(desk, number)
+      if (choice !== null && isSteady(number)) press(choice)
     },
     fill(choice, values) {
       if (!live()) return say(texts.goneShort)
@@ -117,23 +128,23 @@ export function makeHands({ now, live, act, say }: Tools): Hands {
       // A click that found the queue full leaves no trace: a later one that was done tells that it is gone.
       if (at >= 0) setAsked(asked.slice(at + 1))
     },
-    see(desk) {
-      const { letter, request, taken, last } = picked.value
+    see(desk, question = null) {
+      const held = picked.value
       // Only what is shown hot is kept: the other column chooses anew when its turn comes.
-      if (
-        (desk.picked.letter !== letter && desk.picked.letter !== null) ||
-        (desk.picked.request !== request && desk.picked.request !== null)
-      ) {
-        picked.value = { letter: desk.picked.letter ?? letter, request: desk.picked.request ?? request, taken, last }
+      const next = {
+        ...held,
+        letter: desk.picked.letter ?? held.letter,
+        request: desk.picked.request ?? held.request,
+        numbers: desk.picked.numbers ?? {},
       }
-      for (let number = 1; number <= 6; number++) {
-        const id = keyAt(desk, number)?.id,
-          known = numbers.get(number)
-        if (id === undefined) {
-          numbers.delete(number)
-          continue
-        }
-        if (known?.id !== id) numbers.set(number, { id, sinceMs: now(), moved: known !== undefined })
+      if (JSON.stringify(next) !== JSON.stringify(held)) picked.value = next
+      for (let number = 1; number <= KEYS_MAX; number++) {
+        const choice = keyAt(desk, number),
+          meaning = question ?? (choice === null ? null : meaningOf(choice)),
+          known = numbers.get(number) ?? { meaning: null, otherUntilMs: -Infinity },
+          hasEnded = known.meaning !== null && known.meaning !== meaning
+        numbers.set(number, { meaning, otherUntilMs: hasEnded ? now() : known.otherUntilMs })
+        if (hasEnded && known.meaning === warnedOf) warned.value = null
       }
       if (warned.value !== null && now() - warnedAtMs > WARNED_MS_MOST) warned.value = null
     },

@@ -148,6 +148,7 @@ export const texts = {
   runsOutIn: (command: string, seconds: number) => `${command} runs out in ${seconds} s`,
   waitsSpoken: (command: string) => `A customer waits: ${command}.`,
   times: (name: string, times: number) => `${name} x${times}`,
+  due: (key: string) => `It is time: ${key}.`,
   nothingWaits: 'Nothing waits for you.',
   ringRunsOut: (label: string, time: string) => `Your next timer runs out in ${time}: ${label}.`,
   toPeer: (node: string) => `to ${node}`,

@@ -147,6 +147,7 @@ export const texts: Words<typeof english> = {
   runsOutIn: (command, seconds) => `${command} caduca en ${seconds} s`,
   waitsSpoken: command => `Un cliente espera: ${command}.`,
   times: (name, times) => `${name} x${times}`,
+  due: key => `Ya toca: ${key}.`,
   nothingWaits: 'Nada te espera.',
   ringRunsOut: (label, time) => `Tu próximo plazo acaba en ${time}: ${label}.`,
   toPeer: node => `a ${node}`,

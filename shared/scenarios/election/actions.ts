@@ -3,7 +3,7 @@ import { durable, integer, letter, peer, request } from '../../sim/model/fields.
 import { placeOf } from '../../sim/engine/inbox.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
 import type { Letter, OpenRequest } from '../../sim/model/types.ts'
-import { becomeFollower, majority, mustWait, takeTerm, timeoutOf } from './state.ts'
+import { becomeFollower, holdsLease, majority, mustWait, takeTerm, timeoutOf } from './state.ts'
 import { BEATS_KEPT } from './types.ts'
 import type { Election, Message, Self } from './types.ts'
 import type { ElectionWords } from './words/en.ts'
@@ -33,7 +33,10 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     label: () => say.stand,
     consequence: self => say.startsTerm(self.disk.term + 1),
     offered: self => self.memory.role !== 'leader',
-    warning: self => (!mustWait(self) ? null : self.memory.leader === null ? say.standWoken : say.standHeard),
+    warning(self) {
+      if (standing(self) && self.memory.votes.length >= majority(self)) return say.standWithVotes
+      return !mustWait(self) ? null : self.memory.leader === null ? say.standWoken : say.standHeard
+    },
     perform(self, action, out) {
       takeTerm(self, self.disk.term + 1)
       self.disk.votedFor = self.id
@@ -202,7 +205,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     label: () => say.stamp,
     consequence: self => say.asLeader(self.disk.term),
     offered: (_self, on) => on !== null && !isLetter(on),
-    warning: self => (self.memory.role === 'leader' ? null : say.notLeading),
+    warning: self => (self.memory.role !== 'leader' ? say.notLeading : holdsLease(self) ? null : say.stampWithoutLease),
     perform(self, action, out) {
       const waiting = waitingOf(self, action.request)
       out.reply(waiting, { kind: 'stamped', parcel: waiting.operation.parcel, term: self.disk.term })

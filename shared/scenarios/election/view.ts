@@ -39,15 +39,15 @@ function ringOf(self: Self, say: Say): StudentView['ring'] {
   return { label, fromMs: memory.waitsSinceMs, dueMs: memory.waitsSinceMs + timeoutOf(self) }
 }
 
-function nowOf(self: Self, say: Say): string | null {
+function nowOf(self: Self, say: Say): Pick<StudentView, 'now' | 'nowAbout'> {
   const { memory } = self
   if (memory.role === 'candidate')
     return memory.votes.length >= majority(self)
-      ? say.votesEnough(memory.votes.length)
-      : say.votesOf(memory.votes.length, majority(self))
-  if (memory.role === 'leader') return holdsLease(self) ? null : say.noLease
-  if (self.clockMs - memory.waitsSinceMs >= timeoutOf(self)) return say.nobodyLed
-  return null
+      ? { now: say.votesEnough(memory.votes.length), nowAbout: 'lead' }
+      : { now: say.votesOf(memory.votes.length, majority(self)) }
+  if (memory.role === 'leader') return { now: holdsLease(self) ? null : say.noLease }
+  if (self.clockMs - memory.waitsSinceMs >= timeoutOf(self)) return { now: say.nobodyLed, nowAbout: 'stand' }
+  return { now: null }
 }
 
 /** The student's screen, from what the node knows. */
@@ -86,7 +86,7 @@ function view(self: Self, say: Say): StudentView {
     ],
     peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, say)])),
     ring: ringOf(self, say),
-    now: nowOf(self, say),
+    ...nowOf(self, say),
   }
 }
 

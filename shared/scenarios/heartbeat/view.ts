@@ -89,7 +89,7 @@ function view(self: Self, say: Say): StudentView {
     panels: [heardPanel(self, say)],
     ring:
       next === null ? null : { label: say.doubt(next.peer), fromMs: silentSinceMs(self, next.peer), dueMs: next.dueMs },
-    now: over.length === 0 ? null : say.ranOut(over),
+    ...(over.length === 0 ? { now: null } : { now: say.ranOut(over), nowAbout: 'suspect' }),
   }
 }
 

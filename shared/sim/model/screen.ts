@@ -77,6 +77,8 @@ export interface StudentView {
   ring: { label: string; fromMs: ClockMs; dueMs: ClockMs } | null
   /** What the node itself should look at, beside cards and requests; null for nothing. */
   now: string | null
+  /** The action that `now` names, if it names one: its key is yellow. */
+  nowAbout?: string
   /** The peer that an action would go to if the student picks none; absent: the one last heard to lead. */
   aim?: NodeId | null
   /** Beside the stage, below the customers; where nobody asks for anything, in their place. */

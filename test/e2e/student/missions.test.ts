@@ -29,6 +29,8 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
     await expect.poll(() => ada.locator('.view-panel tbody tr').count()).toBe(4)
     expect(await ada.getByText('Customers ask you').count()).toBe(0)
     await ada.locator('.slip', { hasText: 'beats' }).first().waitFor()
+    // She picks C: left to itself the key aims at another peer with each heartbeat, and warns anew.
+    await ada.locator('[data-node="C"]').press('Enter')
     // Whom it aims at is in the key: a heartbeat of theirs has to be there first.
     const suspect = ada.locator('.dock-keys button', { hasText: 'Suspect' })
     await ada.locator('.stage-label', { hasText: 'heard' }).nth(3).waitFor({ state: 'attached' })
@@ -42,7 +44,6 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
         { timeout: 60_000 },
       )
       .toBeGreaterThan(0)
-    // A heartbeat may come between, and then the key means another, and warns again.
     await expect
       .poll(
         async () => {

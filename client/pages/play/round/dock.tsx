@@ -33,8 +33,15 @@ export function Dock({
   const asking =
     question === null ? null : question.open && question.own === null ? texts.answerFirst : texts.answerGiven
   const isPolicy = seat.level === 'L3'
-  const { seen, spoken } =
-    asking !== null ? { seen: [asking], spoken: asking } : isPolicy ? policyLine(seat, desk) : nowLine(desk, clockMs)
+  const {
+    seen,
+    spoken,
+    verbs = [],
+  }: { seen: string[]; spoken: string; verbs?: string[] } = asking !== null
+    ? { seen: [asking], spoken: asking }
+    : isPolicy
+      ? policyLine(seat, desk)
+      : nowLine(desk, clockMs)
   const [hinting, setHinting] = useState(false)
   const hints = hinting && !crashed ? hintsOf(seat.scenario, seat.level, { ...seat.self, clockMs }, desk) : []
   return (
@@ -77,7 +84,12 @@ export function Dock({
         ) : isPolicy ? (
           <Policy game={game} desk={desk} seat={seat} />
         ) : (
-          <Keys game={game} choices={desk.dock} hot={false} peers={seat.self.peers} />
+          <Keys
+            game={game}
+            choices={desk.dock}
+            hot={({ verb, warning }) => verbs.includes(verb) && warning === null}
+            peers={seat.self.peers}
+          />
         )}
         {desk.dock.length <= keysBesideLevel && !isPolicy && (
           <p class="dock-level">

@@ -47,7 +47,12 @@ function Slip({
         : {})}
     >
       {card.state === 'hot' && (
-        <Keys game={game} choices={card.choices} hot={card.told.early !== true} peers={Object.keys(desk.view.peers)} />
+        <Keys
+          game={game}
+          choices={card.choices}
+          hot={() => card.told.early !== true}
+          peers={Object.keys(desk.view.peers)}
+        />
       )}
     </Card>
   )

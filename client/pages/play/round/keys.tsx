@@ -165,7 +165,7 @@ export function Keys({
 }: {
   game: Game
   choices: readonly Choice[]
-  hot: boolean
+  hot: (choice: Choice) => boolean
   peers: readonly NodeId[]
 }) {
   const { hands, link } = game
@@ -196,7 +196,15 @@ export function Keys({
                     : choice.consequence
             }
             state={
-              refusal !== null ? 'refused' : sending ? 'pressed' : warned ? 'warned' : hot && !asked ? 'hot' : 'rest'
+              refusal !== null
+                ? 'refused'
+                : sending
+                  ? 'pressed'
+                  : warned
+                    ? 'warned'
+                    : hot(choice) && !asked
+                      ? 'hot'
+                      : 'rest'
             }
             reason={refusal ?? (warned ? choice.warning : null)}
             inRow={choice.inRow}

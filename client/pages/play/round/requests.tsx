@@ -71,7 +71,7 @@ export function Requests({
                   },
                 })}
           >
-            {hot && <Keys game={game} choices={choices} hot peers={peers} />}
+            {hot && <Keys game={game} choices={choices} hot={() => true} peers={peers} />}
           </RequestTicket>
         ))}
       </div>

@@ -6,7 +6,7 @@ import type { LobbyView } from '../../../link/room/connection.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { ClockDigits, Plate } from '../../../components/panels.tsx'
 import { Stage } from '../../../components/stage/stage.tsx'
-import { KEYS_MAX, deskOf, emptyDesk } from '../../../model/student/actions.ts'
+import { deskOf, emptyDesk } from '../../../model/student/actions.ts'
 import type { Desk } from '../../../model/student/desk.ts'
 import { alarmWatch } from '../../../model/student/timers.ts'
 import { figureOf } from '../../../model/student/digit-key.ts'
@@ -29,6 +29,7 @@ import { StandIn } from './stand-in.tsx'
 import { LostBanner, Top } from './top.tsx'
 import { isAsked } from '../../../model/cluster/has-clients.ts'
 import { lengthText } from '../../../../shared/i18n/format.ts'
+import { KEYS_MAX } from '../../../model/student/key-numbers.ts'
 
 const panelsEveryMs = 250,
   clockEveryMs = 100,
@@ -85,7 +86,8 @@ function useKeys(game: Game, desk: Desk, openRules: () => void, on: boolean): vo
       // While a question is open the figures answer it: the world stands still.
       if (game.student.question.value?.open === true) {
         event.preventDefault()
-        return pressAnswer(figure)
+        if (game.hands.isSteady(figure)) pressAnswer(figure)
+        return
       }
       event.preventDefault()
       if (game.stoodIn.value) game.playAgain()
@@ -168,7 +170,9 @@ export function Round({ game, lobby, seat, tools = null, coach = null, watched }
   const desk = crashed
     ? emptyDesk(seat.scenario.view(seat.self))
     : deskOf(seat.scenario, self, seat.level, hands.picked.value, hands.target.value)
-  useEffect(() => hands.see(desk))
+  const question = student.question.value
+  // Before a key can be pressed on this desk, not a frame later.
+  useLayoutEffect(() => hands.see(desk, question?.open === true ? `question ${question.n}` : null))
   const alarms = useMemo(alarmWatch, [])
   useSounds(game, desk, self.clockMs, seat.level, watched !== true)
   const { glossary } = seat.scenario.lesson,

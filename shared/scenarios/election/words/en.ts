@@ -136,6 +136,7 @@ const screen = {
 const keys = {
   stand: 'Start an election',
   startsTerm: (term: number): string => `for term ${term}`,
+  standWithVotes: 'You have enough votes. Press again to give them up.',
   standWoken: 'You woke up not long ago: what you heard before is forgotten. Press again to start an election anyway.',
   standHeard: 'You heard a leader not long ago. Press again to start an election anyway.',
   askAgain: 'Ask again',
@@ -169,6 +170,7 @@ const keys = {
   andFollow: (term: number): string => `term ${term}, and follow`,
   stamp: 'Stamp',
   asLeader: (term: number): string => `as leader of term ${term}`,
+  stampWithoutLease: 'You have no lease. Press again to stamp anyway.',
   notLeading: 'You do not lead. Press again to stamp anyway.',
   redirect: 'Redirect',
 }

@@ -137,6 +137,7 @@ export const spanish: ElectionWords = {
   keys: {
     stand: 'Presentarse',
     startsTerm: term => `empieza el mandato ${term}`,
+    standWithVotes: 'Ya tienes bastantes votos. Pulsa otra vez para perderlos.',
     standWoken:
       'Te despertaste hace poco: lo que oíste antes se ha olvidado. Pulsa otra vez para presentarte igualmente.',
     standHeard: 'Oíste a un líder hace poco. Pulsa otra vez para presentarte igualmente.',
@@ -169,6 +170,7 @@ export const spanish: ElectionWords = {
     andFollow: term => `mandato ${term}, y seguir`,
     stamp: 'Sellar',
     asLeader: term => `como líder del mandato ${term}`,
+    stampWithoutLease: 'No tienes permiso. Pulsa otra vez para sellar igualmente.',
     notLeading: 'No mandas. Pulsa otra vez para sellar igualmente.',
     redirect: 'Redirigir',
   },

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { refusalWords } from '../../../../shared/describe/refusals.ts'
-import { KEYS_MAX, deskOf, keyAt, usualPeer } from '../../../../client/model/student/actions.ts'
+import { deskOf, keyAt, usualPeer } from '../../../../client/model/student/actions.ts'
 import type { Choice, Desk, Picked } from '../../../../client/model/student/desk.ts'
 import { STEADY_MS, WARNED_MS_LEAST, WARNED_MS_MOST, makeHands } from '../../../../client/model/student/selection.ts'
 import { nodeClock } from '../../../../client/model/student/node-clock.ts'
@@ -20,6 +20,8 @@ import type { Simulation } from '../../../../shared/sim/simulation.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { Level, Self } from '../../../../shared/sim/model/types.ts'
 import type { Answer } from '../../../../client/link/room/requests.ts'
+import { KEYS_MAX } from '../../../../client/model/student/key-numbers.ts'
+import { hintsOf } from '../../../../client/model/student/hint.ts'
 
 const mission = scenarios['election'] as Scenario
 const none: Picked = { letter: null, request: null, taken: null, last: null }
@@ -78,7 +80,7 @@ const allChoices = (desk: Desk): Choice[] => [
 
 describe('what the screen offers', () => {
   test.each<Level>(['L0', 'L1', 'L2'])(
-    'at %s a whole round played by its keys: six at most, numbered in reading order, each a thing the room accepts',
+    'at %s a whole round played by its keys: six at most, each with a number of its own, each a thing the room accepts',
     level => {
       let pressed = 0,
         full = 0
@@ -98,12 +100,12 @@ describe('what the screen offers', () => {
           const desk = deskOf(mission, self, level, picked, null)
           picked = desk.picked
           const numbered = allChoices(desk).filter(choice => choice.number !== null)
-          expect(numbered.map(choice => choice.number)).toEqual(numbered.map((_, index) => index + 1))
+          expect(new Set(numbered.map(choice => choice.number)).size).toBe(numbered.length)
           expect(numbered.length).toBeLessThanOrEqual(KEYS_MAX)
           if (numbered.length === KEYS_MAX) full++
           expect(desk.cards.filter(card => card.state === 'hot').length).toBeLessThanOrEqual(1)
           expect(desk.tickets.filter(ticket => ticket.hot).length).toBeLessThanOrEqual(1)
-          const choice = keyAt(desk, 1 + ((n * 31 + atMs / 500) % KEYS_MAX))
+          const choice = keyAt(desk, numbered[(n * 31 + atMs / 500) % KEYS_MAX]?.number ?? 0)
           if (choice === null || choice.asks.length > 0 || choice.refusal !== null) continue
           const { kind, letter, request, ...fields } = choice.action
           expect(
@@ -222,6 +224,27 @@ describe('what the screen offers', () => {
     expect([hotLetter(right), right.tickets.find(ticket => ticket.hot)?.request.n]).toEqual([null, 1])
   })
 
+  test('[VERB-4] with enough votes Lead is yellow and keeps its number; standing anew is warned of', () => {
+    const self = selfWith([{ from: 'B', kind: 'vote', term: 1, atMs: 59_000 }])
+    Object.assign(self.memory, { role: 'candidate', votes: ['A', 'C', 'D'] })
+    const counting = deskOf(mission, self, 'L1', none, null),
+      counted = deskOf(mission, { ...self, inbox: [] }, 'L1', counting.picked, null)
+    expect([keyAt(counting, 1)?.verb, keyAt(counted, 1)]).toEqual(['count-vote', null])
+    expect(counted.dock).toEqual(counting.dock)
+    expect(nowLine(counted, 60_000).verbs).toEqual(['lead'])
+    expect(counted.dock.find(({ verb }) => verb === 'stand')?.warning).toContain('enough votes')
+  })
+
+  test('[VERB-5] a leader without a lease is warned before it stamps, and the hint tells of the lease', () => {
+    const self = withRequests(selfWith([]), 1),
+      desk = (): Desk => deskOf(mission, self, 'L2', none, null)
+    Object.assign(self.memory, { role: 'leader', ledAtMs: 50_000 })
+    expect(desk().tickets[0]?.choices[0]?.warning).toContain('no lease')
+    expect(hintsOf(mission, 'L2', self, desk())).toEqual([expect.stringContaining('under lease')])
+    Object.assign(self.memory, { acks: { B: 59_000, C: 59_000 } })
+    expect(desk().tickets[0]?.choices[0]?.warning).toBeNull()
+  })
+
   test('customers stand in the order of their deadlines', () => {
     const desk = deskOf(mission, withRequests(selfWith([]), 3), 'L2', none, null)
     expect(desk.tickets.map(ticket => ticket.request.n)).toEqual([3, 2, 1])
@@ -283,6 +306,7 @@ describe('hands', () => {
   }
   const choice = (rest: Partial<Choice> = {}): Choice => ({
     id: 'stand',
+    verb: 'stand',
     label: 'Stand',
     consequence: null,
     action: { kind: 'stand' },

@@ -254,7 +254,7 @@ describe('a question with few answers', () => {
     expect(ticket?.hold.split('\n').map(line => line.slice(0, line.indexOf(',')))).toEqual([first, second])
     expect(ticket?.hold).toMatch(/: \d+ \[[\d ]+\]\n.*: \d+ \[[\d ]+\]$/)
     const hot = deskOf(named('logical-clocks'), self, 'L2', { ...none, request: ticket?.request.n ?? null }, null)
-    expect([1, 2, 3].map(number => keyAt(hot, number)?.action['relation'])).toEqual(['before', 'after', 'concurrent'])
+    expect([2, 3, 4].map(number => keyAt(hot, number)?.action['relation'])).toEqual(['before', 'after', 'concurrent'])
   })
 
   test('when the question has come to be about other events its keys are others: a finger on its way is warned', () => {

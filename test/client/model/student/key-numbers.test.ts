@@ -1,0 +1,115 @@
+import { describe, expect, test } from 'vitest'
+import { deskOf, keyAt } from '../../../../client/model/student/actions.ts'
+import type { Action, Choice, Desk } from '../../../../client/model/student/desk.ts'
+import { nowLine } from '../../../../client/model/student/now-line.ts'
+import { STEADY_MS, WARNED_MS_LEAST, makeHands } from '../../../../client/model/student/selection.ts'
+import { faults } from '../../../../shared/faults/index.ts'
+import { settingsFor } from '../../../../shared/recording/header.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { actionOf } from '../../../../shared/seat/action.ts'
+import { drawBetween } from '../../../../shared/sim/engine/random.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Level } from '../../../../shared/sim/model/types.ts'
+import { start } from '../../../../shared/sim/simulation.ts'
+import { draws } from '../../../draws.ts'
+
+const NUMBERS = [1, 2, 3, 4, 5, 6],
+  ROUND_MS = 120_000,
+  DRAWN_EVERY_MS = 240,
+  PRESSES = draws({ test: 1_000, soak: 10_000 })
+
+/** A student at A among bots. `sent`: what their page has sent; `show` draws the screen of a moment. */
+function seated(scenario: Scenario, level: Level, seed: number) {
+  const settings = settingsFor(scenario, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot']),
+    sim = start({ scenario, faults, sink: () => {} }, seed, settings),
+    sent: Action[] = []
+  const hands = makeHands({
+    now: () => sim.world.nowMs,
+    live: () => true,
+    say: () => {},
+    async act(action) {
+      sent.push(action)
+      const read = actionOf({ scenario, sim }, 0, action)
+      if (read.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: 0, action: read.action })
+      return { ok: true }
+    },
+  })
+  const show = (atMs: number, question: string | null = null): Desk => {
+    sim.runUntil(atMs)
+    const desk = deskOf(scenario, sim.self(0), level, hands.picked.value, hands.target.value)
+    hands.see(desk, question)
+    return desk
+  }
+  return { hands, sent, show }
+}
+
+const does = (key: Choice, action: Action): boolean =>
+  Object.entries(action).every(([name, value]) => key.action[name] === value)
+
+describe.each(Object.entries(scenarios))('%s', (_, scenario) => {
+  test(`[VERB-1] of ${PRESSES} presses just after a change none does what its key did not say, and no verb moves`, async () => {
+    const wrong: string[] = []
+    let presses = 0,
+      done = 0
+    for (let seed = 1; presses < PRESSES; seed++) {
+      const { hands, sent, show } = seated(scenario, (['L0', 'L1', 'L2'] as const)[seed % 3]!, seed)
+      /** The keys of the last half second: the finger may have set out for any of them. */
+      let screens: (Choice | null)[][] = []
+      for (let atMs = 0; atMs < ROUND_MS; atMs += DRAWN_EVERY_MS) {
+        const desk = show(atMs),
+          keys = NUMBERS.map(number => keyAt(desk, number))
+        for (const old of screens.at(-1) ?? [])
+          if (old !== null && keys.some(key => key?.verb === old.verb && key.number !== old.number))
+            wrong.push(`seed ${seed} at ${atMs}: ${old.verb} moved`)
+        screens = [...screens.slice(-Math.ceil(STEADY_MS / DRAWN_EVERY_MS)), keys]
+        const hasChanged = new Set(screens.map(one => JSON.stringify(one.map(key => key?.action)))).size > 1,
+          number = drawBetween(seed, 'key', atMs, 0, 1, NUMBERS.length),
+          said = screens.flatMap(one => one[number - 1] ?? [])
+        if (said.length === 0) continue
+        hands.pressNumber(desk, number)
+        const action = sent.pop()
+        if (hasChanged) presses++
+        if (action === undefined) continue
+        if (hasChanged) done++
+        if (!said.every(key => does(key, action))) wrong.push(`seed ${seed} at ${atMs}: ${JSON.stringify(action)}`)
+        await Promise.resolve()
+      }
+    }
+    expect(wrong.slice(0, 3)).toEqual([])
+    // Keys that never act would pass all of the above.
+    expect(done).toBeGreaterThan(PRESSES / 50)
+  })
+})
+
+const heartbeat = scenarios['heartbeat']!
+const keyOf = (desk: Desk, verb: string): Choice => desk.dock.find(key => key.verb === verb)!
+
+test('[VERB-2] a warning about B does not count for C', () => {
+  const { hands, sent, show } = seated(heartbeat, 'L2', 1)
+  hands.aim('B')
+  hands.press(keyOf(show(10_000), 'suspect'))
+  hands.aim('C')
+  hands.press(keyOf(show(10_000 + WARNED_MS_LEAST), 'suspect'))
+  expect(sent).toEqual([])
+  hands.press(keyOf(show(10_000 + 2 * WARNED_MS_LEAST), 'suspect'))
+  expect(sent).toEqual([{ kind: 'suspect', peer: 'C' }])
+})
+
+test("[VERB-3] a press for the node does not answer the instructor's question, and a late answer does not act", () => {
+  const { hands, sent, show } = seated(heartbeat, 'L0', 1),
+    beat = keyOf(show(1_000), 'beat').number!
+  show(2_000, 'question')
+  expect(hands.isSteady(beat)).toBe(false)
+  show(2_000 + STEADY_MS, 'question')
+  expect(hands.isSteady(beat)).toBe(true)
+  hands.pressNumber(show(5_000), beat)
+  expect(sent).toEqual([])
+})
+
+test('[VERB-6] at L0 a heartbeat that is due is named until it is sent', () => {
+  const { hands, show } = seated(heartbeat, 'L0', 1),
+    due = show(1_000)
+  expect(nowLine(due, 0)).toMatchObject({ seen: [`It is time: ${keyOf(due, 'beat').label}.`], verbs: ['beat'] })
+  hands.press(keyOf(due, 'beat'))
+  expect([2_000, 13_000].map(atMs => nowLine(show(atMs), 0).verbs)).toEqual([[], ['beat']])
+})
