@@ -18,6 +18,7 @@ import type { QualityTold, Score } from '../../shared/analysis/public-figures.ts
 import { texts } from '../texts/solo.ts'
 import { localGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
+import type { PlayedSoFar } from '../link/room/local-link.ts'
 
 /** Practice alone: any mission, against bots, of whom one may hold a wrong idea. */
 
@@ -67,8 +68,8 @@ export function hiddenOf(mission: Scenario, seed: number, nodes: number): Hidden
   return belief === undefined || node === undefined ? null : { node, belief }
 }
 
-/** Begins a round in this page. */
-export function startSolo(choice: SoloChoice): Solo {
+/** Begins a round in this page, or takes up one that was `played` so far. */
+export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
   const { mission, level, nodes, seed } = choice,
     ids = nodeIds(nodes),
     durationMs = simulatedMs(mission, level, choice.minutes)
@@ -97,6 +98,7 @@ export function startSolo(choice: SoloChoice): Solo {
       seat: SEAT,
       name: texts.you,
       cluster: texts.cluster,
+      ...(played === undefined ? {} : { played }),
     },
     fact => {
       watch.take(fact)

@@ -52,8 +52,10 @@ export function followPointer(
     from: Point | null = null,
     aimed = 'null'
   const pointOf = (event: PointerEvent): Point => {
-    const box = host.getBoundingClientRect()
-    return { x: event.clientX - box.left, y: event.clientY - box.top }
+    const box = host.getBoundingClientRect(),
+      // The screen of a node that stands still is shown smaller.
+      scale = box.width / host.offsetWidth
+    return { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale }
   }
   /** The two sides that the line from where it began would part, once it is long enough to be meant. */
   const partedBy = (to: Point): [string[], string[]] | null =>

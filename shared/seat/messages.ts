@@ -1,5 +1,5 @@
 import type { Operation } from 'fast-json-patch'
-import type { Level, Self } from '../sim/model/types.ts'
+import type { Level, Self, Shape } from '../sim/model/types.ts'
 import type { Seen } from './visibility.ts'
 
 export interface SelfSnapshot {
@@ -10,6 +10,11 @@ export interface SelfSnapshot {
   /** The last things that happened at this node, oldest first. */
   seen: Seen[]
   frozen: boolean
+  /**
+   * While it is frozen: for how many simulated ms so far, and the student's own clicks that wait. A page that stayed
+   * open knows both by itself.
+   */
+  asleep?: { forMs: number; pressed: Shape['action'][] }
   crashed: { backInMs: number | null } | null
 }
 

@@ -8,11 +8,12 @@ import { cloneJson } from '../sim/model/json.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
-import type { Letter, Self } from '../sim/model/types.ts'
+import type { Letter, Self, Shape } from '../sim/model/types.ts'
 import { patchBetween } from './json-patch.ts'
 import { visibleTo } from './visibility.ts'
 import type { Seen } from './visibility.ts'
 import type { ToSeat, SelfSnapshot } from './messages.ts'
+import { localise } from '../sim/node/student-action.ts'
 
 /** What is played: by a room, or by a page on its own. */
 export interface Played {
@@ -145,7 +146,7 @@ export class SeatView {
   }
 
   snapshot(): SelfSnapshot {
-    const { header } = this.#cluster
+    const { header, sim } = this.#cluster
     const node = this.#node
     return {
       round: header.round,
@@ -154,6 +155,9 @@ export class SeatView {
       self: this.#selfNow(),
       seen: this.#seen.slice(-SEEN_KEPT),
       frozen: node.pausedAtMs !== null,
+      ...(node.pausedAtMs === null
+        ? {}
+        : { asleep: { forMs: sim.world.nowMs - node.pausedAtMs, pressed: pressedAt(node) } }),
       crashed: node.up ? null : { backInMs: this.#backInMs() },
     }
   }
@@ -204,6 +208,15 @@ export class SeatView {
     }
     return backInMs
   }
+}
+
+/** The student's clicks that wait at a node, by its own numbers. Nothing else that waits there is theirs to know. */
+function pressedAt(node: NodeWorld): Shape['action'][] {
+  return node.held.flatMap(held => {
+    if (held.kind !== 'act') return []
+    const found = localise(node, held.action)
+    return found.ok ? [{ ...found.local, kind: held.action.kind }] : []
+  })
 }
 
 /**

@@ -65,7 +65,12 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
       if (hides && element.scrollWidth > element.clientWidth + 1) found.push(`cut off: ${nameOf(element)}`)
       if (element.matches('button, a.button') && box.width > 0 && isSmall(element, box))
         found.push(`small: ${nameOf(element)} ${Math.round(box.width)}x${Math.round(box.height)}`)
-      if (element.matches('.key, .button-primary, .button-halt') && box.width > 0 && box.height < 43.5)
+      // The screen of a paused node is shown smaller on purpose.
+      if (
+        element.matches(':is(.key, .button-primary, .button-halt):not(.is-asleep .round *)') &&
+        box.width > 0 &&
+        box.height < 43.5
+      )
         found.push(`action below 44 px: ${nameOf(element)} ${Math.round(box.height)}`)
       if (
         element.matches('.button, .segmented button, .node-chips button, .session-strip button') &&

@@ -33,6 +33,14 @@ export interface LocalRound {
   name: string
   /** What the cluster is called. */
   cluster: string
+  /** What was played of it before the page was loaded anew. It then waits there, paused. */
+  played?: PlayedSoFar
+}
+
+/** The inputs of a round up to a time, in simulated ms. */
+export interface PlayedSoFar {
+  inputs: readonly Input[]
+  untilMs: number
 }
 
 /** An input without its time: it happens now. */
@@ -197,9 +205,23 @@ export function localLink(
     return { ok: true }
   }
 
-  pace.run(now())
+  /** The plan puts its own inputs in again: so it knows how long it has waited for a leader. */
+  function playAgain({ inputs: before, untilMs }: PlayedSoFar): void {
+    for (const input of before) {
+      if (input.kind === 'fault' || input.kind === 'halt') continue
+      pace.set(input.atMs, now())
+      run()
+      if (!sim.world.ended) put(input)
+    }
+    pace.set(untilMs, now())
+    run()
+    tell()
+  }
+
+  if (round.played === undefined) pace.run(now())
   // Whoever made this link has it in hand before the first word comes.
   queueMicrotask(() => {
+    if (round.played !== undefined) playAgain(round.played)
     page.send('welcome', { token: '', student: '1', nextSeq: 1 })
     view.tellAll(page)
     pump()

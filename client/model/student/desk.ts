@@ -34,6 +34,10 @@ export interface Hands {
   readonly sending: ReadonlySignal<ReadonlySet<string>>
   /** Keys that were pressed and whose action the node has not done yet: a node that is slow takes its time. */
   readonly underWay: ReadonlySignal<ReadonlySet<string>>
+  /** The actions of those keys, oldest first. */
+  waiting(): readonly Action[]
+  /** Whether a key was pressed while the node stands still: it stays down, and is not pressed twice. */
+  isDown(choice: Choice): boolean
   take(column: 'letter' | 'request', n: number): void
   aim(peer: NodeId): void
   press(choice: Choice): void

@@ -85,7 +85,13 @@ export function makeGame({
   const link = connectIt(student.hear)
   const live = (): boolean => link.state.value === 'live',
     say = (text: string): void => student.say(text, 'warning')
-  const hands: Hands = makeHands({ now, live, say, act: action => link.request('act', { action }) })
+  const hands: Hands = makeHands({
+    now,
+    live,
+    frozen: () => student.frozen.value,
+    say,
+    act: action => link.request('act', { action }),
+  })
   const dials = makeDials({ hands, live, say, figures: () => student.figures.value })
   const theme = signal(keptTheme())
   const place = computed<OwnPlace | null>(() => {

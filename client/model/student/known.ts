@@ -34,8 +34,11 @@ export interface Crash {
   toldAtMs: number
 }
 
-/** What came of the student's own clicks: the node did this one, refused the oldest, or has none left to do. */
-export type Did = Shape['action'] | 'refused' | 'nothing left'
+/**
+ * What came of the student's own clicks: the node did this one, refused the oldest, has none left to do, or stands
+ * still with these.
+ */
+export type Did = Shape['action'] | 'refused' | 'nothing left' | { waiting: readonly Shape['action'][] }
 
 /** All that a student's page knows. */
 export interface Student {
@@ -44,6 +47,8 @@ export interface Student {
   /** What the student themselves did about a letter, by its number: the label of the key. */
   readonly answered: ReadonlyMap<number, string>
   readonly frozen: ReadonlySignal<boolean>
+  /** When the node last woke, in page time, and after how many simulated ms. */
+  readonly woke: ReadonlySignal<{ atMs: number; pausedMs: number } | null>
   readonly crash: ReadonlySignal<Crash | null>
   readonly recording: ReadonlySignal<{ round: number; name: string; id: string } | null>
   /** The latest thing the page wants to say once. */
@@ -83,6 +88,8 @@ export interface Student {
   /** The time the screen shows: page time, which stands while the node does. */
   shownMs(): number
   clockMs(): ClockMs
+  /** For how long the node has stood still, in simulated ms; null while it moves. */
+  asleepMs(): number | null
   /** Packets for the stage, in the time of `shownMs`. */
   flights(): StagePacket[]
 }

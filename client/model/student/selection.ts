@@ -16,6 +16,7 @@ export const STEADY_MS = 500
 export interface Tools {
   now(): number
   live(): boolean
+  frozen(): boolean
   act(action: Action): Promise<Answer>
   say(text: string): void
 }
@@ -27,7 +28,11 @@ const sentOf = ({ action, fills }: Choice): Action =>
 /** What a press would do: "Suspect" for B is another thing than "Suspect" for C. */
 const meaningOf = (choice: Choice): string => JSON.stringify([choice.id, sentOf(choice)])
 
-export function makeHands({ now, live, act, say }: Tools): Hands {
+/** Whether an action has all that `part` says. What a form or the room has filled in since makes it no other. */
+const covers = (action: Action, part: Action): boolean =>
+  Object.entries(part).every(([name, value]) => JSON.stringify(action[name]) === JSON.stringify(value))
+
+export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
   const picked = signal<Picked>({ letter: null, request: null, taken: null, last: null }),
     target = signal<NodeId | null>(null)
   const warned = signal<string | null>(null),
@@ -65,8 +70,10 @@ export function makeHands({ now, live, act, say }: Tools): Hands {
     })
   }
 
+  const isDown = (choice: Choice): boolean => frozen() && asked.some(({ action }) => covers(action, sentOf(choice)))
+
   const press = (choice: Choice): void => {
-    if (sending.value.has(choice.id)) return
+    if (sending.value.has(choice.id) || isDown(choice)) return
     if (!live()) return say(texts.goneShort)
     if (choice.refusal !== null) return say(choice.refusal)
     if (choice.asks.length > 0) {
@@ -95,6 +102,8 @@ export function makeHands({ now, live, act, say }: Tools): Hands {
     underWay,
     press,
     isSteady,
+    isDown,
+    waiting: () => asked.map(({ action }) => action),
     take(column, n) {
       picked.value = { ...picked.value, [column]: n, last: column, ...(column === 'letter' ? { taken: n } : {}) }
     },
@@ -118,6 +127,14 @@ export function makeHands({ now, live, act, say }: Tools): Hands {
     },
     did(what) {
       if (what === 'nothing left') return setAsked([])
+      if (what !== 'refused' && !('kind' in what)) {
+        // A press that the network lost is being sent again, and the room does not know of it yet.
+        const known = what.waiting.map(action => ({ id: '', action: action as Action })),
+          resent = asked.filter(
+            one => sending.value.has(one.id) && !known.some(({ action }) => covers(action, one.action)),
+          )
+        return setAsked([...known, ...resent])
+      }
       const at =
         what === 'refused'
           ? 0

@@ -43,7 +43,10 @@ export function makeStudent(
     score = signal<Score | null>(null)
   const figures = signal<FiguresTold['values'] | null>(null),
     quality = signal<QualityTold | null>(null)
-  const clock = nodeClock()
+  const clock = nodeClock(),
+    /** Runs from the moment at which the node's own clock stops. */
+    stopwatch = nodeClock(),
+    woke = signal<Student['woke']['value']>(null)
   const operations = new Map<number, string>(),
     answered = new Map<number, string>()
   const flights = makeFlights()
@@ -56,11 +59,16 @@ export function makeStudent(
     said.value = { key: ++count, text, kind }
   }
 
-  const setPace = (): void => clock.pace(frozen.value || crash.value !== null ? 0 : speed, now())
+  const setPace = (): void => {
+    clock.pace(frozen.value || crash.value !== null ? 0 : speed, now())
+    stopwatch.pace(speed, now())
+  }
 
-  const freeze = (on: boolean): void => {
+  const freeze = (on: boolean, forMs = 0): void => {
     if (on === frozen.value) return
     if (on) frozenAtMs = now()
+    stopwatch.reset(0)
+    stopwatch.tell(forMs, now())
     frozen.value = on
     setPace()
   }
@@ -105,7 +113,9 @@ export function makeStudent(
         onDid('refused')
         return say(refusalWords(one.reason, here.scenario), 'warning')
       case 'resumed':
-        return live ? say(texts.wereYouPaused(one.pausedMs), 'info') : undefined
+        if (!live) return
+        woke.value = { atMs: now(), pausedMs: one.pausedMs }
+        return say(texts.asleep.woke(here.self.id, one.pausedMs), 'info')
       case 'restarted':
         return live ? say(texts.restarted, 'info') : undefined
       case 'stored':
@@ -128,7 +138,7 @@ export function makeStudent(
     answered.clear()
     flights.clear()
     outcomes.value = []
-    onDid('nothing left')
+    onDid(snapshot.asleep === undefined ? 'nothing left' : { waiting: snapshot.asleep.pressed })
     const here: Seat = { round: snapshot.round, scenario, level: snapshot.level, self: snapshot.self }
     for (const one of snapshot.seen) take({ ...here, self: selfAt.get(one) ?? here.self }, one, false)
     for (const one of snapshot.self.requests)
@@ -137,7 +147,8 @@ export function makeStudent(
       say(texts.restarted, 'info')
     crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.backInMs, toldAtMs: now() }
     frozen.value = false
-    freeze(snapshot.frozen)
+    woke.value = null
+    freeze(snapshot.frozen, snapshot.asleep?.forMs)
     clock.tell(snapshot.self.clockMs, now())
     setPace()
     seat.value = here
@@ -208,6 +219,7 @@ export function makeStudent(
     outcomes,
     answered,
     frozen,
+    woke,
     crash,
     recording,
     said,
@@ -229,6 +241,7 @@ export function makeStudent(
       setPace()
     },
     clockMs: () => clock.at(shownMs()),
+    asleepMs: () => (frozen.value ? stopwatch.at(now()) : null),
     flights: () => flights.at(shownMs()),
   }
 }

@@ -9,12 +9,19 @@ import { Round } from '../play/round/round.tsx'
 import { Tutorial } from '../play/tutorial.tsx'
 import { After } from './after.tsx'
 import { Choose } from './choose.tsx'
+import { forgetRound, keepRound, resumeRound } from '../../solo/kept-round.ts'
 
 type Shown = { what: 'choose' } | { what: 'practice' } | { what: 'solo'; solo: Solo }
 
+function firstShown(): Shown {
+  if (location.hash === '#tutorial') return { what: 'practice' }
+  const solo = resumeRound(location.search, scenarios)
+  return solo === null ? { what: 'choose' } : { what: 'solo', solo }
+}
+
 /** `/solo`: choose, play, look back; all of it in this page. */
 export function SoloPage() {
-  const [shown, setShown] = useState<Shown>(location.hash === '#tutorial' ? { what: 'practice' } : { what: 'choose' })
+  const [shown, setShown] = useState(firstShown)
   const [choice, setChoice] = useState<SoloChoice | null>(null)
   const play = (next: SoloChoice): void => {
     setChoice(next)
@@ -23,6 +30,7 @@ export function SoloPage() {
   }
   const choose = (): void => {
     if (location.hash !== '') history.replaceState(null, '', location.pathname + location.search)
+    forgetRound()
     setShown({ what: 'choose' })
   }
   switch (shown.what) {
@@ -49,14 +57,17 @@ function Playing({ solo, onAgain, onChoose }: { solo: Solo; onAgain: (fresh: boo
     lobby = link.lobby.value,
     seat = game.student.seat.value
   useEffect(() => () => game.close(), [game])
-  // Nobody plays in a tab that is not seen, and no bot takes over here.
+  // Nobody plays in a tab that is not seen, and no bot takes over here. The browser may drop such a tab.
   useEffect(() => {
-    const hidden = (): void => {
-      if (document.visibilityState === 'hidden' && !link.lobby.peek().paused && !solo.over.peek()) link.pause(true)
+    const leave = (): void => {
+      if (!link.lobby.peek().paused && !solo.over.peek()) link.pause(true)
+      keepRound(solo)
     }
-    document.addEventListener('visibilitychange', hidden)
-    return () => document.removeEventListener('visibilitychange', hidden)
-  }, [link])
+    const listening = new AbortController()
+    document.addEventListener('visibilitychange', () => document.hidden && leave(), listening)
+    addEventListener('pagehide', leave, listening)
+    return () => listening.abort()
+  }, [solo])
   if (solo.over.value) return <After solo={solo} onAgain={onAgain} onChoose={onChoose} />
   if (seat === null) return null
   return (

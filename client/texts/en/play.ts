@@ -168,7 +168,23 @@ export const texts = {
   ringIn: (label: string, time: string) => `${label} in ${time}`,
   ringNow: (label: string) => `${label} now`,
   stage: (node: string) => `What ${node} knows`,
-  wereYouPaused: (ms: number) => `You were paused for ${Math.round(ms / 1_000)}\u00a0s. This was your screen.`,
+  asleep: {
+    title: (node: string) => `Node ${node} stands still, and does not know it.`,
+    fine: (node: string) => `Your page is fine. If you press a key of ${node}, it acts when ${node} moves again.`,
+    pressed: (node: string, keys: string) => `You pressed: ${keys}. ${node} will do that when it moves again.`,
+    soFar: 'so far',
+    atMost: (time: string) => `, ${time} at most for one pause`,
+    question: (node: string) => `What will tell ${node} that it stood still?`,
+    answers: { nothing: 'Nothing', clock: 'Its clock', peers: 'Its peers' },
+    woke: (node: string, ms: number) =>
+      `${node} moves again. Only its clock tells: ${Math.round(ms / 1_000)}\u00a0s are gone.`,
+    verdicts: {
+      nothing: 'Almost right: nothing else tells.',
+      clock: 'You were right.',
+      peers: 'Its peers only heard silence.',
+    },
+    atOnce: 'at once',
+  },
   restarted: 'You restarted. Your memory is empty. Look what your disk still holds.',
   // Crash
   crashed: 'You have crashed.',

@@ -45,7 +45,7 @@ export const texts = {
       'language, colours, sound, and whether you have practised',
       'the moments that you marked in a replay, with your notes',
       'if you teach: the keys of your latest classes, where your lesson stands, and who breaks the network',
-      'until you close the tab: a round that one page hands to another, and the key of the wall',
+      'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the wall',
     ],
     forget: "It stays until you delete the data of this site in your browser's settings.",
   },

@@ -44,7 +44,7 @@ export const texts: Words<typeof english> = {
       'idioma, colores, sonido, y si ya has practicado',
       'los momentos que marcaste en una repetición, con tus notas',
       'si das clase: las claves de tus últimas clases, por dónde va tu lección, y quién rompe la red',
-      'hasta que cierres la pestaña: una ronda que una página pasa a otra, y la clave del muro',
+      'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del muro',
     ],
     forget: 'Se queda hasta que borres los datos de este sitio en los ajustes del navegador.',
   },

@@ -1,5 +1,6 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import { includes, inWords, someNodes } from '../common.ts'
+import { PAUSE_MS_MAX } from '../../sim/model/limits.ts'
 
 /**
  * A pause, as of a garbage collector or a closed lid: nothing is handled, all that comes queues up, and the node never
@@ -15,7 +16,7 @@ export const pause = {
     { title: 'A short stall', params: { nodes: ['any'] }, durationMs: 10_000 },
   ],
   durationMsUsual: 30_000,
-  durationMsMax: 45_000,
+  durationMsMax: PAUSE_MS_MAX,
   untilHealed: false,
   composes: 'Links work as before. On waking, what queued comes first, in order, then the alarms.',
   node: (params, node) => (includes(params['nodes'], node) ? { power: 'pause' } : null),

@@ -17,7 +17,7 @@ import type { NodeWorld } from '../model/world.ts'
 type Local = { [name: string]: Json | undefined }
 
 /** The local numbers behind the identities in a recorded action, or what is gone. */
-function localise(
+export function localise(
   node: NodeWorld,
   action: RecordedAction,
 ): { ok: true; local: Local } | { ok: false; refusal: Refusal } {

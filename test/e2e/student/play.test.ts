@@ -338,38 +338,6 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await plate(second, 'You are').getByText('A').waitFor()
   })
 
-  test('a paused node shows its last screen and no sign of why; awake again, it says how long that was', async () => {
-    const { code, host } = await classWithHost()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
-    await toRound(host, page)
-    await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 5_000 }))
-    await host.first('facts', ({ facts }) => facts.some(fact => fact.kind === 'paused'))
-    const shown = () =>
-      page.evaluate(() =>
-        [
-          document.querySelector('.own-clock time'),
-          document.querySelector('.now'),
-          document.querySelector('.said'),
-        ].map(each => each?.textContent),
-      )
-    await expect
-      .poll(async () => {
-        const one = await shown()
-        await page.evaluate(
-          () =>
-            new Promise(resolve => {
-              setTimeout(resolve, 300)
-            }),
-        )
-        return JSON.stringify(one) === JSON.stringify(await shown())
-      })
-      .toBe(true)
-    const [, , said] = await shown()
-    expect(said).toBe('')
-    expect(await page.locator('body').textContent()).not.toMatch(/pause|frozen/i)
-    await page.getByText(/^You were paused for \d+\ss\. This was your screen\.$/).waitFor()
-  })
-
   test('a crashed node is dark, counts down, asks one question, and comes back with its disk', async () => {
     const { code, host } = await classWithHost()
     const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')

@@ -178,7 +178,7 @@ export function Keys({
       {choices.map(choice => {
         const warned = hands.warned.value === choice.id,
           sending = hands.sending.value.has(choice.id)
-        // A screen that stands still shows nothing new, not even this.
+        // On a screen that stands still a key stays down, and its words do not change.
         const underWay = !game.student.frozen.value && hands.underWay.value.has(choice.id)
         const refusal = lost ? texts.goneShort : choice.refusal
         return (
@@ -198,7 +198,7 @@ export function Keys({
             state={
               refusal !== null
                 ? 'refused'
-                : sending
+                : sending || hands.isDown(choice)
                   ? 'pressed'
                   : warned
                     ? 'warned'

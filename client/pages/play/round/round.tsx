@@ -28,12 +28,14 @@ import { useTick } from '../../../components/hooks/use-tick.ts'
 import { StandIn } from './stand-in.tsx'
 import { LostBanner, Top } from './top.tsx'
 import { isAsked } from '../../../model/cluster/has-clients.ts'
-import { lengthText } from '../../../../shared/i18n/format.ts'
+import { lengthText, secondsText } from '../../../../shared/i18n/format.ts'
 import { KEYS_MAX } from '../../../model/student/key-numbers.ts'
+import { ASLEEP_AFTER_MS, Asleep } from '../asleep.tsx'
 
 const panelsEveryMs = 250,
   clockEveryMs = 100,
-  timerEveryMs = 500
+  timerEveryMs = 500,
+  leapShownMs = 8_000
 
 function Timer({ lobby, game }: { lobby: LobbyView; game: Game }) {
   useTick(timerEveryMs)
@@ -46,16 +48,23 @@ function Timer({ lobby, game }: { lobby: LobbyView; game: Game }) {
 
 function OwnClock({ game }: { game: Game }) {
   useTick(clockEveryMs)
+  const woke = game.student.woke.value
   return (
     <div class="own-clock">
       <ClockDigits
         valueMs={game.student.clockMs()}
         note={
-          <>
-            {texts.yourClock(CLOCK_START_MS)}
-            <br />
-            {texts.clockNote(CLOCK_OFFSET_MS_MAX)}
-          </>
+          woke !== null && game.now() - woke.atMs < leapShownMs ? (
+            <>
+              <strong class="clock-leap">+{secondsText(woke.pausedMs, 'whole')}</strong> {texts.asleep.atOnce}
+            </>
+          ) : (
+            <>
+              {texts.yourClock(CLOCK_START_MS)}
+              <br />
+              {texts.clockNote(CLOCK_OFFSET_MS_MAX)}
+            </>
+          )
         }
       />
     </div>
@@ -91,7 +100,8 @@ function useKeys(game: Game, desk: Desk, openRules: () => void, on: boolean): vo
       }
       event.preventDefault()
       if (game.stoodIn.value) game.playAgain()
-      if (figure > KEYS_MAX) return
+      if (figure > KEYS_MAX)
+        return document.querySelector<HTMLElement>(`.asleep [aria-keyshortcuts="${figure}"]`)?.click()
       if (desk.dials.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${figure}"]`)?.focus()
       else game.hands.pressNumber(desk, figure)
     }
@@ -173,6 +183,9 @@ export function Round({ game, lobby, seat, tools = null, coach = null, watched }
   const question = student.question.value
   // Before a key can be pressed on this desk, not a frame later.
   useLayoutEffect(() => hands.see(desk, question?.open === true ? `question ${question.n}` : null))
+  // The instructor's question lies on the node's screen, and has to be read. A replay shows the node's screen alone.
+  const asleepMs = student.asleepMs() ?? 0,
+    isAsleep = asleepMs >= ASLEEP_AFTER_MS && question === null && watched !== true
   const alarms = useMemo(alarmWatch, [])
   useSounds(game, desk, self.clockMs, seat.level, watched !== true)
   const { glossary } = seat.scenario.lesson,
@@ -197,7 +210,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, watched }
   }
 
   return (
-    <div class={crashed ? 'play play-round is-crashed' : 'play play-round'}>
+    <div class={crashed ? 'play play-round is-crashed' : isAsleep ? 'play play-round is-asleep' : 'play play-round'}>
       <Top game={game}>
         <b>{seat.scenario.title}</b>
         {!game.alone && <span class="wide-only">{texts.round(lobby.round)}</span>}
@@ -214,6 +227,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, watched }
         {tools}
       </Top>
       <h1 class="sr-only">{texts.youAre(seat.self.id)}</h1>
+      {isAsleep && <Asleep game={game} seat={seat} forMs={asleepMs} />}
       <div class="round">
         <Inbox
           game={game}

@@ -290,6 +290,7 @@ describe('hands', () => {
       said: string[] = []
     const answers: ((answer: Answer) => void)[] = []
     const hands = makeHands({
+      frozen: () => false,
       now: () => state.nowMs,
       live: () => state.live,
       say: text => {

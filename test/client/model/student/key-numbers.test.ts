@@ -24,6 +24,7 @@ function seated(scenario: Scenario, level: Level, seed: number) {
     sim = start({ scenario, faults, sink: () => {} }, seed, settings),
     sent: Action[] = []
   const hands = makeHands({
+    frozen: () => false,
     now: () => sim.world.nowMs,
     live: () => true,
     say: () => {},

@@ -116,6 +116,7 @@ describe('the hand on a slider', () => {
       },
     }
     const hands = makeHands({
+      frozen: () => false,
       ...tools,
       now: () => 0,
       act: action => {

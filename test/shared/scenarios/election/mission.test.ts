@@ -155,7 +155,10 @@ describe('a slip', () => {
       warn(withLetter(nodeA(5), 'B', { kind: 'ask-vote', term: 1 }), { kind: 'grant', letter: 1, durable: true }),
     ).toBeNull()
     expect(warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B', 'C'] } }), { kind: 'lead' })).toBeNull()
-    expect(warn(nodeA(5, { memory: { role: 'leader' } }), { kind: 'serve', request: 1 })).toBeNull()
+    const { clockMs } = nodeA(5)
+    expect(
+      warn(nodeA(5, { memory: { role: 'leader', acks: { B: clockMs, C: clockMs } } }), { kind: 'serve', request: 1 }),
+    ).toBeNull()
     expect(warn(nodeA(5), { kind: 'stand', durable: true })).toBeNull()
   })
 })

@@ -48,6 +48,7 @@ test.each([0, 4_000])(
               ['stamp', 'apply'].includes(action.kind) && asks.length === 0 && refusal === null && warning === null,
           )
         const hands = makeHands({
+          frozen: () => false,
           now: () => atMs,
           live: () => true,
           say: text => {

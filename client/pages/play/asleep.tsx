@@ -1,0 +1,78 @@
+import { useEffect, useState } from 'preact/hooks'
+import { secondsText } from '../../../shared/i18n/format.ts'
+import { PAUSE_MS_MAX } from '../../../shared/sim/model/limits.ts'
+import { KeyButton } from '../../components/controls.tsx'
+import { keepInTab, keptInTab } from '../../link/storage/tab.ts'
+import type { Game } from '../../model/student/game.ts'
+import { KEYS_MAX } from '../../model/student/key-numbers.ts'
+import type { Seat } from '../../model/student/known.ts'
+import { texts } from '../../texts/play.ts'
+
+/** A shorter pause is a stutter, and the player stays in the node. In simulated ms. */
+export const ASLEEP_AFTER_MS = 2_000
+
+const GUESSES = ['nothing', 'clock', 'peers'] as const
+type Guess = (typeof GUESSES)[number]
+const keptGuess = (): Guess | undefined => GUESSES.find(one => one === keptInTab('guess'))
+
+/**
+ * Around the screen of a paused node: the page's words, not the node's. They tell no cause and no end. The answers
+ * have the numbers from 7 on, since the node's keys keep theirs.
+ */
+export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: number }) {
+  const [guess, setGuess] = useState(keptGuess),
+    { student, hands } = game,
+    { id } = seat.self,
+    say = texts.asleep
+  useEffect(() => {
+    const before = student.woke.peek()
+    return () => {
+      const woke = student.woke.peek(),
+        guessed = keptGuess()
+      keepInTab('guess', null)
+      // A pause may end in a crash too, or with the round.
+      if (woke === null || woke === before || guessed === undefined) return
+      const said = student.said.peek()
+      student.say(
+        `${say.woke(id, woke.pausedMs)} ${say.verdicts[guessed]} ${said?.kind === 'warning' ? said.text : ''}`.trim(),
+        'info',
+      )
+    }
+  }, [student, id])
+  const pressed = new Set(hands.waiting().flatMap(({ kind }) => seat.scenario.actions[kind]?.label(seat.self) ?? []))
+  return (
+    <section class="asleep" aria-labelledby="asleep-title">
+      <div class="asleep-time">
+        <div class="pips" aria-hidden="true">
+          {Array.from({ length: PAUSE_MS_MAX / 1_000 }, (_, second) => (
+            <i class={second * 1_000 < PAUSE_MS_MAX - forMs ? 'is-lit' : undefined} />
+          ))}
+        </div>
+        <p>
+          <b>{secondsText(forMs, 'whole')}</b> {say.soFar}
+          {say.atMost(secondsText(PAUSE_MS_MAX, 'whole'))}
+        </p>
+      </div>
+      <div role="alert">
+        <h2 id="asleep-title">{say.title(id)}</h2>
+        <p>{pressed.size === 0 ? say.fine(id) : say.pressed(id, [...pressed].join(', '))}</p>
+      </div>
+      <fieldset class="asleep-question">
+        <legend>{say.question(id)}</legend>
+        {GUESSES.map((one, at) => (
+          <KeyButton
+            key={one}
+            number={KEYS_MAX + 1 + at}
+            label={say.answers[one]}
+            consequence={one === guess ? texts.yourAnswer : null}
+            state={guess === undefined || one === guess ? 'hot' : 'rest'}
+            onPress={() => {
+              keepInTab('guess', one)
+              setGuess(one)
+            }}
+          />
+        ))}
+      </fieldset>
+    </section>
+  )
+}

@@ -1,0 +1,92 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { deskOf } from '../../../client/model/student/actions.ts'
+import { searchOf } from '../../../client/solo/choice-address.ts'
+import { keepRound, resumeRound } from '../../../client/solo/kept-round.ts'
+import { startSolo } from '../../../client/solo/solo-game.ts'
+import type { Solo, SoloChoice } from '../../../client/solo/solo-game.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+
+let kept: string
+beforeEach(() => {
+  kept = ''
+  vi.useFakeTimers()
+  vi.stubGlobal('document', { documentElement: { dataset: {} } })
+  vi.stubGlobal('sessionStorage', { getItem: () => kept, setItem: (_: string, text: string) => (kept = text) })
+})
+afterEach(() => {
+  vi.useRealTimers()
+})
+
+const choiceOf = (id: string, seed: number): SoloChoice => ({
+  mission: scenarios[id]!,
+  level: 'L2',
+  nodes: 5,
+  minutes: 5,
+  seed,
+  chaos: true,
+  hidden: true,
+})
+
+async function reloaded(solo: Solo): Promise<Solo> {
+  solo.link.pause(true)
+  keepRound(solo)
+  solo.game.close()
+  const next = resumeRound(searchOf(solo.choice), scenarios)!
+  await vi.advanceTimersByTimeAsync(0)
+  next.link.pause(false)
+  return next
+}
+
+/** Presses the first key that needs no form, whatever it warns of. */
+function press({ game: { student, hands }, choice }: Solo): void {
+  if (student.crash.value !== null) return
+  const self = { ...student.seat.value!.self, clockMs: student.clockMs() },
+    { tickets, dock } = deskOf(choice.mission, self, choice.level, hands.picked.value, 'B'),
+    key = [...tickets.flatMap(({ choices }) => choices), ...dock].find(({ asks }) => asks.length === 0)
+  if (key !== undefined) hands.press({ ...key, warning: null })
+}
+
+test.each(Object.keys(scenarios))('[KEPT-1] %s: a round with ten reloads is the round without them', async id => {
+  const play = async (between: (solo: Solo) => Promise<Solo>) => {
+    let solo = startSolo(choiceOf(id, 3))
+    for (let turn = 0; turn < 10; turn++) {
+      await vi.advanceTimersByTimeAsync(31_000)
+      press(solo)
+      solo = await between(solo)
+    }
+    expect(solo.over.value).toBe(true)
+    expect(solo.link.inputs.some(({ kind }) => kind === 'act')).toBe(true)
+    return [solo.link.inputs, solo.link.sim.digest(), solo.score(), solo.quality()]
+  }
+  expect(await play(reloaded)).toEqual(await play(async solo => solo))
+})
+
+test('[KEPT-2] a reload during a pause keeps its seconds and the key that is down', async () => {
+  for (let seed = 1; seed < 40; seed++) {
+    let solo = startSolo(choiceOf('heartbeat', seed))
+    while (!solo.over.value && (solo.game.student.asleepMs() ?? 0) < 5_000) await vi.advanceTimersByTimeAsync(1_000)
+    if (solo.over.value) continue
+    const soFarMs = solo.game.student.asleepMs()
+    press(solo)
+    solo = await reloaded(solo)
+    press(solo)
+    expect(solo.game.student.asleepMs()).toBe(soFarMs)
+    expect(solo.link.sim.world.nodes[0]?.held.filter(({ kind }) => kind === 'act')).toHaveLength(1)
+    // Heartbeats wait at the node too, and the page is told of none.
+    expect(solo.game.hands.waiting()).toEqual([{ kind: 'suspect', peer: 'B' }])
+    return
+  }
+  expect.fail('no plan paused A')
+})
+
+test('[KEPT-3] nothing is taken up at another address, of another version, or from a damaged text', () => {
+  const choice = choiceOf('election', 1),
+    solo = startSolo(choice)
+  solo.game.close()
+  keepRound(solo)
+  expect(resumeRound(searchOf({ ...choice, seed: 2 }), scenarios)).toBeNull()
+  kept = kept.slice(0, -20)
+  expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
+  keepRound({ ...solo, choice: { ...choice, mission: { ...choice.mission, version: 1 } } })
+  expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
+})
