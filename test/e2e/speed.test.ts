@@ -26,6 +26,20 @@ const BREACH_MS_MAX = 1_000
 /** The page may stand still for so long at a time. Its slices are 15 ms; the rest is for the machine. */
 const STANDSTILL_MS_MAX = 500
 
+/**
+ * The processor time of the longest task of a page, from a trace in Chromium's Trace Event Format. By the clock, a task
+ * is as long as other programs keep it waiting.
+ */
+function longestTaskMs(trace: Buffer): number {
+  const { traceEvents } = JSON.parse(trace.toString()) as {
+    traceEvents: { name: string; tid: number; tdur?: number; args?: { name?: string } }[]
+  }
+  const pages = new Set(traceEvents.filter(({ args }) => args?.name === 'CrRendererMain').map(({ tid }) => tid)),
+    tasksUs = traceEvents.flatMap(({ name, tid, tdur }) => (name === 'RunTask' && pages.has(tid) ? (tdur ?? []) : []))
+  expect(tasksUs, 'tasks in the trace').not.toEqual([])
+  return Math.max(...tasksUs) / 1_000
+}
+
 describe.skipIf(needs('chromium'))('how soon', () => {
   beforeAll(() => {
     drawing.everyFrame = true
@@ -97,20 +111,12 @@ describe.skipIf(needs('chromium'))('how soon', () => {
     })
     const page = await all.visit('/replay/'),
       path = join(all.folder, 'long.jsonl')
-    await page.evaluate(() => {
-      const seen = { longest: 0, last: performance.now() }
-      Object.assign(window, { seen })
-      setInterval(() => {
-        const now = performance.now()
-        seen.longest = Math.max(seen.longest, now - seen.last)
-        seen.last = now
-      }, 1)
-    })
+    await all.browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline'] })
     writeFileSync(path, encodeRecording(long))
     await page.locator('input[type="file"]').first().setInputFiles(path)
     const digest = page.locator('.replay-digest')
     await digest.waitFor()
-    const longestMs = await page.evaluate(() => (window as unknown as { seen: { longest: number } }).seen.longest)
+    const longestMs = longestTaskMs(await all.browser.stopTracing())
     await expect.poll(() => digest.getAttribute('data-digest')).toBe(replay(long).digest)
     expect(longestMs).toBeLessThan(STANDSTILL_MS_MAX)
   })
