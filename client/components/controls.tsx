@@ -44,8 +44,8 @@ export function Button(props: ButtonProps) {
 }
 
 export interface KeyButtonProps {
-  /** The key's number, 1 to 9; null for a key that is only clicked. */
-  number: number | null
+  /** The key's number, 1 to 9, or its letter; null for a key that is only clicked. */
+  number: number | string | null
   label: string
   /** A small consequence: "to A", "starts term 3". */
   consequence?: string | null
@@ -54,7 +54,7 @@ export interface KeyButtonProps {
   reason?: string | null
   /** One of a row of answers: narrow, with the cap above its words. */
   inRow?: boolean
-  onPress: () => void
+  onPress: (isDoubleClick: boolean) => void
 }
 
 /** A key on a keyboard. Warned: the second press does it. Refused: physics says no, and why. */
@@ -74,8 +74,8 @@ export function KeyButton({
       class={inRow ? `key key-in-row key-${state}` : `key key-${state}`}
       aria-disabled={refused || undefined}
       aria-keyshortcuts={number === null ? undefined : String(number)}
-      onClick={() => {
-        if (!refused) onPress()
+      onClick={event => {
+        if (!refused) onPress(event.detail > 1)
       }}
     >
       {number !== null && (

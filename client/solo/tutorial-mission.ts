@@ -77,6 +77,7 @@ function view(self: HelloSelf): StudentView {
     pennant: false,
     aim: overdue(self) ?? next(self),
     now: nowWords(self),
+    nowAbout: overdue(self) === null ? 'hello' : 'doubt',
     plate: [
       { label: say.heard, value: heard.join(' ') || say.nobody, where: 'memory' },
       { label: say.doubted, value: doubted.join(' ') || say.nobody, where: 'memory' },
@@ -143,6 +144,7 @@ export const tutorialMission: Scenario<Hello> = {
   },
   actions: {
     answer: {
+      key: 4,
       fields: { letter: letter('hello') },
       label: () => say.answer,
       consequence: (_self, on) => (on !== null && 'from' in on ? texts.tutorial.to(on.from) : ''),
@@ -152,6 +154,7 @@ export const tutorialMission: Scenario<Hello> = {
       },
     },
     trust: {
+      key: 3,
       fields: { letter: letter('reply') },
       label: () => say.trust,
       consequence: (_self, on) => (on !== null && 'from' in on ? say.again(on.from) : ''),
@@ -167,6 +170,7 @@ export const tutorialMission: Scenario<Hello> = {
       },
     },
     hello: {
+      key: 1,
       fields: { peer: peer() },
       label: () => say.hello,
       offered: self => next(self) !== null,
@@ -180,6 +184,7 @@ export const tutorialMission: Scenario<Hello> = {
       },
     },
     doubt: {
+      key: 2,
       fields: { peer: peer() },
       label: () => say.doubt,
       consequence: (_self, _on, to) => (to === null || to === undefined ? '' : say.tooLong(to)),

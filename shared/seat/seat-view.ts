@@ -109,13 +109,13 @@ export class SeatView {
 
   /**
    * Time leapt while the world stood still: the page's own clock, or its countdown to the restart, leaps too. A paused
-   * node's clock shows what it showed.
+   * node's clock shows what it showed, and the seconds of its pause leap.
    */
   leapt(page: SeatPage | null): void {
     const node = this.#node
     if (page === null || this.#told === null) return
     if (!node.up) return page.send('crashed', { backInMs: this.#backInMs() })
-    if (node.pausedAtMs !== null) return
+    if (node.pausedAtMs !== null) return this.tellAll(page)
     this.#tellStep(page, this.#told, [])
   }
 

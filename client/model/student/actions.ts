@@ -6,10 +6,11 @@ import type { Letter, Level, NodeId, OpenRequest, Self, Shape } from '../../../s
 import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { dialsOf } from './sliders.ts'
-import { KEYS_MAX, numberKeys } from './key-numbers.ts'
 import { dueAlarms } from '../../../shared/analysis/waiting.ts'
 import { waitingRules } from '../../../shared/analysis/pending-rules.ts'
 
+/** Never more than six keys at once. */
+export const KEYS_MAX = 6
 /** A question that has at most so many answers is answered by one press: each has a key of its own. */
 const OPTIONS_MAX = 3
 /** A letter that nothing can be done about is old news after this long, by the node's own clock. */
@@ -68,14 +69,15 @@ function choicesOf(
         break
     }
   }
-  const choice = (own: Pick<Choice, 'id' | 'verb' | 'label' | 'consequence' | 'action' | 'asks' | 'inRow'>): Choice => {
+  const choice = (
+    own: Pick<Choice, 'id' | 'number' | 'label' | 'consequence' | 'action' | 'asks' | 'inRow'>,
+  ): Choice => {
     const ready = own.asks.length === 0,
       refusal = ready ? (spec.refusal?.(self, own.action) ?? null) : null
     return {
       ...own,
       fills: Object.keys(filled),
       now: spec.now?.(self, target) ?? {},
-      number: null,
       refusal: refusal === null ? null : refusalWords(refusal, scenario),
       warning: ready && level !== 'L0' ? (spec.warning?.(self, own.action) ?? null) : null,
     }
@@ -87,17 +89,17 @@ function choicesOf(
     : (spec.consequence?.(self, on, aimed ? target : null) ?? (aimed && target !== null ? texts.toPeer(target) : null))
   const [{ name, field } = { name: '', field: null }] = asks
   if (asks.length !== 1 || field?.type !== 'choice' || field.options.length > OPTIONS_MAX)
-    return [choice({ id, verb: kind, label: spec.label(self), consequence, action, asks, inRow: false })]
+    return [choice({ id, number: spec.key ?? null, label: spec.label(self), consequence, action, asks, inRow: false })]
   const row = field.options.map(word => ({
     word,
     ...(spec.option?.(self, word) ?? { label: field.names?.[word] ?? word, consequence }),
   }))
   // What the question is about is part of what each answer means: when the words change, these are other keys.
   const about = row.map(({ label }) => label).join(' ')
-  return row.map(({ word, label, consequence: does }) =>
+  return row.map(({ word, label, consequence: does }, at) =>
     choice({
       id: `${id} ${word} of ${about}`,
-      verb: `${kind} ${word}`,
+      number: spec.key === undefined ? null : spec.key + at,
       label,
       consequence: does,
       action: { ...action, [name]: word },
@@ -176,26 +178,24 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
     ...scenario.tellRequest(self, request),
   }))
 
-  const letterKeys = letterHot ? hotLetter.choices : [],
-    requestKeys = requestHot ? hotRequest.choices : []
+  const hotKeys = [...(letterHot ? hotLetter.choices : []), ...(requestHot ? hotRequest.choices : [])]
   // What does not fit waits until something hot is dealt with: the mission lists its actions in order of weight.
-  const shown = dock.slice(0, Math.max(0, KEYS_MAX - letterKeys.length - requestKeys.length))
-  const numbers = numberKeys({ letter: letterKeys, request: requestKeys, dock: shown }, before.numbers ?? {})
-  for (const choice of [...letterKeys, ...requestKeys, ...shown]) choice.number = numbers[choice.verb] ?? null
+  const shown = dock.slice(0, Math.max(0, KEYS_MAX - hotKeys.length))
+  for (const choice of [...letters, ...requests].flatMap(one => one.choices))
+    if (!hotKeys.includes(choice)) choice.number = null
   const chores = dueChores(scenario, level, self)
   return {
     view,
     cards: pinned(cards),
     tickets,
     dock: shown.sort((a, b) => (a.number ?? 0) - (b.number ?? 0)),
-    due: shown.filter(({ verb }) => chores.includes(verb)),
+    due: shown.filter(({ id }) => chores.includes(id)),
     dials: isPolicy ? dialsOf(scenario, self, target) : [],
     picked: {
       letter: letterHot ? hotLetter.letter.n : null,
       request: requestHot ? hotRequest.request.n : null,
       taken: before.taken,
       last: before.last,
-      numbers,
     },
   }
 }

@@ -40,7 +40,8 @@ export interface Hands {
   isDown(choice: Choice): boolean
   take(column: 'letter' | 'request', n: number): void
   aim(peer: NodeId): void
-  press(choice: Choice): void
+  /** `isDoubleClick`: the second click of two, which may meet a key that the first has moved under the pointer. */
+  press(choice: Choice, isDoubleClick?: boolean): void
   /** A number key. Says nothing when no such key is on the screen. */
   pressNumber(desk: Desk, number: number): void
   /** Fills in what a choice still asked for, and does it. */
@@ -67,8 +68,6 @@ export type Action = Shape['action'] & { [field: string]: Json }
 export interface Choice {
   /** The verb, and the letter or request that it is about. */
   id: string
-  /** The kind of action, and the answer where each has a key of its own. */
-  verb: string
   label: string
   consequence: string | null
   action: Action
@@ -84,7 +83,7 @@ export interface Choice {
   warning: string | null
   /** One of the answers to the same question, which stand in one row. */
   inRow: boolean
-  /** 1 to 6, the same while its verb is on the screen; null when it has none. */
+  /** 1 to 9, as the mission names it; null while its card or ticket is not hot. */
   number: number | null
 }
 
@@ -105,11 +104,6 @@ export interface Ticket {
   choices: Choice[]
 }
 
-/** The number of each verb on the screen. */
-export interface KeyNumbers {
-  readonly [verb: string]: number
-}
-
 /**
  * What is in the student's hands. `taken`: the letter they took themselves, which stays hot however old it is. `last`:
  * the column they touched last, which keeps its keys when there are too many.
@@ -119,8 +113,6 @@ export interface Picked {
   request: number | null
   taken: number | null
   last: 'letter' | 'request' | null
-  /** Left out before the first screen. */
-  numbers?: KeyNumbers
 }
 
 export interface Desk {

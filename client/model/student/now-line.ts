@@ -13,7 +13,7 @@ const ended = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`
 export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken: string; verbs: string[] } {
   const ticket = desk.tickets.find(each => each.hot),
     card = desk.cards.find(each => each.state === 'hot')
-  const { ring, now, nowAbout } = desk.view
+  const { ring, now, nowAbout, aim = null } = desk.view
   const parts: { seen: string; spoken: string; verb: string | null }[] = []
   const add = (seen: string, spoken = seen, verb: string | null = null): void => {
     parts.push({ seen: ended(seen), spoken: ended(spoken), verb })
@@ -24,8 +24,12 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
       capital(texts.runsOutIn(ticket.command, Math.max(0, Math.ceil((ticket.request.deadlineAtMs - clockMs) / 1_000)))),
       texts.waitsSpoken(ticket.command),
     )
-  if (now !== null) add(now, now, nowAbout)
-  for (const { label, verb } of desk.due) add(texts.due(label), texts.due(label), verb)
+  // With B picked on the stage, "Suspect" is not what a sentence about C names.
+  const named = desk.dock.find(
+    ({ id, action }) => id === nowAbout && (aim === null || Object.values(action).includes(aim)),
+  )
+  if (now !== null) add(now, now, named?.id)
+  for (const { label, id } of desk.due) add(texts.due(label), texts.due(label), id)
   if (parts.length === 0) {
     const leftMs = ring === null ? 0 : ring.dueMs - clockMs
     add(

@@ -5,13 +5,13 @@ import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { keyAt } from './actions.ts'
 import type { Action, Choice, Picked, Hands } from './desk.ts'
-import { KEYS_MAX } from './key-numbers.ts'
 
 /** A second press does what a warning warns of: not at once, lest a double click count as two, and not for ever. */
 export const WARNED_MS_LEAST = 250,
   WARNED_MS_MOST = 8_000
 /** A number that has just come to mean something else is not pressed by a finger that was on its way to the old one. */
 export const STEADY_MS = 500
+const NUMBER_MAX = 9
 
 export interface Tools {
   now(): number
@@ -42,7 +42,8 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
   /** What was asked of the node, oldest first: it does it in this order. */
   let asked: { id: string; action: Action }[] = []
   let warnedAtMs = 0,
-    warnedOf = ''
+    warnedOf = '',
+    performedAtMs = -Infinity
   /** What each number means now, and until when it meant something else. */
   const numbers = new Map<number, { meaning: string | null; otherUntilMs: number }>()
 
@@ -59,6 +60,7 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
 
   const perform = (id: string, action: Action): void => {
     warned.value = editing.value = null
+    performedAtMs = now()
     const one = { id, action }
     sending.value = new Set([...sending.value, id])
     setAsked([...asked, one])
@@ -72,7 +74,8 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
 
   const isDown = (choice: Choice): boolean => frozen() && asked.some(({ action }) => covers(action, sentOf(choice)))
 
-  const press = (choice: Choice): void => {
+  const press = (choice: Choice, isDoubleClick = false): void => {
+    if (isDoubleClick && now() - performedAtMs < STEADY_MS) return
     if (sending.value.has(choice.id) || isDown(choice)) return
     if (!live()) return say(texts.goneShort)
     if (choice.refusal !== null) return say(choice.refusal)
@@ -112,7 +115,7 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
     },
     pressNumber(desk, number) {
       const choice = keyAt(desk, number)
-      if (choice !== null && isSteady(number)) press(choice)
+      if (choice !== null && !isDown(choice) && isSteady(number)) press(choice)
     },
     fill(choice, values) {
       if (!live()) return say(texts.goneShort)
@@ -133,6 +136,9 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
           resent = asked.filter(
             one => sending.value.has(one.id) && !known.some(({ action }) => covers(action, one.action)),
           )
+        // After a reload the card and the ticket whose keys are down are in hand again.
+        for (const { letter = picked.value.letter, request = picked.value.request } of what.waiting)
+          picked.value = { ...picked.value, letter, request }
         return setAsked([...known, ...resent])
       }
       const at =
@@ -148,16 +154,13 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
     see(desk, question = null) {
       const held = picked.value
       // Only what is shown hot is kept: the other column chooses anew when its turn comes.
-      const next = {
-        ...held,
-        letter: desk.picked.letter ?? held.letter,
-        request: desk.picked.request ?? held.request,
-        numbers: desk.picked.numbers ?? {},
-      }
-      if (JSON.stringify(next) !== JSON.stringify(held)) picked.value = next
-      for (let number = 1; number <= KEYS_MAX; number++) {
+      const letter = desk.picked.letter ?? held.letter,
+        request = desk.picked.request ?? held.request
+      if (letter !== held.letter || request !== held.request) picked.value = { ...held, letter, request }
+      for (let number = 1; number <= NUMBER_MAX; number++) {
         const choice = keyAt(desk, number),
-          meaning = question ?? (choice === null ? null : meaningOf(choice)),
+          // A key that comes up on waking has changed: who still hammers on it would act twice.
+          meaning = question ?? (choice === null ? null : isDown(choice) ? 'down' : meaningOf(choice)),
           known = numbers.get(number) ?? { meaning: null, otherUntilMs: -Infinity },
           hasEnded = known.meaning !== null && known.meaning !== meaning
         numbers.set(number, { meaning, otherUntilMs: hasEnded ? now() : known.otherUntilMs })

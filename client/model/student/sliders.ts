@@ -93,7 +93,7 @@ export interface Dials {
 }
 
 export interface DialTools {
-  hands: Pick<Hands, 'set' | 'sending' | 'underWay'>
+  hands: Pick<Hands, 'set' | 'sending' | 'underWay' | 'waiting'>
   live(): boolean
   say(text: string): void
   figures(): FiguresTold['values'] | null
@@ -114,18 +114,26 @@ export function makeDials({ hands, live, say, figures }: DialTools): Dials {
     return resting.has(group) || isUnderWay(group) ? values : {}
   }
 
+  /** The action of a slider with the numbers that wait at the node: after a reload only the room knows them. */
+  const pendingOf = (action: Action): Action | undefined =>
+    hands
+      .waiting()
+      .findLast(one =>
+        Object.entries(action).every(([name, value]) => typeof value === 'number' || one[name] === value),
+      )
+
   const send = (group: string, action: Action): void => {
     const values = heldOf(group)
     resting.delete(group)
     before.value = figures()
-    hands.set(group, { ...action, ...values })
+    hands.set(group, { ...action, ...pendingOf(action), ...values })
     // Where nothing was sent the slider goes back.
     held.value = { ...held.value, [group]: values }
   }
 
   return {
     before,
-    at: dial => heldOf(dial.group)[dial.name] ?? dial.now,
+    at: dial => heldOf(dial.group)[dial.name] ?? Number(pendingOf(dial.action)?.[dial.name] ?? dial.now),
     state({ group, name }) {
       if (heldOf(group)[name] === undefined) return 'still'
       return resting.has(group) ? 'moving' : hands.sending.value.has(group) ? 'sending' : 'under way'

@@ -4,7 +4,6 @@ import { PAUSE_MS_MAX } from '../../../shared/sim/model/limits.ts'
 import { KeyButton } from '../../components/controls.tsx'
 import { keepInTab, keptInTab } from '../../link/storage/tab.ts'
 import type { Game } from '../../model/student/game.ts'
-import { KEYS_MAX } from '../../model/student/key-numbers.ts'
 import type { Seat } from '../../model/student/known.ts'
 import { texts } from '../../texts/play.ts'
 
@@ -14,10 +13,16 @@ export const ASLEEP_AFTER_MS = 2_000
 const GUESSES = ['nothing', 'clock', 'peers'] as const
 type Guess = (typeof GUESSES)[number]
 const keptGuess = (): Guess | undefined => GUESSES.find(one => one === keptInTab('guess'))
+const LETTERS = 'XYZ'
+
+/** Answers the question of a pause, if it is shown and a key is one of its letters. */
+export function pressGuess(key: string): void {
+  document.querySelectorAll<HTMLElement>('.asleep .key')[LETTERS.split('').indexOf(key.toUpperCase())]?.click()
+}
 
 /**
  * Around the screen of a paused node: the page's words, not the node's. They tell no cause and no end. The answers
- * have the numbers from 7 on, since the node's keys keep theirs.
+ * have letters, since the node's keys keep their numbers.
  */
 export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: number }) {
   const [guess, setGuess] = useState(keptGuess),
@@ -62,10 +67,10 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
         {GUESSES.map((one, at) => (
           <KeyButton
             key={one}
-            number={KEYS_MAX + 1 + at}
+            number={LETTERS.charAt(at)}
             label={say.answers[one]}
             consequence={one === guess ? texts.yourAnswer : null}
-            state={guess === undefined || one === guess ? 'hot' : 'rest'}
+            state={guess === undefined ? 'hot' : one === guess ? 'pressed' : 'rest'}
             onPress={() => {
               keepInTab('guess', one)
               setGuess(one)

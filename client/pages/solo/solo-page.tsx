@@ -77,7 +77,11 @@ function Playing({ solo, onAgain, onChoose }: { solo: Solo; onAgain: (fresh: boo
       seat={seat}
       tools={
         <>
-          <Button kind="quiet" icon={lobby.paused ? 'play' : 'pause'} onClick={() => link.pause(!lobby.paused)}>
+          <Button
+            kind={lobby.paused ? 'light' : 'quiet'}
+            icon={lobby.paused ? 'play' : 'pause'}
+            onClick={() => link.pause(!lobby.paused)}
+          >
             {lobby.paused ? texts.goOn : texts.pause}
           </Button>
           <Button kind="quiet" icon="cross" onClick={() => link.end()}>

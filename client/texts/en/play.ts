@@ -170,7 +170,7 @@ export const texts = {
   stage: (node: string) => `What ${node} knows`,
   asleep: {
     title: (node: string) => `Node ${node} stands still, and does not know it.`,
-    fine: (node: string) => `Your page is fine. If you press a key of ${node}, it acts when ${node} moves again.`,
+    fine: (node: string) => `Your page is fine. A number key that you press now acts when ${node} moves again.`,
     pressed: (node: string, keys: string) => `You pressed: ${keys}. ${node} will do that when it moves again.`,
     soFar: 'so far',
     atMost: (time: string) => `, ${time} at most for one pause`,
@@ -181,7 +181,7 @@ export const texts = {
     verdicts: {
       nothing: 'Almost right: nothing else tells.',
       clock: 'You were right.',
-      peers: 'Its peers only heard silence.',
+      peers: 'Not its peers: they only heard silence.',
     },
     atOnce: 'at once',
   },

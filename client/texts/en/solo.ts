@@ -60,7 +60,7 @@ export const texts = {
     doneTitle: 'That is the whole game.',
     done: 'Messages, waiting, and doubt. In the round the same happens, with more at stake.',
     steps: {
-      send: ['You are A. Say hello to somebody.', 'Click the key below, or press its number.'],
+      send: ['You are A. Say hello to somebody.', 'Press 1, or click the key below.'],
       wait: ['Your message is in the fog.', 'You cannot see it land. Wait for the answer.'],
       other: ['The answer came: so your message did land.', 'Now say hello to the other one.'],
       silence: ['No answer yet. Dead, slow or cut off?', 'Nobody can tell you. The ring shows how long you wait.'],

@@ -60,7 +60,7 @@ export const texts: Words<typeof english> = {
     doneTitle: 'Ese es todo el juego.',
     done: 'Mensajes, espera y duda. En la ronda pasa lo mismo, con más en juego.',
     steps: {
-      send: ['Eres A. Saluda a alguien.', 'Haz clic en la tecla de abajo, o pulsa su número.'],
+      send: ['Eres A. Saluda a alguien.', 'Pulsa 1, o haz clic en la tecla de abajo.'],
       wait: ['Tu mensaje está en la niebla.', 'No puedes verlo llegar. Espera la respuesta.'],
       other: ['Llegó la respuesta: así que tu mensaje llegó.', 'Ahora saluda al otro.'],
       silence: [

@@ -29,6 +29,7 @@ function askVotes(self: Self, out: Out<Election>): void {
 /** The verbs of the mission; what they do is the same in every language. */
 export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actions'] => ({
   stand: {
+    key: 5,
     fields: { durable: durable() },
     label: () => say.stand,
     consequence: self => say.startsTerm(self.disk.term + 1),
@@ -48,6 +49,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   'ask-again': {
+    key: 9,
     fields: {},
     label: () => say.askAgain,
     consequence: () => say.notAnswered,
@@ -56,6 +58,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     perform: (self, _action, out) => askVotes(self, out),
   },
   lead: {
+    key: 7,
     fields: {},
     label: () => say.lead,
     consequence: self => say.leadWith(self.disk.term, self.memory.votes.length, majority(self)),
@@ -71,6 +74,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   beat: {
+    key: 9,
     fields: {},
     label: () => say.beat,
     consequence: self => say.iLead(self.disk.term),
@@ -85,6 +89,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   'step-down': {
+    key: 8,
     fields: {},
     label: () => say.stepDown,
     consequence: () => say.followAgain,
@@ -92,6 +97,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     perform: self => becomeFollower(self),
   },
   'set-timeout': {
+    key: 6,
     fields: { timeoutMs: integer(say.waitForLeader, 'ms', 10_000, 80_000, 18_000, 1_000) },
     label: () => say.changeTimeout,
     consequence: self => say.now(Math.round(timeoutOf(self) / 1_000)),
@@ -117,6 +123,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   grant: {
+    key: 1,
     fields: { letter: letter('ask-vote'), durable: durable() },
     label: () => say.grant,
     consequence: (_self, on) => (isLetter(on) ? say.to(on.from) : ''),
@@ -138,6 +145,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   deny: {
+    key: 2,
     fields: { letter: letter('ask-vote') },
     label: () => say.deny,
     consequence: self => say.sayTerm(self.disk.term),
@@ -148,6 +156,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   'count-vote': {
+    key: 1,
     fields: { letter: letter('vote') },
     label: () => say.count,
     consequence: (self, on) => (isLetter(on) ? say.soFar(on.from, self.memory.votes.length) : ''),
@@ -158,6 +167,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   ack: {
+    key: 1,
     fields: { letter: letter('beat') },
     label: () => say.acknowledge,
     consequence: (_self, on) => (isLetter(on) ? say.to(on.from) : ''),
@@ -175,6 +185,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   'note-ack': {
+    key: 1,
     fields: { letter: letter('beat-ack') },
     label: () => say.note,
     consequence: (_self, on) => (isLetter(on) ? say.hearsYou(on.from) : ''),
@@ -189,6 +200,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   'adopt-term': {
+    key: 2,
     fields: { letter: letter(), durable: durable() },
     label: () => say.adoptTerm,
     consequence: (_self, on) => (isLetter(on) ? say.andFollow(on.message.term) : ''),
@@ -201,6 +213,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   serve: {
+    key: 3,
     fields: { request: request() },
     label: () => say.stamp,
     consequence: self => say.asLeader(self.disk.term),
@@ -212,6 +225,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   redirect: {
+    key: 4,
     fields: { request: request(), to: peer() },
     label: () => say.redirect,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.toAPeer : say.to(to)),

@@ -31,6 +31,7 @@ const handBack = (self: Self, peers: readonly string[]): Action[] =>
 /** The verbs of the mission; what they do is the same in every language. */
 export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['actions'] => ({
   beat: {
+    key: 6,
     fields: {},
     label: () => say.beat,
     consequence: self => say.toAll(self.memory.beat + 1),
@@ -43,6 +44,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['act
     },
   },
   suspect: {
+    key: 2,
     fields: { peer: peer() },
     label: () => say.suspect,
     consequence(self, _on, to) {
@@ -61,6 +63,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['act
     },
   },
   trust: {
+    key: 1,
     fields: { letter: letter('beat') },
     label: () => say.trust,
     consequence: (_self, on) => (isLetter(on) ? say.again(on.from) : ''),
@@ -73,6 +76,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['act
     },
   },
   'set-timeout': {
+    key: 3,
     fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, TIMEOUT_MS.most, 18_000, 1_000) },
     label: () => say.waitOne,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.forOne : say.forPeer(to)),
@@ -85,6 +89,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['act
     },
   },
   'set-all': {
+    key: 4,
     fields: { timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, TIMEOUT_MS.most, 18_000, 1_000) },
     label: () => say.waitAll,
     consequence: () => say.forAll,
@@ -97,6 +102,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['act
     },
   },
   'set-interval': {
+    key: 5,
     fields: { intervalMs: integer(say.interval, 'ms', INTERVAL_MS.least, INTERVAL_MS.most, 6_000, 1_000) },
     label: () => say.beatEvery,
     consequence: self => say.every(seconds(self.disk.intervalMs)),

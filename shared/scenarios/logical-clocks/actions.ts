@@ -31,6 +31,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
     self.requests.find(one => one.n === action.request)?.operation
   return {
     stamp: {
+      key: 3,
       fields: { request: request(), stamp: stamp(say.stampField) },
       label: () => say.stamp,
       consequence: (self, on) =>
@@ -74,6 +75,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
       },
     },
     apply: {
+      key: 1,
       fields: { letter: letter('op'), stamp: stamp(say.stampField) },
       label: () => say.apply,
       consequence: (self, on) => {
@@ -106,6 +108,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
       },
     },
     ack: {
+      key: 2,
       fields: { letter: letter('op') },
       label: () => say.ack,
       consequence: (_self, on) => (isLetter(on) ? say.tell(on.from) : ''),
@@ -121,6 +124,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
       },
     },
     note: {
+      key: 1,
       fields: { letter: letter('got') },
       label: () => say.note,
       consequence: (_self, on) => (isLetter(on) ? say.hasIt(on.from) : ''),
@@ -133,6 +137,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
       },
     },
     repeat: {
+      key: 8,
       fields: {},
       label: () => say.repeat,
       consequence: self => say.waiting(self.disk.outbox.length),
@@ -147,6 +152,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
       },
     },
     'set-repeat': {
+      key: 7,
       fields: { repeatMs: integer(say.every, 'ms', REPEAT_MS.least, REPEAT_MS.most, 8_000, 1_000) },
       label: () => say.repeatEvery,
       consequence: self => say.nowEvery(Math.round(self.disk.repeatMs / 1_000)),
@@ -158,6 +164,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
       },
     },
     answer: {
+      key: 4,
       fields: {
         request: request(),
         relation: {
@@ -195,6 +202,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
       },
     },
     'too-few': {
+      key: 4,
       fields: { request: request() },
       label: () => say.tooFew,
       consequence: () => say.fewer,

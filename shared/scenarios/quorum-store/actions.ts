@@ -83,6 +83,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
     self.requests.find(one => one.n === action.request)?.operation.kind === 'read' ? null : { code: 'wants-to-write' }
   return {
     query: {
+      key: 2,
       fields: { request: request(), durable: durable() },
       label: () => say.query,
       consequence: (_self, on) => (isRequest(on) ? say.ofKey(on.operation.key) : ''),
@@ -106,6 +107,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     store: {
+      key: 3,
       fields: { request: request(), durable: durable() },
       label: () => say.store,
       consequence: (self, on) => say.asVersion(nextCounter(self, on)),
@@ -124,6 +126,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'store-by-clock': {
+      key: 4,
       fields: { request: request(), durable: durable() },
       label: () => say.byClock,
       consequence: self => say.asVersion(Math.max(1, self.clockMs)),
@@ -142,6 +145,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'write-back': {
+      key: 3,
       fields: { request: request(), durable: durable() },
       label: () => say.writeBack,
       consequence: (self, on) => {
@@ -162,6 +166,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'reply-value': {
+      key: 5,
       fields: { request: request() },
       label: () => say.replyValue,
       consequence: (self, on) => {
@@ -185,6 +190,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'reply-ok': {
+      key: 5,
       fields: { request: request() },
       label: () => say.replyOk,
       consequence: (self, on) => {
@@ -206,6 +212,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'reply-fail': {
+      key: 6,
       fields: { request: request() },
       label: () => say.replyFail,
       consequence: (self, on) =>
@@ -222,6 +229,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     answer: {
+      key: 1,
       fields: { letter: letter('query'), durable: durable() },
       label: () => say.answer,
       consequence: (self, on) => (isLetter(on) ? say.yourCopy(copyOf(self, on.message.key).value) : ''),
@@ -234,6 +242,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     ack: {
+      key: 1,
       fields: { letter: letter('store'), durable: durable() },
       label: () => say.ack,
       consequence: (_self, on) => (isLetter(on) ? say.tells(on.from) : ''),
@@ -247,6 +256,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     count: {
+      key: 1,
       fields: { letter: letter('value', 'stored') },
       label: () => say.count,
       consequence: (_self, on) => (isLetter(on) ? say.from(on.from) : ''),
@@ -265,6 +275,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     repeat: {
+      key: 8,
       fields: {},
       label: () => say.repeat,
       consequence: () => say.whoIsSilent,
@@ -272,6 +283,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       perform: (self, _action, out) => sendAgain(self, out),
     },
     'set-quorum': {
+      key: 7,
       fields: {
         read: integer(say.read, '', 1, NODE_IDS.length, 3),
         write: integer(say.write, '', 1, NODE_IDS.length, 3),

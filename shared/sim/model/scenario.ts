@@ -48,6 +48,11 @@ export interface Out<S extends Shape> {
 }
 
 export interface ActionSpec<S extends Shape, A extends S['action']> {
+  /**
+   * Its number key, 1 to 9, for the whole mission; answers that stand in a row take the numbers after it too. Only
+   * verbs that are never on the screen together may share one. Left out where no student is offered the action.
+   */
+  key?: number
   fields: Fields
   /** On a button: a verb with its object. */
   label(self: Self<S>): string

@@ -21,7 +21,7 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
     expect(await screen()).toEqual(last)
     await done(host.command({ kind: 'speed', speed: 0.25 }))
     await page.keyboard.press('5')
-    await page.keyboard.press('8')
+    await page.keyboard.press('y')
     const pressAgain = async (): Promise<void> => {
       await words.getByText('You pressed').waitFor()
       await page.locator('.dock .key-pressed', { hasText: 'for term 1' }).waitFor()

@@ -48,12 +48,13 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
         await done(host.command({ kind: 'fault', cluster: 0, type, params: { nodes: ['A'] }, durationMs: 15_000 }))
       const crashed = page.getByRole('heading', { name: 'You have crashed.' })
       if (type === 'crash') await crashed.waitFor()
+      if (type === 'pause') await page.locator('.asleep').waitFor()
       // The node's own trouble is never told as the network's.
       expect(await page.getByText(/^Your network is (?:fine|slow)$/).count()).toBe(1)
-      expect(await page.getByRole('alert').count()).toBe(0)
+      const alert = page.getByRole('alert').filter({ hasNotText: 'stands still' })
+      expect(await alert.count()).toBe(0)
       air.leaveRange()
       await isGone(page)
-      const alert = page.getByRole('alert')
       expect(await alert.textContent()).toContain('That is real, and no part of the game.')
       // Both can be read: neither lies over the other.
       expect(await crashed.count()).toBe(type === 'crash' ? 1 : 0)
@@ -63,7 +64,7 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
       )
       if (type === 'crash')
         await page.getByText('You will see your restart when your network is back.').waitFor({ timeout: WAIT_MS })
-      expect(await page.locator('body').textContent()).not.toMatch(/pause|frozen/i)
+      expect(/pause|frozen/i.test(await page.locator('body').innerText())).toBe(type === 'pause')
       air.comeBack()
       // What the restart has to say may take the place of a word of welcome.
       await alert.waitFor({ state: 'detached' })

@@ -3,6 +3,7 @@ import { needs } from '../../needs.ts'
 import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import { barriers } from '../../shots/axe.ts'
 import { site } from '../browser.ts'
+import { WARNED_MS_LEAST } from '../../../client/model/student/selection.ts'
 
 describe.skipIf(needs('chromium'))('practice alone', () => {
   const at = site('solo')
@@ -45,7 +46,9 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
     await page.getByRole('button', { name: 'Start' }).click()
     await page.locator('.stage-label', { hasText: 'heard' }).nth(3).waitFor({ state: 'attached', timeout: 40_000 })
     // By hand, as in a class.
+    await page.locator('[data-node="B"]').press('Enter')
     await page.getByRole('button', { name: /^Suspect/ }).click()
+    await page.waitForTimeout(WARNED_MS_LEAST)
     await page.getByRole('button', { name: /^Suspect/ }).click()
     await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
     const clock = page.locator('.round-timer b')
@@ -96,7 +99,7 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
     await page.getByRole('button', { name: 'Play the 90 seconds' }).click()
     await page.locator('.coach').waitFor()
     await page.getByRole('button', { name: 'Say hello' }).waitFor()
-    await page.keyboard.press('6')
+    await page.keyboard.press('1')
     await page.getByText('2 of 10').waitFor()
     await done(host.command({ kind: 'brief' }))
     await page.getByText('Your mission').waitFor()

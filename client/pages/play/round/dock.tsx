@@ -87,7 +87,7 @@ export function Dock({
           <Keys
             game={game}
             choices={desk.dock}
-            hot={({ verb, warning }) => verbs.includes(verb) && warning === null}
+            hot={({ id, warning }) => verbs.includes(id) && warning === null}
             peers={seat.self.peers}
           />
         )}

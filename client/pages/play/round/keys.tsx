@@ -208,7 +208,7 @@ export function Keys({
             }
             reason={refusal ?? (warned ? choice.warning : null)}
             inRow={choice.inRow}
-            onPress={() => hands.press(choice)}
+            onPress={isDoubleClick => hands.press(choice, isDoubleClick)}
           />
         )
       })}

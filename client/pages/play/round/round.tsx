@@ -29,8 +29,7 @@ import { StandIn } from './stand-in.tsx'
 import { LostBanner, Top } from './top.tsx'
 import { isAsked } from '../../../model/cluster/has-clients.ts'
 import { lengthText, secondsText } from '../../../../shared/i18n/format.ts'
-import { KEYS_MAX } from '../../../model/student/key-numbers.ts'
-import { ASLEEP_AFTER_MS, Asleep } from '../asleep.tsx'
+import { Asleep, ASLEEP_AFTER_MS, pressGuess } from '../asleep.tsx'
 
 const panelsEveryMs = 250,
   clockEveryMs = 100,
@@ -91,7 +90,7 @@ function useKeys(game: Game, desk: Desk, openRules: () => void, on: boolean): vo
       if (event.key === 'Escape') return game.hands.cancel()
       if (event.key === '?') return openRules()
       const figure = figureOf(event)
-      if (figure === null) return
+      if (figure === null) return pressGuess(event.key)
       // While a question is open the figures answer it: the world stands still.
       if (game.student.question.value?.open === true) {
         event.preventDefault()
@@ -100,8 +99,6 @@ function useKeys(game: Game, desk: Desk, openRules: () => void, on: boolean): vo
       }
       event.preventDefault()
       if (game.stoodIn.value) game.playAgain()
-      if (figure > KEYS_MAX)
-        return document.querySelector<HTMLElement>(`.asleep [aria-keyshortcuts="${figure}"]`)?.click()
       if (desk.dials.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${figure}"]`)?.focus()
       else game.hands.pressNumber(desk, figure)
     }

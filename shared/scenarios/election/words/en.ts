@@ -106,7 +106,7 @@ const screen = {
   suspect: (node: string): string => `suspect ${node}`,
   votesEnough: (votes: number): string => `You have ${votes} votes. You can lead.`,
   votesOf: (votes: number, majority: number): string => `You have ${votes} of ${majority} votes.`,
-  noLease: 'You lead, but no majority has answered your heartbeats yet.',
+  noLease: 'You lead, but no majority has answered your latest heartbeats.',
   nobodyLed: 'Nobody has led for your whole timeout. Will you start an election?',
   plate: { role: 'Role', term: 'Term', votedFor: 'Voted for', lease: 'Lease', votes: 'Votes', timeout: 'Timeout' },
   nobody: 'nobody',

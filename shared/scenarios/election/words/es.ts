@@ -102,7 +102,7 @@ export const spanish: ElectionWords = {
     suspect: node => `sospecha de ${node}`,
     votesEnough: votes => `Tienes ${votes} votos. Puedes mandar.`,
     votesOf: (votes, majority) => `Tienes ${votes} de ${majority} votos.`,
-    noLease: 'Mandas, pero ninguna mayoría ha respondido aún a tus latidos.',
+    noLease: 'Mandas, pero ninguna mayoría ha respondido a tus últimos latidos.',
     nobodyLed: 'Nadie ha mandado en toda tu espera. ¿Te presentas?',
     plate: {
       role: 'Papel',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { refusalWords } from '../../../../shared/describe/refusals.ts'
-import { deskOf, keyAt, usualPeer } from '../../../../client/model/student/actions.ts'
+import { deskOf, keyAt, KEYS_MAX, usualPeer } from '../../../../client/model/student/actions.ts'
 import type { Choice, Desk, Picked } from '../../../../client/model/student/desk.ts'
 import { STEADY_MS, WARNED_MS_LEAST, WARNED_MS_MOST, makeHands } from '../../../../client/model/student/selection.ts'
 import { nodeClock } from '../../../../client/model/student/node-clock.ts'
@@ -20,7 +20,6 @@ import type { Simulation } from '../../../../shared/sim/simulation.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { Level, Self } from '../../../../shared/sim/model/types.ts'
 import type { Answer } from '../../../../client/link/room/requests.ts'
-import { KEYS_MAX } from '../../../../client/model/student/key-numbers.ts'
 import { hintsOf } from '../../../../client/model/student/hint.ts'
 
 const mission = scenarios['election'] as Scenario
@@ -229,10 +228,10 @@ describe('what the screen offers', () => {
     Object.assign(self.memory, { role: 'candidate', votes: ['A', 'C', 'D'] })
     const counting = deskOf(mission, self, 'L1', none, null),
       counted = deskOf(mission, { ...self, inbox: [] }, 'L1', counting.picked, null)
-    expect([keyAt(counting, 1)?.verb, keyAt(counted, 1)]).toEqual(['count-vote', null])
+    expect([keyAt(counting, 1)?.action.kind, keyAt(counted, 1)]).toEqual(['count-vote', null])
     expect(counted.dock).toEqual(counting.dock)
     expect(nowLine(counted, 60_000).verbs).toEqual(['lead'])
-    expect(counted.dock.find(({ verb }) => verb === 'stand')?.warning).toContain('enough votes')
+    expect(counted.dock.find(({ id }) => id === 'stand')?.warning).toContain('enough votes')
   })
 
   test('[VERB-5] a leader without a lease is warned before it stamps, and the hint tells of the lease', () => {
@@ -307,7 +306,6 @@ describe('hands', () => {
   }
   const choice = (rest: Partial<Choice> = {}): Choice => ({
     id: 'stand',
-    verb: 'stand',
     label: 'Stand',
     consequence: null,
     action: { kind: 'stand' },

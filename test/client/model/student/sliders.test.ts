@@ -136,6 +136,15 @@ describe('the hand on a slider', () => {
     await Promise.resolve()
   }
 
+  test('that was moved during a pause is there after a reload, and the next one does not undo it', () => {
+    const { acts, hands, dials, read, write } = setUp()
+    hands.did({ waiting: [{ ...read.action, [read.name]: 5 }] })
+    expect(dials.at(read)).toBe(5)
+    dials.move(write, 1)
+    vi.advanceTimersByTime(REST_MS)
+    expect(acts).toMatchObject([{ [read.name]: 5, [write.name]: 1 }])
+  })
+
   test('is sent when it rests, not on the way; what it is doing is told until the node has done it, then the number is followed', async () => {
     const { acts, answers, hands, dials, read } = setUp()
     dials.move(read, 4)
@@ -255,7 +264,7 @@ describe('a question with few answers', () => {
     expect(ticket?.hold.split('\n').map(line => line.slice(0, line.indexOf(',')))).toEqual([first, second])
     expect(ticket?.hold).toMatch(/: \d+ \[[\d ]+\]\n.*: \d+ \[[\d ]+\]$/)
     const hot = deskOf(named('logical-clocks'), self, 'L2', { ...none, request: ticket?.request.n ?? null }, null)
-    expect([2, 3, 4].map(number => keyAt(hot, number)?.action['relation'])).toEqual(['before', 'after', 'concurrent'])
+    expect([4, 5, 6].map(number => keyAt(hot, number)?.action['relation'])).toEqual(['before', 'after', 'concurrent'])
   })
 
   test('when the question has come to be about other events its keys are others: a finger on its way is warned', () => {

@@ -13,7 +13,7 @@ import type { Level } from '../../../../shared/sim/model/types.ts'
 import { start } from '../../../../shared/sim/simulation.ts'
 import { draws } from '../../../draws.ts'
 
-const NUMBERS = [1, 2, 3, 4, 5, 6],
+const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9],
   ROUND_MS = 120_000,
   DRAWN_EVERY_MS = 240,
   PRESSES = draws({ test: 1_000, soak: 10_000 })
@@ -24,7 +24,7 @@ function seated(scenario: Scenario, level: Level, seed: number) {
     sim = start({ scenario, faults, sink: () => {} }, seed, settings),
     sent: Action[] = []
   const hands = makeHands({
-    frozen: () => false,
+    frozen: () => sim.world.nodes[0]?.pausedAtMs !== null,
     now: () => sim.world.nowMs,
     live: () => true,
     say: () => {},
@@ -41,7 +41,7 @@ function seated(scenario: Scenario, level: Level, seed: number) {
     hands.see(desk, question)
     return desk
   }
-  return { hands, sent, show }
+  return { sim, hands, sent, show }
 }
 
 const does = (key: Choice, action: Action): boolean =>
@@ -60,8 +60,11 @@ describe.each(Object.entries(scenarios))('%s', (_, scenario) => {
         const desk = show(atMs),
           keys = NUMBERS.map(number => keyAt(desk, number))
         for (const old of screens.at(-1) ?? [])
-          if (old !== null && keys.some(key => key?.verb === old.verb && key.number !== old.number))
-            wrong.push(`seed ${seed} at ${atMs}: ${old.verb} moved`)
+          if (old !== null && keys.some(key => key?.id === old.id && key.number !== old.number))
+            wrong.push(`seed ${seed} at ${atMs}: ${old.id} moved`)
+        const hot = [...desk.cards.filter(({ state }) => state === 'hot'), ...desk.tickets.filter(one => one.hot)]
+        for (const key of [...hot.flatMap(({ choices }) => choices), ...desk.dock])
+          if (!keys.includes(key)) wrong.push(`seed ${seed} at ${atMs}: ${key.id} has no number of its own`)
         screens = [...screens.slice(-Math.ceil(STEADY_MS / DRAWN_EVERY_MS)), keys]
         const hasChanged = new Set(screens.map(one => JSON.stringify(one.map(key => key?.action)))).size > 1,
           number = drawBetween(seed, 'key', atMs, 0, 1, NUMBERS.length),
@@ -83,7 +86,7 @@ describe.each(Object.entries(scenarios))('%s', (_, scenario) => {
 })
 
 const heartbeat = scenarios['heartbeat']!
-const keyOf = (desk: Desk, verb: string): Choice => desk.dock.find(key => key.verb === verb)!
+const keyOf = (desk: Desk, verb: string): Choice => desk.dock.find(key => key.id === verb)!
 
 test('[VERB-2] a warning about B does not count for C', () => {
   const { hands, sent, show } = seated(heartbeat, 'L2', 1)
@@ -113,4 +116,26 @@ test('[VERB-6] at L0 a heartbeat that is due is named until it is sent', () => {
   expect(nowLine(due, 0)).toMatchObject({ seen: [`It is time: ${keyOf(due, 'beat').label}.`], verbs: ['beat'] })
   hands.press(keyOf(due, 'beat'))
   expect([2_000, 13_000].map(atMs => nowLine(show(atMs), 0).verbs)).toEqual([[], ['beat']])
+})
+
+test('[VERB-7] Suspect is yellow only for the peer that the sentence names; a double click suspects one', async () => {
+  const { sim, hands, sent, show } = seated(heartbeat, 'L2', 1)
+  sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['B', 'C'] }, durationMs: 30_000 })
+  hands.press(keyOf(show(25_000), 'suspect'))
+  await Promise.resolve()
+  hands.press(keyOf(show(25_100), 'suspect'), true)
+  expect(sent).toEqual([{ kind: 'suspect', peer: 'B' }])
+  expect(nowLine(show(26_000), 0).verbs).toEqual(['suspect'])
+  hands.aim('B')
+  expect(nowLine(show(26_000), 0).verbs).toEqual([])
+})
+
+test('[VERB-8] who hammers on a key through a pause and its end acts once', async () => {
+  const { sim, hands, sent, show } = seated(scenarios['election']!, 'L2', 1)
+  sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'pause', params: { nodes: ['A'] }, durationMs: 3_000 })
+  for (let atMs = 1_000; atMs < 3_000 + STEADY_MS; atMs += 100) {
+    hands.pressNumber(show(atMs), 5)
+    await Promise.resolve()
+  }
+  expect(sent).toEqual([{ kind: 'stand' }])
 })
