@@ -51,6 +51,21 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
   }
   const clock = (page: Page): Promise<string | null> => page.locator('.scrub-clock time').textContent()
 
+  test('a key is heard from the moment at which the round is shown', async () => {
+    const path = join(at.folder, 'early.jsonl'),
+      page = await at.visit('/replay')
+    writeFileSync(path, encodeRecording(short))
+    await page.evaluate(() => {
+      new MutationObserver((_, observer) => {
+        if (document.querySelector('.scrub') === null) return
+        observer.disconnect()
+        dispatchEvent(new KeyboardEvent('keydown', { key: 'End' }))
+      }).observe(document.body, { childList: true, subtree: true })
+    })
+    await page.locator('input[type="file"]').first().setInputFiles(path)
+    await expect.poll(() => clock(page)).toBe('01:00.0')
+  })
+
   test('[TIMELINE-1] by keyboard alone: a moment is marked, found again, named, and still there when the page is opened anew', async () => {
     const page = await opened('short.jsonl', short),
       { keyboard } = page

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import { Segmented } from '../../../components/controls.tsx'
 import { Tally } from '../../../components/tally.tsx'
 import { figureOf } from '../../../model/student/digit-key.ts'
@@ -96,7 +96,7 @@ export function QuestionSheet({ game }: { game: Game }) {
 
 /** The same after a round, where no other key has a figure. */
 export function QuestionAfter({ game }: { game: Game }) {
-  useEffect(() => {
+  useLayoutEffect(() => {
     const down = (event: KeyboardEvent): void => {
       const figure = figureOf(event)
       if (

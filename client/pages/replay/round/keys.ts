@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 
 export interface ReplayKeys {
   toggle(): void
@@ -76,7 +76,8 @@ function handedOn(event: KeyboardEvent): boolean {
 export function useReplayKeys(keys: ReplayKeys): void {
   const latest = useRef(keys)
   latest.current = keys
-  useEffect(() => {
+  // At once, not after the next frame: on a slow laptop the first key was lost.
+  useLayoutEffect(() => {
     // Asked when the focus comes: a key pressed later makes any focus a visible one.
     let clicked = false
     const focused = (event: FocusEvent): void => {
