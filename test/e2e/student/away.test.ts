@@ -64,7 +64,7 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
       )
       if (type === 'crash')
         await page.getByText('You will see your restart when your network is back.').waitFor({ timeout: WAIT_MS })
-      expect(/pause|frozen/i.test(await page.locator('body').innerText())).toBe(type === 'pause')
+      expect(/pause|frozen/i.test((await page.locator('body').textContent()) ?? '')).toBe(type === 'pause')
       air.comeBack()
       // What the restart has to say may take the place of a word of welcome.
       await alert.waitFor({ state: 'detached' })
