@@ -1,3 +1,5 @@
+import { attempt } from './attempt.ts'
+
 /** What this browser remembers of a student: the seat's token by class code, so that a closed tab is no lost seat. */
 export interface KeptSeat {
   name: string
@@ -7,15 +9,6 @@ export interface KeptSeat {
 const keyStart = 'netsplit-seat-'
 const keyOf = (code: string): string => keyStart + code
 const themeKey = 'netsplit-theme'
-
-/** A browser may forbid storage, or hand out none; then the page works until it is closed. */
-const attempt = <T>(act: () => T, otherwise: T): T => {
-  try {
-    return act()
-  } catch {
-    return otherwise
-  }
-}
 
 const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
 
