@@ -1,6 +1,5 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { lapsOf } from '../../shared/chaos/repeat-plan.ts'
 import { settingsFor } from '../../shared/recording/header.ts'
 import { recordInputs } from '../../shared/recording/play-headless.ts'
 import { toldAt, watchQuality } from '../../shared/analysis/decision-quality.ts'
@@ -19,6 +18,7 @@ import { texts } from '../texts/solo.ts'
 import { localGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
 import type { PlayedSoFar } from '../link/room/local-link.ts'
+import { missionSteps } from '../../shared/chaos/mission-plan.ts'
 
 /** Practice alone: any mission, against bots, of whom one may hold a wrong idea. */
 
@@ -94,7 +94,7 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
       scenario: mission,
       seed,
       settings,
-      steps: choice.chaos ? lapsOf(durationMs, () => mission.chaos) : [],
+      steps: choice.chaos ? missionSteps(mission, seed, durationMs) : [],
       seat: SEAT,
       name: texts.you,
       cluster: texts.cluster,

@@ -214,7 +214,7 @@ export const tutorialMission: Scenario<Hello> = {
   chaosLimits: {},
   workload: {
     customers: () => 0,
-    gapMs: [8_000, 16_000],
+    gapMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
     redirectMs: 500,
     stickyPercent: 50,

@@ -1,6 +1,6 @@
 import { isSame } from '../sim/engine/disk.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
-import type { PlanStep } from '../sim/model/plan.ts'
+import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import { monkeySteps } from './random-plan.ts'
 import { idOf } from './plan-runner.ts'
@@ -12,7 +12,7 @@ import { idOf } from './plan-runner.ts'
 export const LAP_MS = 300_000
 
 /** Steps of a later lap have names of their own, by which words that leave a choice draw anew. */
-function inLap(step: PlanStep, place: number, lap: number): PlanStep {
+function inLap(step: MissionStep, place: number, lap: number): MissionStep {
   const atMs = step.atMs + lap * LAP_MS,
     nameOf = (id: string): string => `${id}-${lap + 1}`
   if (lap === 0 || step.do === 'halt') return { ...step, atMs }
@@ -28,7 +28,7 @@ function inLap(step: PlanStep, place: number, lap: number): PlanStep {
  * What `stepsOf` plans for each lap, from 0 on, for as long as a round lasts. A round of one lap has the plan as it is
  * written.
  */
-export function lapsOf(durationMs: SimMs, stepsOf: (lap: number) => readonly PlanStep[]): PlanStep[] {
+export function lapsOf(durationMs: SimMs, stepsOf: (lap: number) => readonly MissionStep[]): MissionStep[] {
   return Array.from({ length: Math.max(1, Math.ceil(durationMs / LAP_MS)) }, (_, lap) =>
     stepsOf(lap).map((step, place) => inLap(step, place, lap)),
   ).flat()

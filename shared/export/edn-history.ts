@@ -34,7 +34,7 @@ export interface EdnReading {
 
 /** The lines of a round. Operations still open at its end get `:info` then. */
 export function* ednLines(round: Round, reading: EdnReading): Generator<string, void, void> {
-  const customers = round.scenario.workload.customers(round.header.settings.nodes)
+  const customers = round.scenario.workload.customers(round.header.settings.nodes, round.header.settings.level)
   const clients = customers + (reading.setUp.length > 0 ? 1 : 0)
   const processes = Array.from({ length: clients }, (_, client) => client)
   const processOf = (customer: number): string => String(processes[customer])

@@ -7,7 +7,6 @@ import type { PlanStep } from '../sim/model/plan.ts'
 import { start } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { faults } from '../faults/index.ts'
-import { lapsOf } from '../chaos/repeat-plan.ts'
 import { monkeySteps } from '../chaos/random-plan.ts'
 import { RunningPlan } from '../chaos/plan-runner.ts'
 import { watchLeaders } from '../chaos/leaders.ts'
@@ -16,6 +15,7 @@ import { FACTS_PER_DIGEST } from './format.ts'
 import type { ChaosPlan } from '../chaos/plan.ts'
 import type { Entry, Recording } from './format.ts'
 import { headerOf, settingsFor } from './header.ts'
+import { missionSteps } from '../chaos/mission-plan.ts'
 
 /** How bots play a round without a room: for the command line, the contract suite and the bench. */
 export interface RoundPlan {
@@ -67,7 +67,7 @@ export function stepsOf(
 ): readonly PlanStep[] {
   if (chaos === 'none') return []
   if (chaos === 'default')
-    return scenario.positions?.[position ?? '']?.chaos ?? lapsOf(durationMs, () => scenario.chaos)
+    return scenario.positions?.[position ?? '']?.chaos ?? missionSteps(scenario, seed, durationMs)
   return chaos === 'monkey' ? monkeySteps(scenario, seed, nodes, durationMs) : chaos.steps
 }
 

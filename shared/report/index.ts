@@ -82,7 +82,7 @@ export function* reportSteps(
     damage: replayed.damage,
     figures: {
       customers:
-        settings.customers && scenario.workload.customers(settings.nodes) > 0
+        settings.customers && scenario.workload.customers(settings.nodes, settings.level) > 0
           ? { ...asked.all, missed, excused, inTimeShare: inTimeShare(scored.served, missed) }
           : null,
       earned: earned.result(endMs),

@@ -183,13 +183,13 @@ export function createWorld(scenario: Scenario, seed: Seed, settings: Settings):
   }
   for (let seat = 0; seat < settings.nodes; seat++)
     push(world.queue, { atMs: 0, order: world.order++, event: { kind: 'start', seat } })
-  const customers = settings.customers ? scenario.workload.customers(settings.nodes) : 0
+  const customers = settings.customers ? scenario.workload.customers(settings.nodes, settings.level) : 0
   const firstSeat = drawBetween(seed, 'first seat', 0, 0, 0, settings.nodes - 1)
   for (let customer = 0; customer < customers; customer++) {
     // They begin evenly spread over the ring, so that together they have soon been everywhere.
     const turn = firstSeat + Math.floor((customer * settings.nodes) / customers)
     world.customers.push({ n: 0, lastFact: -1, knows: null, turn, open: null })
-    const atMs = drawBetween(seed, 'first request', customer, 0, 1_000, scenario.workload.gapMs[1])
+    const atMs = drawBetween(seed, 'first request', customer, 0, 1_000, scenario.workload.gapMs(settings.level)[1])
     push(world.queue, { atMs, order: world.order++, event: { kind: 'ask', customer } })
   }
   return world

@@ -2,6 +2,7 @@ import type { Lesson } from '../../../shared/sim/model/screen.ts'
 import type { PlanCondition, PlanStep } from '../../../shared/sim/model/plan.ts'
 import type { SimMs } from '../../../shared/sim/model/types.ts'
 import type { FaultSeen } from '../cluster/fault-effects.ts'
+import { fitsRound } from '../../../shared/chaos/mission-plan.ts'
 
 /** The runbook beside what breaks by itself: nobody should do by hand what a plan does. */
 
@@ -38,16 +39,15 @@ export function already(
   if (entry.does === undefined) return null
   const untilMs = runbook.find(({ atMs }) => atMs > entry.atMs)?.atMs ?? Infinity,
     isThen = (atMs: SimMs): boolean => atMs >= entry.atMs - earlierMsMost && atMs < untilMs
-  // What a plan had to wait for comes later than the runbook says.
-  const ran = faults.findLast(
-    fault =>
-      fault.type === entry.does &&
-      fault.startedMs <= nowMs &&
-      (isThen(fault.startedMs) || (!byHand(fault) && fault.startedMs >= untilMs)),
-  )
+  const same = faults.filter(fault => fault.type === entry.does && fault.startedMs <= nowMs),
+    near = coming.filter(({ step, atMs }) => step.do === 'fault' && step.type === entry.does && isThen(atMs)),
+    planned = near.find(({ atMs }) => atMs >= entry.atMs) ?? near.at(-1)
+  // A plan may have several faults of a sort: the entry is about the first from its time on, however long that waited.
+  const ran =
+    same.find(fault => (byHand(fault) ? isThen(fault.startedMs) : fault.startedMs >= entry.atMs)) ??
+    (planned === undefined ? same.findLast(fault => isThen(fault.startedMs)) : undefined)
   if (ran !== undefined)
     return { how: !byHand(ran) && (ran.endedMs === null || ran.endedMs > nowMs) ? 'now' : 'done', atMs: ran.startedMs }
-  const planned = coming.find(({ step, atMs }) => step.do === 'fault' && step.type === entry.does && isThen(atMs))
   if (planned === undefined) return null
   const { step, atMs } = planned
   return step.do === 'fault' && step.when !== undefined && atMs < nowMs
@@ -62,7 +62,7 @@ export interface Due {
 }
 
 /**
- * The runbook of a round that ends at `endMs`, in the round's own time: where a plan had to wait with a fault, what is
+ * The runbook of a round that ends at `endMs`, in the round's own time: where a plan is late with a fault, what is
  * said of it and right after it comes as much later.
  */
 export function dueIn(
@@ -80,14 +80,11 @@ export function dueIn(
     const by = already(runbook, entry, faults, coming, nowMs)
     if (entry.does !== undefined)
       lateMs =
-        by?.how === 'waits'
+        by?.how === 'waits' || (lateMs === null && (by === null || by.how === 'comes'))
           ? null
-          : by?.how === 'now' || by?.how === 'done'
-            ? Math.max(0, by.atMs - entry.atMs)
-            : lateMs === null
-              ? null
-              : 0
+          : Math.max(0, (by?.atMs ?? 0) - entry.atMs)
     const atMs: SimMs | null = lateMs === null ? null : Math.max(lastMs, entry.atMs + lateMs)
+    if (entry.does !== undefined && !fitsRound(entry.atMs, endMs)) return []
     if (entry.atMs >= endMs || (atMs !== null && atMs >= endMs)) return []
     lastMs = atMs ?? lastMs
     return [{ entry, atMs }]

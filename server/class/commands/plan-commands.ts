@@ -1,4 +1,4 @@
-import { chosenSteps, lapsOf } from '../../../shared/chaos/repeat-plan.ts'
+import { chosenSteps } from '../../../shared/chaos/repeat-plan.ts'
 import { wrongPlan } from '../../../shared/chaos/validate-plan.ts'
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
@@ -9,6 +9,7 @@ import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { Asked } from '../../round/round-log.ts'
 import type { Refused } from '../../../shared/wire/refused.ts'
+import { fittedSteps } from '../../../shared/chaos/mission-plan.ts'
 
 /**
  * Stands before the names of the faults of a class's own plan: those of the mission's plan have nothing before them,
@@ -27,7 +28,7 @@ export function ownPlanOf({ chaos, plan, setUp, durationMs }: Playing): OwnPlan 
   const mission = scenarios[setUp.scenario]
   if (!chaos || mission === undefined) return NO_PLAN
   return plan === undefined
-    ? { steps: lapsOf(durationMs, () => mission.chaos), name: '', seed: null }
+    ? { steps: fittedSteps(mission, durationMs), name: '', seed: null }
     : { steps: chosenSteps(plan, mission, setUp.clusterSize, durationMs), name: OWN_NAME, seed: plan.seed }
 }
 

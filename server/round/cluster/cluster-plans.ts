@@ -2,12 +2,12 @@ import { RunningPlan } from '../../../shared/chaos/plan-runner.ts'
 import type { PlanInput, Scene } from '../../../shared/chaos/plan-runner.ts'
 import type { Seed, SimMs } from '../../../shared/sim/model/types.ts'
 import type { Input } from '../../../shared/sim/model/inputs.ts'
-import type { PlanStep } from '../../../shared/sim/model/plan.ts'
 import type { PlanBegun } from '../../../shared/wire/messages.ts'
+import type { MissionStep } from '../../../shared/sim/model/plan.ts'
 
 /** The plan that a round has from its start: its steps, what stands before the names of its faults, and its chance. */
 export interface OwnPlan {
-  steps: readonly PlanStep[]
+  steps: readonly MissionStep[]
   name: string
   seed: Seed | null
 }

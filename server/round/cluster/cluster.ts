@@ -19,6 +19,7 @@ import { Digests } from './digests.ts'
 import { PlannedInputs } from './planned-inputs.ts'
 import { ArrivalDelays, LATE_WALL_MS_MAX } from './arrival-delay.ts'
 import { Pace } from '../../../shared/classroom/sim-clock.ts'
+import { drawnSteps } from '../../../shared/chaos/mission-plan.ts'
 
 /**
  * How far ahead of now an input is stamped, in wall ms: about what the disk needs, so that deliveries due meanwhile are
@@ -95,7 +96,10 @@ export class Cluster {
     this.header = header
     this.scenario = scenario
     this.#events = events
-    this.#planned = new PlannedInputs(plan, header.settings.durationMs)
+    this.#planned = new PlannedInputs(
+      { ...plan, steps: drawnSteps(plan.steps, header.seed) },
+      header.settings.durationMs,
+    )
     this.#digests = new Digests(entries)
     this.#leaders = watchLeaders(scenario)
     this.quality = watchQuality(scenario, () => this.sim)

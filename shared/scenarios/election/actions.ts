@@ -117,6 +117,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     offered: () => false,
     perform(self, action, out) {
       self.memory.timeoutMs = action.timeoutMs
+      self.memory.firstTimeoutMs = null
       if (self.disk.waitsMs === null) return
       self.disk.waitsMs = null
       out.sync()

@@ -1,4 +1,4 @@
-import type { PlannedFault, PlanStep } from '../../sim/model/plan.ts'
+import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 
 const most = (ms: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, ms] })
@@ -29,18 +29,25 @@ export const chaosLimits: ChaosLimits = {
 }
 
 /** A fault that hits the leader, once somebody has led for so long: with nobody to aim at it waits. */
-const onLeader = (step: Omit<PlannedFault, 'do' | 'when'>, ledMs: number): PlannedFault => ({
+const onLeader = (step: Omit<PlannedFault, 'do' | 'when'> & { lateMs: number }, ledMs: number): MissionStep => ({
   do: 'fault',
   ...step,
   when: { kind: 'leader', forMs: ledMs },
 })
 
 /**
- * The leader is cut off, the next one stands still, and then one crashes. Where a class finds its first leader late,
- * the waits keep these from coming all at once.
+ * The leader is cut off with a minority. The next one crashes, the third stands still, the fourth is cut off alone.
+ * Where a class finds its first leader late, the waits keep these from coming all at once.
  */
-export const chaos: readonly PlanStep[] = [
-  onLeader({ atMs: 60_000, type: 'partition', params: { side: ['leader'] }, durationMs: 45_000 }, 0),
-  onLeader({ atMs: 130_000, type: 'pause', params: { nodes: ['leader'] }, durationMs: 40_000 }, 10_000),
-  onLeader({ atMs: 190_000, type: 'crash', params: { nodes: ['leader'] }, durationMs: 25_000 }, 20_000),
+export const chaos: readonly MissionStep[] = [
+  onLeader(
+    { atMs: 40_000, lateMs: 10_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 40_000 },
+    0,
+  ),
+  onLeader({ atMs: 100_000, lateMs: 10_000, type: 'crash', params: { nodes: ['leader'] }, durationMs: 25_000 }, 5_000),
+  onLeader({ atMs: 146_000, lateMs: 8_000, type: 'pause', params: { nodes: ['leader'] }, durationMs: 30_000 }, 10_000),
+  onLeader(
+    { atMs: 195_000, lateMs: 10_000, type: 'partition', params: { side: ['leader'] }, durationMs: 35_000 },
+    20_000,
+  ),
 ]

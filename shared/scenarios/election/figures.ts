@@ -38,7 +38,7 @@ const leaderless: Figure = {
     own.untilMs = leasedUntilMs(own.leases)
   },
   value: (state, nowMs) => nowMs - covered(state as Leaderless, nowMs),
-  objective: { atMost: 180_000 },
+  objective: { atMost: 210_000 },
 }
 
 /** Who leads, from the first heartbeat on; of several the one of the highest term first. */

@@ -30,7 +30,7 @@ const base: Omit<
   | 'badge'
 > = {
   id: 'election',
-  version: 4,
+  version: 5,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
   speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
@@ -69,14 +69,14 @@ const base: Omit<
   levels,
   misconceptions,
   workload: {
-    customers: nodes => Math.max(1, Math.floor(nodes / 2)),
-    gapMs: [8_000, 16_000],
+    customers: nodes => Math.max(1, nodes - 2),
+    gapMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
     redirectMs: 500,
-    stickyPercent: 50,
+    stickyPercent: 0,
     operation: (customer, n) => ({ kind: 'stamp', parcel: (customer + 1) * 1_000 + n }),
   },
-  pay: { wrongCosts: 20 },
+  pay: { wrongCosts: 30 },
   claims,
   figures,
   leading,

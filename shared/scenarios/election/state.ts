@@ -14,6 +14,8 @@ export function timings(level: Level): Timings {
     leaseMs: 14_000 * slow,
     waitMs: 18_000 * slow,
     askIntervalMs: 6_000,
+    firstTimeoutLeastMs: 6_000 * slow,
+    firstTimeoutMostMs: 20_000 * slow,
     timeoutLeastMs: 18_000 * slow,
     timeoutMostMs: 40_000 * slow,
     timeoutUsualMs: 18_000 * slow,
@@ -47,6 +49,14 @@ export function state(
         round['timeoutLeastMs'] as number,
         round['timeoutMostMs'] as number,
       ),
+      firstTimeoutMs: restarted
+        ? null
+        : dice.between(
+            'timeout',
+            'first',
+            round['firstTimeoutLeastMs'] as number,
+            round['firstTimeoutMostMs'] as number,
+          ),
       waitsSinceMs: clockMs,
       votes: [],
       askedAtMs: null,
@@ -70,7 +80,10 @@ export function arrive(self: Self, from: NodeId, message: Message): void {
 }
 
 /** How long a node waits for a leader: what was set by hand, else what was drawn. */
-export const timeoutOf = (self: Self): number => self.disk.waitsMs ?? self.memory.timeoutMs
+export const timeoutOf = (self: Self): number =>
+  self.disk.waitsMs ??
+  (self.disk.term === 0 && self.memory.leader === null ? self.memory.firstTimeoutMs : null) ??
+  self.memory.timeoutMs
 
 /** How many nodes are more than half of the cluster. */
 export function majority(self: Self): number {

@@ -21,6 +21,8 @@ export interface Election {
     heard: { [peer: NodeId]: { atMs: ClockMs; term: number; says: Message['kind'] } }
     /** How long it waits for a leader before it stands, as it was drawn. */
     timeoutMs: number
+    /** A shorter one until the first term of a round: nobody has led, so no lease can be hurt. Null after a crash. */
+    firstTimeoutMs: number | null
     /** Since when it waits. */
     waitsSinceMs: ClockMs
     /** Candidate: votes counted in this term, its own included, and when it last asked. */

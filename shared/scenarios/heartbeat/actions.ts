@@ -77,7 +77,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['act
   },
   'set-timeout': {
     key: 3,
-    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, TIMEOUT_MS.most, 18_000, 1_000) },
+    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, TIMEOUT_MS.most, 15_000, 1_000) },
     label: () => say.waitOne,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.forOne : say.forPeer(to)),
     now: (self, to) => (to === null || knownOf(self, to) === undefined ? {} : { timeoutMs: waitMs(self, to) }),
@@ -90,7 +90,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['act
   },
   'set-all': {
     key: 4,
-    fields: { timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, TIMEOUT_MS.most, 18_000, 1_000) },
+    fields: { timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, TIMEOUT_MS.most, 15_000, 1_000) },
     label: () => say.waitAll,
     consequence: () => say.forAll,
     now: self => ({ timeoutMs: Math.max(...self.peers.map(id => waitMs(self, id))) }),
@@ -114,7 +114,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['act
     },
   },
   tune: {
-    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, 2 * TIMEOUT_MS.most, 18_000) },
+    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, 2 * TIMEOUT_MS.most, 15_000) },
     label: () => say.tune,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.forOne : say.forPeer(to)),
     // The rule's own verb. By hand it only gives back what was taken, and a slider has a button for that.

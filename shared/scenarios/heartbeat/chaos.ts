@@ -1,5 +1,5 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
-import type { PlanStep } from '../../sim/model/plan.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
 
 const most = (ms: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, ms] })
 
@@ -28,10 +28,10 @@ export const chaosLimits: ChaosLimits = {
 }
 
 /**
- * All the time one heartbeat in five is late by one to four seconds, and one link is much slower than the others. Then
- * a crash, a pause, and a link that works one way only: three silences that look alike.
+ * All the time one heartbeat in five is late by one to four seconds, and one link is much slower than the others. Every
+ * half minute a node falls silent: held back, crashed, cut off one way, or paused. The nine silences look alike.
  */
-export const chaos: readonly PlanStep[] = [
+export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 0,
@@ -62,7 +62,34 @@ export const chaos: readonly PlanStep[] = [
     },
     durationMs: 285_000,
   },
-  { do: 'fault', atMs: 70_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
-  { do: 'fault', atMs: 130_000, type: 'pause', params: { nodes: ['any'] }, durationMs: 45_000 },
-  { do: 'fault', atMs: 205_000, type: 'one-way', params: { from: ['any'], to: ['half'] }, durationMs: 40_000 },
+  { do: 'fault', atMs: 1_000, lateMs: 2_000, type: 'hold', params: { from: ['any'], to: ['all'] }, durationMs: 22_000 },
+  { do: 'fault', atMs: 32_000, lateMs: 5_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
+  { do: 'fault', atMs: 66_000, lateMs: 8_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
+  {
+    do: 'fault',
+    atMs: 102_000,
+    lateMs: 6_000,
+    type: 'one-way',
+    params: { from: ['any'], to: ['all'] },
+    durationMs: 24_000,
+  },
+  { do: 'fault', atMs: 126_000, lateMs: 8_000, type: 'pause', params: { nodes: ['any'] }, durationMs: 30_000 },
+  { do: 'fault', atMs: 166_000, lateMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
+  {
+    do: 'fault',
+    atMs: 201_000,
+    lateMs: 8_000,
+    type: 'one-way',
+    params: { from: ['any'], to: ['half'] },
+    durationMs: 35_000,
+  },
+  { do: 'fault', atMs: 222_000, lateMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
+  {
+    do: 'fault',
+    atMs: 252_000,
+    lateMs: 6_000,
+    type: 'hold',
+    params: { from: ['any'], to: ['all'] },
+    durationMs: 24_000,
+  },
 ]

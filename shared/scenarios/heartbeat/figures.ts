@@ -1,5 +1,5 @@
 import type { ClusterInfo } from '../../sim/model/claim.ts'
-import type { Fact } from '../../sim/model/facts.ts'
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Figure } from '../../sim/model/scenario.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './claims/watch.ts'
@@ -7,6 +7,7 @@ import type { Change, Watch } from './claims/watch.ts'
 import type { ClaimId } from './claims/index.ts'
 import { english } from './words/en.ts'
 import { rightBeliefs } from './right-beliefs.ts'
+import { timing } from './state.ts'
 
 /**
  * The quality of service of a failure detector (Chen, Toueg and Aguilera, 2002): how soon a crash is noticed, how often
@@ -30,6 +31,8 @@ interface State {
   longestMs: number
   late: boolean
   mistakes: number
+  /** Those of them that the longest usual timeout would have spared. */
+  hasty: number
   mistakeMs: number
   mistaken: { [pair: string]: SimMs }
   faults: string[]
@@ -48,6 +51,7 @@ const init = (cluster: ClusterInfo): State => ({
   longestMs: 0,
   late: false,
   mistakes: 0,
+  hasty: 0,
   mistakeMs: 0,
   mistaken: {},
   faults: [],
@@ -138,9 +142,18 @@ function calm(state: State, nowMs: SimMs | null): void {
   state.agreedMs = null
 }
 
+/** Whether a beat is the first since its sender was suspected, and ends a gap that was worth waiting out. */
+function showsHaste({ watch, mistaken, cluster }: State, { node, from, atMs }: FactOf<'delivered'>): boolean {
+  const suspected = watch.suspects[node]?.[from],
+    heard = watch.heard[node]?.[from]
+  if (suspected === undefined || heard === undefined || mistaken[pairOf(node, from)] === undefined) return false
+  return heard.fact < suspected.fact && atMs - heard.atMs <= timing(cluster, 'tuneMostMs')
+}
+
 function fold(raw: object, fact: Fact): void {
   const state = raw as State
   if (fact.kind === 'delivered') {
+    if (showsHaste(state, fact)) state.hasty++
     foldDelivered(state.watch, fact)
     return
   }
@@ -209,14 +222,17 @@ const detection: Figure = {
   objective: { atMost: 24_000 },
 }
 
-/** Suspicions of nodes that live, a minute, in the whole cluster. */
+/**
+ * Suspicions a minute, in the whole cluster, that a longer timeout would have spared. Chen, Toueg and Aguilera count
+ * every suspicion of a living node; here that would count the cuts and pauses of the plan, whatever the class does.
+ */
 const mistakes: Figure = {
   title: english.figures.mistakes,
   unit: 'count',
   init,
   fold,
-  value: (raw, nowMs) => (nowMs < 60_000 ? null : Math.round(((raw as State).mistakes * 600_000) / nowMs) / 10),
-  objective: { atMost: 2.5 },
+  value: (raw, nowMs) => (nowMs < 60_000 ? null : Math.round(((raw as State).hasty * 600_000) / nowMs) / 10),
+  objective: { atMost: 1 },
 }
 
 const mistakeTime: Figure = {

@@ -22,7 +22,7 @@ const base: Omit<
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'heartbeat',
-  version: 6,
+  version: 7,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
   speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
@@ -44,10 +44,10 @@ const base: Omit<
   // Nobody asks this cluster for anything: what it does is to watch itself.
   workload: {
     customers: () => 0,
-    gapMs: [8_000, 16_000],
+    gapMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
     redirectMs: 500,
-    stickyPercent: 50,
+    stickyPercent: 0,
     operation: () => ({ kind: 'none' }),
   },
   pay: { wrongCosts: 10, figure: 'accuracy', payer: ({ values }) => String(values['node']) },

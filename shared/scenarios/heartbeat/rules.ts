@@ -31,14 +31,14 @@ export const rules = {
   },
   trust: {
     on: ['message beat'],
-    sort: 'handler',
+    sort: 'judgement',
     sentence: english.rules.trust,
     when: (self, event) => knownOf(self, senderOf(event) ?? '')?.belief === 'suspected',
     act: (_self, event) => [{ kind: 'trust', letter: letterOf(event) }],
   },
   tune: {
     on: ['message beat'],
-    sort: 'judgement',
+    sort: 'handler',
     sentence: english.rules.tune,
     when(self, event) {
       const peer = senderOf(event) ?? '',
@@ -58,5 +58,5 @@ export const rules = {
   },
 } as const satisfies { [id: string]: HeartbeatRule }
 
-/** What runs by itself at each level; a bot runs all. */
-export const levels = { L0: [], L1: ['beat'], L2: ['beat', 'trust'], L3: Object.keys(rules) } as const
+/** What runs by itself at each level; a bot runs all. At L2 the machine measures, and the student believes. */
+export const levels = { L0: [], L1: ['beat'], L2: ['beat', 'tune'], L3: Object.keys(rules) } as const

@@ -13,12 +13,12 @@ export function timings(level: Level): Timings {
   const slow = level === 'L0' ? 2 : 1
   return {
     beatIntervalMs: 6_000 * slow,
-    timeoutUsualMs: 18_000 * slow,
+    timeoutUsualMs: 15_000 * slow,
     earnedMs: 12_000 * slow,
     detectMs: 30_000 * slow,
     forgiveMs: 10_000 * slow,
     tuneLeastMs: 13_000 * slow,
-    tuneMostMs: 26_000 * slow,
+    tuneMostMs: 22_000 * slow,
   }
 }
 

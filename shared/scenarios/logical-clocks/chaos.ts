@@ -1,5 +1,5 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
-import type { PlanStep } from '../../sim/model/plan.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
 
 const most = (ms: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, ms] })
 
@@ -28,15 +28,24 @@ export const chaosLimits: ChaosLimits = {
   'slow-node': { ...most(60_000), params: { workMs: [100, 5_000] } },
 }
 
-/** Messages overtake each other and get lost; then two sides work apart for a while, and meet again. */
-export const chaos: readonly PlanStep[] = [
+/** Messages overtake each other and get lost. Two sides work apart for a while, and meet again. One node crashes. */
+export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
-    atMs: 20_000,
+    atMs: 5_000,
+    lateMs: 5_000,
     type: 'reorder',
     params: { from: ['all'], to: ['all'], share: 40, gap: 2 },
-    durationMs: 200_000,
+    durationMs: 215_000,
   },
-  { do: 'fault', atMs: 60_000, type: 'loss', params: { from: ['all'], to: ['all'], share: 20 }, durationMs: 60_000 },
-  { do: 'fault', atMs: 140_000, type: 'partition', params: { side: ['half'] }, durationMs: 50_000 },
+  {
+    do: 'fault',
+    atMs: 55_000,
+    lateMs: 10_000,
+    type: 'loss',
+    params: { from: ['all'], to: ['all'], share: 20 },
+    durationMs: 60_000,
+  },
+  { do: 'fault', atMs: 135_000, lateMs: 10_000, type: 'partition', params: { side: ['half'] }, durationMs: 50_000 },
+  { do: 'fault', atMs: 225_000, lateMs: 10_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 15_000 },
 ]

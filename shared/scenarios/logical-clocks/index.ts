@@ -14,6 +14,7 @@ import type { Action, Brought, LogicalClocks, Self } from './types.ts'
 import { tellingIn } from './view.ts'
 import { english } from './words/en.ts'
 import type { ClockWords } from './words/en.ts'
+import { isByHand } from '../by-hand.ts'
 
 /**
  * Mission 2: whose event came first? Lamport clocks (1978), and vector clocks (Fidge, 1988; Mattern, 1989), over an
@@ -24,7 +25,7 @@ const base: Omit<
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'logical-clocks',
-  version: 6,
+  version: 7,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
   speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
@@ -46,11 +47,11 @@ const base: Omit<
   levels,
   misconceptions,
   workload: {
-    customers: nodes => Math.max(2, nodes - 2),
-    gapMs: [10_000, 22_000],
+    customers: (nodes, level) => (isByHand(level) ? Math.max(2, nodes >> 1) : nodes),
+    gapMs: level => (isByHand(level) ? [14_000, 20_000] : [9_000, 15_000]),
     deadlineMs: 40_000,
     redirectMs: 500,
-    stickyPercent: 40,
+    stickyPercent: 0,
     carries: reply => (reply.kind === 'placed' ? { name: reply.entry.name, stamp: [...reply.entry.stamp] } : null),
     operation(customer, n, dice, carried) {
       if (dice.between('compare', `${customer} ${n}`, 0, 3) === 0) return { kind: 'compare' }

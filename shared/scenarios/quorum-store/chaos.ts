@@ -1,5 +1,5 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
-import type { PlanStep } from '../../sim/model/plan.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
 
 const most = (ms: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, ms] })
 
@@ -29,15 +29,23 @@ export const chaosLimits: ChaosLimits = {
 }
 
 /**
- * One clock runs ahead. A minority is cut off, then one node's messages go one way only; near the end the power fails
- * everywhere.
+ * One clock runs ahead. A minority is cut off, then one node's messages are slow. The power fails everywhere, and at
+ * last one node is cut off alone.
  */
-export const chaos: readonly PlanStep[] = [
-  { do: 'fault', atMs: 20_000, type: 'clock-bump', params: { nodes: ['any'], byMs: 15_000 }, durationMs: 10_000 },
-  { do: 'fault', atMs: 60_000, type: 'partition', params: { side: ['half'] }, durationMs: 50_000 },
+export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
-    atMs: 130_000,
+    atMs: 10_000,
+    lateMs: 8_000,
+    type: 'clock-bump',
+    params: { nodes: ['any'], byMs: 15_000 },
+    durationMs: 10_000,
+  },
+  { do: 'fault', atMs: 55_000, lateMs: 10_000, type: 'partition', params: { side: ['half'] }, durationMs: 40_000 },
+  {
+    do: 'fault',
+    atMs: 120_000,
+    lateMs: 10_000,
     type: 'latency',
     params: {
       from: ['any'],
@@ -50,5 +58,6 @@ export const chaos: readonly PlanStep[] = [
     },
     durationMs: 40_000,
   },
-  { do: 'fault', atMs: 200_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
+  { do: 'fault', atMs: 195_000, lateMs: 10_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
+  { do: 'fault', atMs: 225_000, lateMs: 10_000, type: 'partition', params: { side: ['any'] }, durationMs: 35_000 },
 ]

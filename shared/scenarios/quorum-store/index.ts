@@ -26,6 +26,7 @@ import type { Action, QuorumStore, Self } from './types.ts'
 import { tellingIn } from './view.ts'
 import { english } from './words/en.ts'
 import type { QuorumWords } from './words/en.ts'
+import { isByHand } from '../by-hand.ts'
 
 /**
  * Mission 3: how many copies are enough? Registers on replicas with read and write quorums (Gifford, 1979; Attiya,
@@ -36,7 +37,7 @@ const base: Omit<
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'quorum-store',
-  version: 6,
+  version: 7,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
   speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
@@ -65,11 +66,11 @@ const base: Omit<
   levels,
   misconceptions,
   workload: {
-    customers: nodes => Math.max(2, nodes - 2),
-    gapMs: [6_000, 14_000],
+    customers: (nodes, level) => Math.max(2, nodes - (isByHand(level) ? 2 : 1)),
+    gapMs: level => (isByHand(level) ? [10_000, 18_000] : [8_000, 14_000]),
     deadlineMs: 40_000,
     redirectMs: 500,
-    stickyPercent: 40,
+    stickyPercent: 0,
     operation(customer, n, dice, _carried, round) {
       // One key is asked for three times as often: operations must meet to go wrong.
       const key = keysOf({ timings: round })[dice.between('key', `${customer} ${n}`, 0, 3) === 0 ? 1 : 0],

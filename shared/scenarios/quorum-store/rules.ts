@@ -52,7 +52,7 @@ export const rules = {
   'reply-ok': whenReady('reply-ok', english.rules['reply-ok'], request => ({ kind: 'reply-ok', request })),
   answer: {
     on: ['message query'],
-    sort: 'handler',
+    sort: 'chore',
     sentence: english.rules.answer,
     when: () => true,
     act: (_self, event) => [{ kind: 'answer', letter: letterOf(event), durable: true }],
@@ -76,7 +76,7 @@ export const rules = {
 /** What runs by itself at each level; a bot runs all. */
 export const levels = {
   L0: [],
-  L1: ['count', 'repeat'],
+  L1: ['count', 'repeat', 'answer'],
   L2: ['count', 'repeat', 'answer', 'ack'],
   L3: Object.keys(rules),
 } as const

@@ -20,6 +20,9 @@ export interface PlannedFault {
   when?: PlanCondition
 }
 
+/** A step of a mission's own plan. It begins up to `lateMs` after `atMs`: each round draws how much. */
+export type MissionStep = PlanStep & { lateMs?: number }
+
 /**
  * What a step waits for, from its time on. It is looked for twice a second; a step that waits in vain until the round
  * ends is left out.

@@ -1,5 +1,5 @@
 import type { Lesson, Timed, Badge, StudentView, Told } from './screen.ts'
-import type { PlanStep } from './plan.ts'
+import type { MissionStep, PlanStep } from './plan.ts'
 import type { Fields } from './fields.ts'
 import type { Claim, ClusterInfo } from './claim.ts'
 import type {
@@ -126,9 +126,10 @@ export interface MessageSpec<M> {
 
 /** Simulated customers. All numbers in ms. */
 export interface Workload<S extends Shape> {
-  customers(nodes: number): number
+  /** `level`: that of the round. A student who does more by hand has time for fewer customers. */
+  customers(nodes: number, level: Level): number
   /** Pause between the end of a request and the next one. */
-  gapMs: readonly [least: number, most: number]
+  gapMs(level: Level): readonly [least: number, most: number]
   deadlineMs: number
   /** Whom customers ask, by role; absent: all nodes in turn. */
   seats?(roles: Roles): readonly NodeId[]
@@ -342,7 +343,7 @@ export interface Scenario<S extends Shape = Shape> {
    * The default plan of a round, and what a random plan may do. Where that leaves power cuts out, nobody can cut the
    * power.
    */
-  chaos: readonly PlanStep[]
+  chaos: readonly MissionStep[]
   chaosLimits: ChaosLimits
   /** Choices a well-playing node could have made at `event`; `nothing` is to let it pass. */
   allows(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): boolean

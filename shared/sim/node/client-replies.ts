@@ -24,7 +24,7 @@ export const diceAt = (run: Run, customer: number): Dice => run.customerDice[cus
 export function rest(run: Run, customer: number): void {
   const state = run.world.customers[customer] as Customer
   state.open = null
-  const [least, most] = run.scenario.workload.gapMs
+  const [least, most] = run.scenario.workload.gapMs(run.world.settings.level)
   schedule(run, run.world.nowMs + diceAt(run, customer).between('rest', String(state.n), least, most), {
     kind: 'ask',
     customer,

@@ -16,6 +16,7 @@ import type { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Level, NodeEvent, Shape } from '../../../shared/sim/model/types.ts'
 import { changesOf } from './nights.ts'
 import { triggerOf } from '../../../shared/analysis/pending-rules.ts'
+import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
 
 /** Students who play by rules: the good ones, those of a misconception, or none at all. One at A, or five. */
 
@@ -103,7 +104,7 @@ export function play(
     if (fact.kind === 'timer') hear({ on: 'alarm', name: fact.name, dueMs: fact.dueMs })
     if (fact.kind === 'restarted') hear({ on: 'start', restarted: true })
   }
-  const running = new RunningPlan(chaos ? scenario.chaos : [], { seed: null })
+  const running = new RunningPlan(chaos ? missionSteps(scenario, seed, durationMs) : [], { seed: null })
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)

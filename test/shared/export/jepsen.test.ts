@@ -91,7 +91,7 @@ describe("Jepsen's EDN is what jepsen.history and Knossos demand", () => {
     for (const seed of seeds.slice(0, 10)) {
       const round = wildRound(election, seed, 60_000, 5)
       const of = textOf(jepsen.write(round, all))
-      expect(historyComplaints(of, election.workload.customers(5)), `seed ${seed}`).toEqual([])
+      expect(historyComplaints(of, election.workload.customers(5, 'L2')), `seed ${seed}`).toEqual([])
       expect(of).toContain(':f :stamp, :value {:parcel ')
     }
   })

@@ -136,7 +136,7 @@ const own: Pick<
   misconceptions: {},
   workload: {
     customers: () => 3,
-    gapMs: [200, 900],
+    gapMs: () => [200, 900],
     deadlineMs: 3_000,
     redirectMs: 50,
     stickyPercent: 50,

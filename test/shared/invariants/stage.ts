@@ -144,7 +144,7 @@ export function puppets(claims: { readonly [id: string]: Claim }, steps: readonl
     misconceptions: {},
     workload: {
       customers: () => asks.length,
-      gapMs: [1_000, 1_000],
+      gapMs: () => [1_000, 1_000],
       deadlineMs: 3_600_000,
       redirectMs: 50,
       stickyPercent: 100,

@@ -19,6 +19,6 @@ export function possible(scenario: Scenario, kinds: readonly Kind[]): Kind[] {
     chaos: 'none',
   })
   const keeps = createWorld(scenario, 1, settings).nodes.some(({ self }) => Object.keys(self.disk).length > 0)
-  const asks = scenario.workload.customers(scenario.nodes.usual) > 0
+  const asks = scenario.workload.customers(scenario.nodes.usual, 'L2') > 0
   return kinds.filter(kind => (asks || !OF_CUSTOMERS.includes(kind)) && (keeps || kind !== 'stored'))
 }

@@ -139,7 +139,7 @@ export const probe: Scenario<Probe> = {
   misconceptions: { silent: { idea: '', replaces: { answer: null }, breaks: [], heldBy: 'one' } },
   workload: {
     customers: () => 1,
-    gapMs: [1_000, 1_000],
+    gapMs: () => [1_000, 1_000],
     deadlineMs: 5_000,
     redirectMs: 50,
     stickyPercent: 100,

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks'
 import { scenarios } from '../../../localized/all-missions.ts'
 import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
-import { chosenSteps, lapsOf } from '../../../../shared/chaos/repeat-plan.ts'
+import { chosenSteps } from '../../../../shared/chaos/repeat-plan.ts'
 import { minutesMost, simulatedMs } from '../../../../shared/classroom/round-length.ts'
 import { LEVELS } from '../../../../shared/sim/model/types.ts'
 import type { Level } from '../../../../shared/sim/model/types.ts'
@@ -13,6 +13,7 @@ import { texts } from '../../../texts/host.ts'
 import { download, isMonkey, loaded, monkey, planRuns, readFile, setPlanRuns } from '../faults/plans.ts'
 import { Choices } from './choices.tsx'
 import type { Session } from '../state/session.ts'
+import { fittedSteps } from '../../../../shared/chaos/mission-plan.ts'
 
 const words = texts.setup
 /** Levels that a round can be played at. */
@@ -272,7 +273,7 @@ export function planWords(session: Session, lobby: LobbyView): string {
     mission === undefined
       ? []
       : plan === null
-        ? lapsOf(durationMs, () => mission.chaos)
+        ? fittedSteps(mission, durationMs)
         : chosenSteps(plan, mission, lobby.clusterSize, durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   const faults = words.faults(count),

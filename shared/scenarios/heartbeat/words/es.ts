@@ -34,30 +34,30 @@ export const spanish: HeartbeatWords = {
     runbook: [
       {
         atMs: 0,
-        say: 'Todos laten. Que vean qué desiguales son los huecos antes de que se rompa nada.',
+        say: 'Todos laten, con huecos desiguales. Con el plan de la misión, cada medio minuto calla un nodo.',
         ask: '¿Cuánto después del último latido darías por perdido a un compañero?',
         answers: ['6 segundos', '12 segundos', '20 segundos', 'Nunca'],
       },
       {
-        atMs: 70_000,
+        atMs: 66_000,
         say: 'Tira un nodo medio minuto.',
         does: 'crash',
         ask: '¿Cómo se ve un nodo caído desde donde estás?',
         answers: ['Lo dice él', 'Como uno lento', 'Como un enlace cortado', 'Lento o cortado: igual'],
       },
       {
-        atMs: 130_000,
-        say: 'Pausa un nodo 45 segundos. Un proceso real puede despertar, mirar antes sus relojes y sospechar de todos.',
+        atMs: 126_000,
+        say: 'Pausa un nodo 30 segundos. Un proceso real puede despertar, mirar antes sus relojes y sospechar de todos.',
         does: 'pause',
         ask: 'Nuestro nodo despierta, y mira sus cartas antes que sus relojes. ¿De quién sospecha?',
         answers: ['De nadie que lata', 'De todos', 'Solo de quien cayó', 'No puede saberlo'],
       },
       {
-        atMs: 205_000,
+        atMs: 201_000,
         say: 'Deja un enlace en un solo sentido. Ahora dos nodos discrepan uno del otro, y ambos aciertan por lo que oyeron.',
         does: 'one-way',
       },
-      { atMs: 250_000, say: 'Cúralo todo, y cuenta cuánto tardan en volver a fiarse.' },
+      { atMs: 282_000, say: 'Cúralo todo, y cuenta cuánto tardan en volver a fiarse.' },
     ],
     questions: [
       {
@@ -154,7 +154,7 @@ export const spanish: HeartbeatWords = {
   facts,
   figures: {
     detection: 'Hasta notar una caída',
-    mistakes: 'Errores por minuto',
+    mistakes: 'Falsas alarmas por minuto',
     'mistake-time': 'Un error dura',
     accuracy: 'Creencias acertadas',
     agreement: 'Hasta volver a fiarse todos',

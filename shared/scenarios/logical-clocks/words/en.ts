@@ -44,18 +44,18 @@ const lesson: Lesson = {
       answers: ['The lower node', 'The faster clock', 'Neither', 'It cannot be known'],
     },
     {
-      atMs: 60_000,
+      atMs: 55_000,
       say: 'Let messages get lost and overtake each other. Who holds something back, and for what?',
       does: 'loss',
     },
     {
-      atMs: 140_000,
+      atMs: 135_000,
       say: 'Cut the cluster in halves. Both sides go on: nobody needs the other to count.',
       does: 'partition',
       ask: 'What will the two books look like after the cut heals?',
       answers: ['The same', 'Like the larger side', 'Like the later one', 'They stay apart'],
     },
-    { atMs: 200_000, say: 'Healed. Let them send what the others lack, and compare the books.' },
+    { atMs: 185_000, say: 'Healed. Let them send what the others lack, and compare the books.' },
     { atMs: 250_000, say: 'Ask for two operations with different clocks that are concurrent.' },
   ],
   questions: [

@@ -35,18 +35,18 @@ export const spanish: ClockWords = {
         answers: ['El nodo menor', 'El reloj adelantado', 'Ninguno', 'No se puede saber'],
       },
       {
-        atMs: 60_000,
+        atMs: 55_000,
         say: 'Haz que se pierdan mensajes y se adelanten unos a otros. ¿Quién retiene algo, y a qué espera?',
         does: 'loss',
       },
       {
-        atMs: 140_000,
+        atMs: 135_000,
         say: 'Parte el grupo en dos. Los dos lados siguen: nadie necesita al otro para contar.',
         does: 'partition',
         ask: '¿Cómo serán los dos libros cuando se cure el corte?',
         answers: ['Iguales', 'Como el del lado mayor', 'Como el último', 'Seguirán distintos'],
       },
-      { atMs: 200_000, say: 'Curado. Que envíen lo que les falta a los demás, y comparen los libros.' },
+      { atMs: 185_000, say: 'Curado. Que envíen lo que les falta a los demás, y comparen los libros.' },
       { atMs: 250_000, say: 'Pide dos operaciones con relojes distintos que sean concurrentes.' },
     ],
     questions: [

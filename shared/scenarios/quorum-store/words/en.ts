@@ -43,15 +43,15 @@ const lesson: Lesson = {
       answers: ['None', '1', '2', '3'],
     },
     {
-      atMs: 60_000,
+      atMs: 55_000,
       say: 'Cut the cluster in halves. One side still serves, the other waits.',
       does: 'partition',
       ask: 'What should the smaller side answer?',
       answers: ['The newest copy it has', 'That it failed', 'Nothing yet', 'That it failed, or nothing'],
     },
-    { atMs: 130_000, say: 'Make one node slow. Do its requests suffer, or those of all?', does: 'latency' },
+    { atMs: 120_000, say: 'Make one node slow. Do its requests suffer, or those of all?', does: 'latency' },
     {
-      atMs: 200_000,
+      atMs: 195_000,
       say: 'Cut the power of all nodes. What was acknowledged must be there when they return.',
       does: 'power-cut',
       ask: 'Which writes may be lost?',

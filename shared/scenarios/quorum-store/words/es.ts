@@ -34,15 +34,15 @@ export const spanish: QuorumWords = {
         answers: ['Ninguna', 'Una', 'Dos', 'Tres'],
       },
       {
-        atMs: 60_000,
+        atMs: 55_000,
         say: 'Parte el grupo en dos. Un lado aún responde, el otro espera.',
         does: 'partition',
         ask: '¿Qué debe responder el lado pequeño?',
         answers: ['La copia más nueva que tiene', 'Que falló', 'Nada aún', 'Que falló, o nada'],
       },
-      { atMs: 130_000, say: 'Haz lento un nodo. ¿Sufren sus peticiones, o las de todos?', does: 'latency' },
+      { atMs: 120_000, say: 'Haz lento un nodo. ¿Sufren sus peticiones, o las de todos?', does: 'latency' },
       {
-        atMs: 200_000,
+        atMs: 195_000,
         say: 'Corta la luz a todos los nodos. Lo confirmado debe estar cuando vuelvan.',
         does: 'power-cut',
         ask: '¿Qué escrituras pueden perderse?',

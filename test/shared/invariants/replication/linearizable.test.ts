@@ -373,7 +373,7 @@ function copies(primary: boolean): Partial<Scenario> {
     workload: {
       ...base.workload,
       customers: () => 4,
-      gapMs: [500, 2_000],
+      gapMs: () => [500, 2_000],
       stickyPercent: 0,
       operation: (customer, n, dice) =>
         ({ kind: 'ask', put: dice.between('put', String(n), 0, 1) * (100 * n + customer) }) as unknown as {

@@ -159,7 +159,7 @@ export function raftLog(start: Start = {}): Scenario<RaftLog> {
     misconceptions,
     workload: {
       customers: () => 2,
-      gapMs: [1_000, 4_000],
+      gapMs: () => [1_000, 4_000],
       deadlineMs: 20_000,
       redirectMs: 50,
       stickyPercent: 50,

@@ -107,7 +107,7 @@ export function hunt(scenario: Scenario, seed: Seed): FactOf<'breached'>[] {
   const crowded: Scenario =
     scenario.leading === undefined
       ? scenario
-      : { ...scenario, workload: { ...scenario.workload, customers: nodes => 2 * nodes, gapMs: [500, 2_000] } }
+      : { ...scenario, workload: { ...scenario.workload, customers: nodes => 2 * nodes, gapMs: () => [500, 2_000] } }
   const chance = chanceOf(seed, 'hunt')
   const breaches: FactOf<'breached'>[] = []
   const leaders = watchLeaders(scenario)
