@@ -8,6 +8,7 @@ import { runCommand } from './commands/run-command.ts'
 import type { Commandable } from './commands/run-command.ts'
 import { answer, authorOf, hostAuthor } from './reply.ts'
 import type { Refused } from '../../shared/wire/refused.ts'
+import { placeBet } from './bets.ts'
 
 interface Receiving extends Commandable {
   readonly commandNumbers: CommandNumbers
@@ -49,6 +50,11 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
       const { seq, ...given } = message.body
       if (who.role !== 'student') return page.send('nack', { seq, reason: 'Only students answer.' })
       return answer(page, seq, () => session.questions.answer(who.id, { author: authorOf(who.id), seq }, given))
+    }
+    case 'bet': {
+      const { seq, ...placed } = message.body
+      if (who.role !== 'student') return page.send('nack', { seq, reason: 'Only students answer.' })
+      return answer(page, seq, () => placeBet(session, who.id, seq, placed))
     }
     case 'command': {
       const { seq, command } = message.body

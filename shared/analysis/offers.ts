@@ -51,7 +51,7 @@ export function eventOf(self: Self, fact: Fact): NodeEvent | null {
 }
 
 /** What a letter asks: two copies of it ask the same. */
-const questionOf = (scenario: Scenario, { from, message }: Letter): string =>
+export const questionOf = (scenario: Scenario, { from, message }: Letter): string =>
   `message ${message.kind} ${from} ${scenario.messages[message.kind]?.about(message) ?? ''}`
 
 /** What an event asks. Whatever leads to the same answer of the same request is one question. */

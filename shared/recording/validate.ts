@@ -10,6 +10,7 @@ import { CAUGHT_HOW } from '../sim/model/inputs.ts'
 import { NODES_MAX, TIME_MS_MAX, TRAVEL_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { SEAT_REASONS } from '../sim/model/types.ts'
+import { betFields } from '../seat/bet-shape.ts'
 
 /**
  * The shapes of a recording from outside, checked once at the edge. Unknown fields are refused: a reader that ignores
@@ -132,6 +133,7 @@ const input = z.discriminatedUnion('kind', [
     answer: shortText,
     confidence: z.number().min(0).max(100),
   }),
+  z.strictObject({ kind: z.literal('bet'), atMs, seat, ...betFields }),
   z.strictObject({ kind: z.literal('speed'), atMs, speed: z.number().positive().max(100) }),
   z.strictObject({ kind: z.literal('phase'), atMs, phase: z.enum(['paused', 'running']) }),
   z.strictObject({ kind: z.literal('end'), atMs }),

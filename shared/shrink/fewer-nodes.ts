@@ -52,6 +52,7 @@ export function withoutSeats(scenario: Scenario, { seed, settings, inputs }: Rou
         case 'seat':
         case 'level':
         case 'prediction':
+        case 'bet':
           return kept.includes(input.seat) ? [{ ...input, seat: kept.indexOf(input.seat) }] : []
         default:
           return [input]

@@ -231,6 +231,7 @@ function submit(run: Run, input: Input): void {
     case 'plan':
     case 'bookmark':
     case 'prediction':
+    case 'bet':
     case 'speed':
     case 'phase':
       return

@@ -3,7 +3,7 @@ import type { Phase } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/compact-facts.ts'
 import type { ChaosPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, ToSeat } from '../seat/messages.ts'
-import type { CaughtHow } from '../sim/model/inputs.ts'
+import type { CaughtHow, PlacedBet } from '../sim/model/inputs.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs } from '../sim/model/types.ts'
 import type { Badge } from '../sim/model/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
@@ -36,6 +36,8 @@ export interface ToServer {
    * replaces it. `confidence` in percent.
    */
   answer: { seq: number; question: number | null; option: number; confidence: number }
+  /** A student bets. It changes nothing, and is settled after the round. */
+  bet: { seq: number } & PlacedBet
   /** The instructor's command. */
   command: { seq: number; command: HostCommand }
   /** A student plays the own node again, which has played by its rules. An `act` says the same. */

@@ -12,6 +12,7 @@ import type { WantedShare } from './share.ts'
 import { CAUGHT_HOW } from '../sim/model/inputs.ts'
 import { LEVELS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
+import { betFields } from '../seat/bet-shape.ts'
 
 /** What comes from outside is parsed here, once; behind it the types are trusted. Nothing unknown is let through. */
 
@@ -136,6 +137,7 @@ const action = z.custom<ToServer['act']['action']>(
 )
 
 const messages = {
+  bet: z.strictObject({ seq, ...betFields }),
   answer: z.strictObject({
     seq,
     question: z.int().min(1).max(999).nullable(),
@@ -176,6 +178,8 @@ export function parseMessage(type: unknown, body: unknown): Parsed<FromPage> {
   switch (type) {
     case 'act':
       return tagged('act', check(messages.act, body))
+    case 'bet':
+      return tagged('bet', check(messages.bet, body))
     case 'answer':
       return tagged('answer', check(messages.answer, body))
     case 'play':

@@ -205,6 +205,14 @@ export function localLink(
     return { ok: true }
   }
 
+  function receive(body: Bodies[Asking]): Answer {
+    if ('action' in body) return act(body.action as SentAction)
+    if ('option' in body) return answer(body)
+    if (!('bet' in body)) return { ok: false, reason: '' }
+    submit({ kind: 'bet', seat, ...body })
+    return { ok: true }
+  }
+
   /** The plan puts its own inputs in again: so it knows how long it has waited for a leader. */
   function playAgain({ inputs: before, untilMs }: PlayedSoFar): void {
     for (const input of before) {
@@ -236,10 +244,7 @@ export function localLink(
     blocked: signal(false),
     busy: signal(false),
     rttMs: signal(null),
-    request: (_type, body: Bodies[Asking]) =>
-      Promise.resolve(
-        'action' in body ? act(body.action as SentAction) : 'option' in body ? answer(body) : { ok: false, reason: '' },
-      ),
+    request: (_type, body) => Promise.resolve(receive(body)),
     resync: () => view.tellAll(page),
     look: () => undefined,
     askAlike: () => undefined,

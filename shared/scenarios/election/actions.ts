@@ -10,7 +10,7 @@ import type { ElectionWords } from './words/en.ts'
 
 type On = Letter<Message> | OpenRequest<Election['operation']> | null
 
-const letterOf = (self: Self, n: number): Letter<Message> => {
+export const letterOf = (self: Self, n: number): Letter<Message> => {
   return self.inbox[placeOf(self.inbox, n)] ?? fail(`letter ${n} is not in the inbox`)
 }
 const waitingOf = (self: Self, n: number): OpenRequest<Election['operation']> =>

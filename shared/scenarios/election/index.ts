@@ -12,6 +12,9 @@ import { tellingIn } from './view.ts'
 import type { Action, Election, Self } from './types.ts'
 import { english } from './words/en.ts'
 import type { ElectionWords } from './words/en.ts'
+import { betsIn } from './bets.ts'
+import { diaryIn } from './diary.ts'
+import { hindsightIn } from './hindsight.ts'
 
 /**
  * Mission 5: who leads? Leader election with terms, votes on disk and leases (after Raft, Ongaro and Ousterhout, 2014).
@@ -97,6 +100,9 @@ export function electionIn(words: ElectionWords): Scenario<Election> {
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.term },
     ...wordedIn(base, words),
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

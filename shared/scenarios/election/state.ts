@@ -1,5 +1,5 @@
 import type { Dice } from '../../sim/model/scenario.ts'
-import type { ClockMs, Level, NodeId, Timings } from '../../sim/model/types.ts'
+import type { ClockMs, Letter, Level, NodeId, Timings } from '../../sim/model/types.ts'
 import type { Election, Message, Self } from './types.ts'
 
 /**
@@ -159,3 +159,7 @@ export function takeTerm(self: Self, term: number): void {
   self.disk.votedFor = null
   if (self.memory.role !== 'follower') becomeFollower(self)
 }
+
+/** The node that has the vote for which a letter asks, if that is another than its sender. */
+export const otherVote = ({ disk }: Self, { from, message }: Letter<Message>): NodeId | null =>
+  message.term === disk.term && disk.votedFor !== from ? disk.votedFor : null

@@ -13,6 +13,9 @@ import type { Action, Heartbeat, Self } from './types.ts'
 import { english } from './words/en.ts'
 import type { HeartbeatWords } from './words/en.ts'
 import type { ClockMs } from '../../sim/model/types.ts'
+import { betsIn } from './bets.ts'
+import { diaryIn } from './diary.ts'
+import { hindsightIn } from './hindsight.ts'
 
 /**
  * Mission 1: dead, slow or cut off? A failure detector of heartbeats and timeouts (after Chandra and Toueg, 1996).
@@ -69,6 +72,9 @@ export function heartbeatIn(words: HeartbeatWords): Scenario<Heartbeat> {
     actions: actionsIn(words.keys),
     refusals: {},
     alarmNames: words.alarms,
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

@@ -1,7 +1,7 @@
 import type { Rule } from '../../sim/model/scenario.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { NodeEvent, NodeId, Trigger } from '../../sim/model/types.ts'
-import { doubtAtMs, doubted, doubtName, isSetByHand, knownOf, tunedMs } from './state.ts'
+import { clears, doubtAtMs, doubted, doubtName, isSetByHand, knownOf, tunedMs } from './state.ts'
 import type { Heartbeat, Self } from './types.ts'
 import { english } from './words/en.ts'
 
@@ -33,7 +33,7 @@ export const rules = {
     on: ['message beat'],
     sort: 'judgement',
     sentence: english.rules.trust,
-    when: (self, event) => knownOf(self, senderOf(event) ?? '')?.belief === 'suspected',
+    when: (self, event) => event.on === 'message' && clears(self, event.letter),
     act: (_self, event) => [{ kind: 'trust', letter: letterOf(event) }],
   },
   tune: {

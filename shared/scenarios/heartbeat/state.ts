@@ -128,3 +128,6 @@ export function tunedMs(self: Self, peer: NodeId): number | null {
   const wanted = Math.floor((Math.max(...gaps) * 5) / 4) + MARGIN_MS
   return Math.max(timing(self, 'tuneLeastMs'), Math.min(timing(self, 'tuneMostMs'), wanted))
 }
+
+export const silentMs = (self: Self, peer: NodeId): number => self.clockMs - silentSinceMs(self, peer)
+export const suspects = (self: Self, peer: NodeId): boolean => knownOf(self, peer)?.belief === 'suspected'

@@ -1,7 +1,7 @@
 import type { Badge, Panel, PeerView, StudentView, Told } from '../../sim/model/screen.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import type { Letter, NodeId } from '../../sim/model/types.ts'
-import { clears, doubtAtMs, isSetByHand, knownOf, silentSinceMs, waitMs } from './state.ts'
+import { clears, doubtAtMs, isSetByHand, knownOf, silentMs, silentSinceMs, timing, waitMs } from './state.ts'
 import type { Heartbeat, Message, Self } from './types.ts'
 import type { HeartbeatWords } from './words/en.ts'
 import { inSeconds, secondsText } from '../../i18n/format.ts'
@@ -31,28 +31,20 @@ function nextDoubt(self: Self): { peer: NodeId; dueMs: number } | null {
   return due.toSorted((a, b) => a.dueMs - b.dueMs)[0] ?? null
 }
 
-/**
- * Of each peer: how long it has been silent, the longest gap between its latest beats, and how long it would be waited
- * for.
- */
-function heardPanel(self: Self, { panel }: Say): Panel {
+/** Of each peer: the gaps between its latest beats, how long it has been silent, and how long it is waited for. */
+function heardPanel(self: Self, { panel: { title, ...legend } }: Say): Panel {
+  const rows = self.peers.map(peer => ({
+    label: peer,
+    earlierMs: knownOf(self, peer)?.gapsMs ?? [],
+    nowMs: silentMs(self, peer),
+    limitMs: waitMs(self, peer),
+  }))
   return {
-    kind: 'table',
-    title: panel.title,
-    head: [panel.peer, panel.silent, panel.longest, panel.timeout],
-    empty: panel.never,
-    rows: self.peers.map(peer => {
-      const known = knownOf(self, peer),
-        dueMs = doubtAtMs(self, peer),
-        gaps = known?.gapsMs ?? []
-      const silent = secondsText(self.clockMs - silentSinceMs(self, peer), 'whole'),
-        longest = gaps.length === 0 ? '-' : secondsText(Math.max(...gaps), 'whole')
-      return {
-        key: peer,
-        cells: [peer, silent, longest, secondsText(waitMs(self, peer), 'whole')],
-        ...(dueMs !== null && self.clockMs >= dueMs ? { mark: true as const } : {}),
-      }
-    }),
+    kind: 'waits',
+    title,
+    legend,
+    rows,
+    mostMs: Math.max(timing(self, 'detectMs'), ...rows.map(({ limitMs }) => limitMs)),
   }
 }
 

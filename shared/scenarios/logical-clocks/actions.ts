@@ -13,7 +13,7 @@ const isLetter = (on: On): on is Letter<Message> => on !== null && 'message' in 
 const isRequest = (on: On): on is OpenRequest<Operation> => on !== null && 'operation' in on
 export const letterOf = (self: Self, n: number): Letter<Message> =>
   self.inbox[placeOf(self.inbox, n)] ?? fail(`letter ${n} is not in the inbox`)
-const waitingOf = (self: Self, n: number): OpenRequest<Operation> =>
+export const waitingOf = (self: Self, n: number): OpenRequest<Operation> =>
   self.requests.find(one => one.n === n) ?? fail(`request ${n} does not wait`)
 /** The operation in a letter that was not answered, if it holds one. */
 export const opIn = (on: On): Entry | null =>

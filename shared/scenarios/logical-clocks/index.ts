@@ -15,6 +15,9 @@ import { tellingIn } from './view.ts'
 import { english } from './words/en.ts'
 import type { ClockWords } from './words/en.ts'
 import { isByHand } from '../by-hand.ts'
+import { betsIn } from './bets.ts'
+import { diaryIn } from './diary.ts'
+import { hindsightIn } from './hindsight.ts'
 
 /**
  * Mission 2: whose event came first? Lamport clocks (1978), and vector clocks (Fidge, 1988; Mattern, 1989), over an
@@ -85,6 +88,9 @@ export function logicalClocksIn(words: ClockWords): Scenario<LogicalClocks> {
     refusals: words.refusals,
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.log.length },
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

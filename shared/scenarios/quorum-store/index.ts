@@ -27,6 +27,9 @@ import { tellingIn } from './view.ts'
 import { english } from './words/en.ts'
 import type { QuorumWords } from './words/en.ts'
 import { isByHand } from '../by-hand.ts'
+import { betsIn } from './bets.ts'
+import { diaryIn } from './diary.ts'
+import { hindsightIn } from './hindsight.ts'
 
 /**
  * Mission 3: how many copies are enough? Registers on replicas with read and write quorums (Gifford, 1979; Attiya,
@@ -108,6 +111,9 @@ export function quorumStoreIn(words: QuorumWords): Scenario<QuorumStore> {
     },
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: versionsOf },
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

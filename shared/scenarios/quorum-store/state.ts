@@ -108,3 +108,6 @@ export const quorumOf = ({ timings: of }: Pick<Self, 'timings'>): { read: number
   read: of['read'] as number,
   write: of['write'] as number,
 })
+
+/** On how many disks a coordinator knows the copy with which it would answer. */
+export const knownHolders = (one: Coordination): number => (one.phase === 'store' ? one.acks.length : holders(one))

@@ -47,6 +47,7 @@ export type Input =
   | { kind: 'bookmark'; atMs: SimMs; text: string }
   /** `n`: which question of the class it answers; a later answer replaces an earlier one. */
   | { kind: 'prediction'; atMs: SimMs; seat: number; n: number; question: string; answer: string; confidence: number }
+  | ({ kind: 'bet'; atMs: SimMs; seat: number } & PlacedBet)
   | { kind: 'speed'; atMs: SimMs; speed: number }
   | { kind: 'phase'; atMs: SimMs; phase: 'paused' | 'running' }
   | { kind: 'end'; atMs: SimMs }
@@ -61,4 +62,12 @@ export type RecordedAction = {
   letter?: MessageId
   request?: RequestId
   [field: string]: Json | undefined
+}
+
+/** A student's answer to one of the mission's `bets`, by its place. `agoMs`: how long before it the question came. */
+export interface PlacedBet {
+  bet: string
+  values: readonly number[]
+  answer: number
+  agoMs: number
 }

@@ -1,4 +1,4 @@
-import type { Lesson, Timed, Badge, StudentView, Told } from './screen.ts'
+import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told } from './screen.ts'
 import type { MissionStep, PlanStep } from './plan.ts'
 import type { Fields } from './fields.ts'
 import type { Claim, ClusterInfo } from './claim.ts'
@@ -327,6 +327,11 @@ export interface Scenario<S extends Shape = Shape> {
   history?: HistorySpec<S>
   claims: { readonly [id: string]: Claim }
   figures: { readonly [id: string]: Figure }
+  /** Questions for quiet minutes, the most telling first. One of them can be asked at any time. */
+  bets?: { readonly [id: string]: Bet<S> }
+  hindsight?: Hindsight<S>
+  /** For the search for a wrong idea: a bot's note on what it is about to do, or (null) on what it leaves undone. */
+  diary?(self: Self<S>, action: S['action'] | null): DiaryLine | null
   view(self: Self<S>): StudentView
   tellLetter(self: Self<S>, letter: Letter<S['message']>): Told
   tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): { command: string; hold: string }

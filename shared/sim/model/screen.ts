@@ -1,4 +1,4 @@
-import type { ClockMs, NodeId } from './types.ts'
+import type { ClockMs, NodeId, Self, Shape } from './types.ts'
 
 /** What a mission shows and says: on screens, and in the lesson around the round. */
 
@@ -43,6 +43,14 @@ export type Panel =
       empty: string
     }
   | { kind: 'vector'; title: string; of: readonly { node: NodeId; value: number; own: boolean }[] }
+  /** Waits on one axis from 0 to `mostMs`: a tick for each earlier one, a bar for the one that lasts, and its limit. */
+  | {
+      kind: 'waits'
+      title: string
+      legend: { earlier: string; now: string; limit: string }
+      mostMs: number
+      rows: readonly { label: string; earlierMs: readonly number[]; nowMs: number; limitMs: number }[]
+    }
   /** Logs by index and term: a row each node, of which the first entry shown has the index `from`. */
   | {
       kind: 'log'
@@ -126,5 +134,65 @@ export interface Lesson {
   /** For after the round. `answers`: two to five, for when it is put to the whole class. */
   questions: readonly { ask: string; facts: string; answers: readonly string[] }[]
   glossary: { readonly [term: string]: string }
-  /** For each claim: which concept it is about and the rule that would have prevented the breach. */
+}
+
+/** A node as it really is. Of a crashed node only the disk may be read. */
+export interface TrueNode<S extends Shape = Shape> {
+  self: Self<S>
+  state: 'ok' | 'crashed' | 'paused'
+}
+
+/** A cluster from above, at one moment. No student sees any of it before the round is over. */
+export interface Truth<S extends Shape = Shape> {
+  /** By seat. */
+  nodes: readonly TrueNode<S>[]
+  link(from: NodeId, to: NodeId): 'open' | 'cut' | 'held'
+}
+
+/**
+ * A question for a quiet minute. It is made of the node's own record, so it gives nothing away. `values` come back from
+ * a page: every function bears any list of whole numbers.
+ */
+export interface Bet<S extends Shape = Shape> {
+  /** The numbers of which the question is made now, three at most; null while there is nothing to ask. */
+  values(self: Self<S>): readonly number[] | null
+  question(values: readonly number[]): string
+  /** Two or three. */
+  answers: readonly string[]
+  /** The moment that settles it, in ms from the question; absent: the moment of the question. */
+  offsetMs?: number
+  /** The place of the right answer, and what was the case. `self` may have crashed by then. */
+  settle(truth: Truth<S>, self: Self<S>, values: readonly number[]): { right: number; was: string }
+}
+
+/** A decision in hindsight: what the node knew, and what was the case, in a short sentence each. */
+export interface Review {
+  did: string
+  was: string
+  /** Whether the decision fitted what was the case. Whether it fitted what the node knew, `allows` says. */
+  fitted: boolean
+  /** How much it is worth telling if it was played well: 1 for routine, up to 9. */
+  weight: number
+}
+
+/** Where a node's picture of the world was wrong, in two short sentences. `weight`: 1 for a trifle, up to 100. */
+export interface Surprise {
+  headline: readonly [believed: string, was: string]
+  weight: number
+}
+
+/** What a mission says when the fog lifts. `self` is a node that runs. */
+export interface Hindsight<S extends Shape = Shape> {
+  /** Asked just before the action is performed; null for one that is not worth a word. */
+  review(self: Self<S>, action: S['action'], truth: Truth<S>): Review | null
+  /** Beside cuts and crashes, which every mission has; null where the node was right. */
+  surprise(self: Self<S>, truth: Truth<S>): Surprise | null
+  /** What a peer held that had not crashed, and whether `self` had another idea of it. */
+  peer(self: Self<S>, peer: Self<S>): { was: string; differs: boolean }
+}
+
+/** What a bot notes of its own play, in the first person. `isClue`: good rules would never note this. */
+export interface DiaryLine {
+  text: string
+  isClue: boolean
 }

@@ -7,6 +7,7 @@ import type { ClaimId } from '../claims/index.ts'
 import { english as facts } from './facts-en.ts'
 import type { Election } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
+import { hindsight } from './hindsight-en.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -224,6 +225,7 @@ export const english = {
   },
   claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
   facts,
+  hindsight,
   figures: {
     leaderless: 'Without a leader',
     recovery: 'Last heal to leader',

@@ -1,6 +1,7 @@
 import { spanish as claims } from './claims-es.ts'
 import type { ElectionWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
+import { hindsight } from './hindsight-es.ts'
 
 export const spanish: ElectionWords = {
   title: '¿Quién manda?',
@@ -207,6 +208,7 @@ export const spanish: ElectionWords = {
   },
   claims,
   facts,
+  hindsight,
   figures: {
     leaderless: 'Sin líder',
     recovery: 'De la última cura al líder',

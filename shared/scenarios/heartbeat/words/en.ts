@@ -6,6 +6,7 @@ import { claims } from '../claims/index.ts'
 import type { ClaimId } from '../claims/index.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
+import { hindsight } from './hindsight-en.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -107,14 +108,7 @@ const screen = {
   sameForAll: 'the same for all',
   byHand: (peers: string): string => `${peers} by hand`,
   plate: { suspected: 'You suspect', timeout: 'Timeouts', interval: 'You beat every', beats: 'Beats sent' },
-  panel: {
-    title: 'Heartbeats you heard',
-    peer: 'Peer',
-    silent: 'Silent',
-    longest: 'Longest gap',
-    timeout: 'You wait',
-    never: 'never heard',
-  },
+  panel: { title: 'The last silences', earlier: 'earlier', now: 'now', limit: 'your timeout' },
   waits: (time: string): string => `you wait ${time}`,
   doubt: (peer: string): string => `suspect ${peer}`,
   ranOut: (peers: readonly string[]): string =>
@@ -168,6 +162,7 @@ export const english = {
   },
   claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
   facts,
+  hindsight,
   figures: {
     detection: 'Until a crash is noticed',
     mistakes: 'False alarms a minute',

@@ -2,6 +2,7 @@ import { and } from '../../../i18n/format.ts'
 import { spanish as claims } from './claims-es.ts'
 import type { HeartbeatWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
+import { hindsight } from './hindsight-es.ts'
 
 export const spanish: HeartbeatWords = {
   title: '¿Muerto, lento o aislado?',
@@ -99,14 +100,7 @@ export const spanish: HeartbeatWords = {
     sameForAll: 'igual para todos',
     byHand: peers => `${peers} a mano`,
     plate: { suspected: 'Sospechas de', timeout: 'Esperas', interval: 'Lates cada', beats: 'Latidos enviados' },
-    panel: {
-      title: 'Latidos que oíste',
-      peer: 'Compañero',
-      silent: 'Callado',
-      longest: 'Mayor hueco',
-      timeout: 'Esperas',
-      never: 'nunca oído',
-    },
+    panel: { title: 'Los últimos silencios', earlier: 'antes', now: 'ahora', limit: 'tu espera' },
     waits: time => `esperas ${time}`,
     doubt: peer => `duda de ${peer}`,
     ranOut: peers =>
@@ -152,6 +146,7 @@ export const spanish: HeartbeatWords = {
   },
   claims,
   facts,
+  hindsight,
   figures: {
     detection: 'Hasta notar una caída',
     mistakes: 'Falsas alarmas por minuto',

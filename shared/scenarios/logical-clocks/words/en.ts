@@ -7,6 +7,7 @@ import type { ClaimId } from '../claims/index.ts'
 import type { Refusal, Relation } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
+import { hindsight } from './hindsight-en.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -192,6 +193,7 @@ export const english = {
   },
   claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
   facts,
+  hindsight,
   figures: {
     spreading: 'Until it is everywhere',
     settled: 'Until all books agree',

@@ -1,6 +1,7 @@
 import type { ClockWords } from './en.ts'
 import { spanish as claims } from './claims-es.ts'
 import { spanish as facts, verbs } from './facts-es.ts'
+import { hindsight } from './hindsight-es.ts'
 
 export const spanish: ClockWords = {
   title: '¿Qué suceso fue antes?',
@@ -176,6 +177,7 @@ export const spanish: ClockWords = {
   },
   claims,
   facts,
+  hindsight,
   figures: {
     spreading: 'Hasta estar en todos',
     settled: 'Hasta coincidir los libros',

@@ -8,6 +8,7 @@ import { TRADE } from '../trade.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
+import { hindsight } from './hindsight-en.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -213,6 +214,7 @@ export const english = {
   },
   claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
   facts,
+  hindsight,
   figures: {
     'read-time': 'A read takes',
     'write-time': 'A write takes',

@@ -2,6 +2,7 @@ import { TRADE } from '../trade.ts'
 import type { QuorumWords } from './en.ts'
 import { spanish as claims } from './claims-es.ts'
 import { spanish as facts } from './facts-es.ts'
+import { hindsight } from './hindsight-es.ts'
 
 export const spanish: QuorumWords = {
   title: '¿Cuántas copias bastan?',
@@ -187,6 +188,7 @@ export const spanish: QuorumWords = {
   },
   claims,
   facts,
+  hindsight,
   figures: {
     'read-time': 'Una lectura tarda',
     'write-time': 'Una escritura tarda',

@@ -1,0 +1,65 @@
+import type { Level, Self, SimMs } from '../../../shared/sim/model/types.ts'
+import { QUIET_MS } from '../../../shared/seat/bet.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { openQuestions } from '../../../shared/analysis/open-questions.ts'
+
+/**
+ * When a student is asked to bet. All that decides it is on the student's own screen, so the question tells nothing.
+ * Times are simulated ms of the round: a node's own clock may jump.
+ */
+
+/** A student who had so many things in the last minute, or before whom a key waits, is left alone for longer. */
+const BUSY_COUNT = 6,
+  BUSY_QUIET_MS = 25_000
+/** After a crash or a pause there is so long to look around. */
+const WAKING_MS = 6_000
+
+export interface AskedBet {
+  bet: string
+  values: readonly number[]
+  askedMs: SimMs
+}
+
+export interface BetWatch {
+  /** Looks at the node, a few times a second; `self` null while it does not run. Returns what is new on its screen. */
+  see(level: Level, self: Self | null, nowMs: SimMs): 'decision' | 'bet' | null
+  /** The last question. It has no deadline, and stays until the next one, or until the node stops. */
+  asked(): AskedBet | null
+}
+
+/** Watches one seat from `fromMs` on. */
+export function watchBets(scenario: Scenario, fromMs: SimMs): BetWatch {
+  let asked: AskedBet | null = null,
+    open: readonly string[] = [],
+    thingsMs: SimMs[] = [],
+    stoppedMs = -Infinity
+  /** Never the same bet twice in a row, unless there is no other. */
+  const nextBet = (self: Self, askedMs: SimMs): AskedBet | null => {
+    const possible = Object.entries(scenario.bets ?? {}).flatMap(([bet, spec]) => {
+      const values = spec.values(self)
+      return values === null ? [] : [{ bet, values, askedMs }]
+    })
+    return possible.find(({ bet }) => bet !== asked?.bet) ?? possible[0] ?? null
+  }
+  return {
+    asked: () => asked,
+    see(level, self, nowMs) {
+      if (self === null || level === 'L3') {
+        asked = null
+        stoppedMs = nowMs
+        return null
+      }
+      const questions = openQuestions(scenario, level, self).filter(({ isHandWork }) => !isHandWork),
+        isNew = questions.some(({ key }) => !open.includes(key)),
+        recentMs = thingsMs.filter(ms => nowMs - ms < 60_000),
+        isBusy = recentMs.length >= BUSY_COUNT || questions.some(({ action }) => action !== null),
+        isQuiet = nowMs - (thingsMs.at(-1) ?? fromMs) >= (isBusy ? BUSY_QUIET_MS : QUIET_MS)
+      open = questions.map(({ key }) => key)
+      const bet = !isNew && isQuiet && nowMs - stoppedMs >= WAKING_MS ? nextBet(self, nowMs) : null
+      if (!isNew && bet === null) return null
+      thingsMs = [...recentMs, nowMs]
+      asked = bet ?? asked
+      return isNew ? 'decision' : 'bet'
+    },
+  }
+}

@@ -1,0 +1,34 @@
+import type { Cluster } from '../round/cluster/cluster.ts'
+import { seatOf } from '../../shared/classroom/seats.ts'
+import type { ClassContext } from './context.ts'
+import type { PlacedBet } from '../../shared/sim/model/inputs.ts'
+import { betOf, QUIET_MS } from '../../shared/seat/bet.ts'
+import { authorOf } from './reply.ts'
+
+/** How many bets each seat has placed, since this server has the cluster. */
+const placedAt = new WeakMap<Cluster, number[]>()
+
+/**
+ * Writes a student's bet into the recording. Null when it is on disk, else why it does not count. A seat places no more
+ * bets than an honest page could have been asked, so that nobody fills the disk with them.
+ */
+export async function placeBet(
+  { log, record, round }: Pick<ClassContext, 'log' | 'record' | 'round'>,
+  id: string,
+  seq: number,
+  placed: PlacedBet,
+): Promise<string | null> {
+  const author = authorOf(id),
+    before = log.sent(author, seq)
+  if (before !== undefined) return before.then(() => null)
+  const at = seatOf(record, id),
+    cluster = round?.clusters[at?.cluster ?? -1]
+  if (at === null || round === null || cluster === undefined || cluster.ended) return 'No round is being played.'
+  const counts = placedAt.get(cluster) ?? [],
+    count = counts[at.seat] ?? 0
+  if (betOf(cluster.scenario, placed) === null || count * QUIET_MS > cluster.nowMs) return 'This question is closed.'
+  counts[at.seat] = count + 1
+  placedAt.set(cluster, counts)
+  await round.enter([cluster], atMs => ({ kind: 'bet', atMs, seat: at.seat, ...placed }), { author, seq })
+  return null
+}

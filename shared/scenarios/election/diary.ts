@@ -1,0 +1,38 @@
+import type { HindsightWords } from './words/hindsight-en.ts'
+import type { Action, Self } from './types.ts'
+import type { DiaryLine } from '../../sim/model/screen.ts'
+import { holdsLease, majority, otherVote } from './state.ts'
+import { letterOf } from './actions.ts'
+
+/** What a bot notes of its own play. */
+export const diaryIn =
+  ({ diary }: HindsightWords) =>
+  (self: Self, action: Action | null): DiaryLine | null => {
+    const { disk, memory } = self
+    if (action === null) {
+      const heard = Math.max(0, ...Object.values(memory.heard).map(({ term }) => term))
+      return memory.role === 'leader' && heard > disk.term ? { text: diary.deaf(heard, disk.term), isClue: true } : null
+    }
+    switch (action.kind) {
+      case 'lead':
+        return {
+          text: diary.lead(memory.votes.length, self.peers.length + 1),
+          isClue: memory.votes.length < majority(self),
+        }
+      case 'stand':
+        return { text: diary.vote(self.id, disk.term + 1, action.durable), isClue: !action.durable }
+      case 'grant': {
+        const letter = letterOf(self, action.letter),
+          before = otherVote(self, letter)
+        return before === null
+          ? { text: diary.vote(letter.from, letter.message.term, action.durable), isClue: !action.durable }
+          : { text: diary.voteAgain(letter.from, disk.term, before), isClue: true }
+      }
+      case 'serve':
+        return { text: diary.stamp(holdsLease(self)), isClue: !holdsLease(self) }
+      case 'redirect':
+        return { text: diary.redirect(action.to), isClue: false }
+      default:
+        return null
+    }
+  }

@@ -1,0 +1,115 @@
+import type { HindsightWords } from './words/hindsight-en.ts'
+import type { Action, Election, Self } from './types.ts'
+import type { Hindsight, Review, Truth } from '../../sim/model/screen.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { holdsLease, leaseEndsAtMs, majority, mustWait, otherVote } from './state.ts'
+import { inReach } from '../from-above.ts'
+import { knowsLeader } from './rules.ts'
+import { letterOf } from './actions.ts'
+import { secondsText } from '../../i18n/format.ts'
+
+/** Of the nodes that believe that they lead, the one of the highest term. `but`: a node that is left out. */
+export const leaderOf = ({ nodes }: Truth<Election>, but?: NodeId): Self | undefined =>
+  nodes
+    .filter(({ self, state }) => state !== 'crashed' && self.id !== but && self.memory.role === 'leader')
+    .map(({ self }) => self)
+    .toSorted((a, b) => b.disk.term - a.disk.term)[0]
+
+/** Whether a leader runs, and reaches a majority. */
+const governs = (truth: Truth<Election>, leader: Self | undefined): boolean =>
+  truth.nodes.some(
+    ({ self, state }) => self === leader && state === 'ok' && inReach(truth, self.id).length >= majority(self),
+  )
+
+/** `leaderOf` in a sentence. */
+export function whoLed(was: HindsightWords['was'], truth: Truth<Election>, but?: NodeId): string {
+  const leader = leaderOf(truth, but)
+  if (leader === undefined) return but === undefined ? was.nobody : was.nobodyElse
+  return governs(truth, leader) ? was.led(leader.id, leader.disk.term) : was.ledInVain(leader.id)
+}
+
+function reviewVote(
+  { did, was }: Pick<HindsightWords, 'did' | 'was'>,
+  self: Self,
+  { kind, letter: n }: Extract<Action, { kind: 'grant' | 'deny' }>,
+  truth: Truth<Election>,
+): Review {
+  const letter = letterOf(self, n),
+    { term } = letter.message,
+    before = otherVote(self, letter),
+    { leader } = self.memory,
+    ruling = leaderOf(truth),
+    bar = before !== null ? was.voted(before) : term < self.disk.term ? was.over(self.disk.term) : null,
+    isDeserved = bar === null && (ruling?.id === letter.from || !governs(truth, ruling))
+  return {
+    did:
+      kind === 'grant' && bar === null && leader !== null && mustWait(self)
+        ? did.grantEarly(letter.from, secondsText(self.clockMs - leader.atMs, 'whole'))
+        : did[kind](letter.from, term),
+    was: bar ?? whoLed(was, truth),
+    fitted: isDeserved === (kind === 'grant'),
+    weight: before === null ? 3 : 6,
+  }
+}
+
+/** What a node believed and did, beside what was the case. */
+export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Election> => ({
+  review(self, action, truth) {
+    const { id, disk, memory, clockMs } = self,
+      rival = leaderOf(truth, id),
+      rivalWas = whoLed(was, truth, id),
+      isUnrivalled = rival === undefined || rival.disk.term < disk.term
+    switch (action.kind) {
+      case 'serve': {
+        const how = holdsLease(self)
+          ? did.stampLeased(secondsText((leaseEndsAtMs(self) ?? 0) - clockMs, 'left'))
+          : memory.role === 'leader'
+            ? did.stampUnleased
+            : did.stampFollower
+        return { did: how, was: rivalWas, fitted: isUnrivalled, weight: 4 }
+      }
+      case 'redirect': {
+        const leader = leaderOf(truth)
+        return {
+          did: did.redirect(action.to),
+          was: whoLed(was, truth),
+          fitted: leader?.id === action.to && governs(truth, leader),
+          weight: 1,
+        }
+      }
+      case 'stand':
+        return {
+          did: did.stand(disk.term + 1, secondsText(clockMs - memory.waitsSinceMs, 'whole')),
+          was: rivalWas,
+          fitted: !governs(truth, rival),
+          weight: 7,
+        }
+      case 'lead':
+        return {
+          did: did.lead(disk.term, memory.votes.length, truth.nodes.length),
+          was: rivalWas,
+          fitted: isUnrivalled,
+          weight: 9,
+        }
+      case 'grant':
+      case 'deny':
+        return reviewVote({ did, was }, self, action, truth)
+      default:
+        return null
+    }
+  },
+  surprise(self, truth) {
+    const rival = leaderOf(truth, self.id),
+      { role, leader } = self.memory
+    if (rival === undefined) return null
+    if (role === 'leader')
+      return { headline: [believed.led, was.soDid(rival.id)], weight: rival.disk.term >= self.disk.term ? 100 : 70 }
+    if (leader === null || !knowsLeader(self) || rival.id === leader.id || rival.disk.term <= leader.term) return null
+    return { headline: [believed.followed(leader.id), was.replaced(rival.id)], weight: 75 }
+  },
+  peer: (self, { id, disk, memory }) => ({
+    was: was[memory.role](disk.term),
+    differs:
+      disk.term > self.disk.term || (memory.role === 'leader') !== (knowsLeader(self) && self.memory.leader?.id === id),
+  }),
+})

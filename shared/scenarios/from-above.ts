@@ -1,0 +1,23 @@
+import { NODE_IDS } from '../sim/model/types.ts'
+import type { NodeId, Shape } from '../sim/model/types.ts'
+import type { TrueNode, Truth } from '../sim/model/screen.ts'
+
+/** What missions ask of the truth, when they settle a bet or look back on a decision. */
+
+/** The names of the nodes of which something holds. */
+export const nodesWhere = <S extends Shape>({ nodes }: Truth<S>, holds: (node: TrueNode<S>) => boolean): NodeId[] =>
+  nodes.filter(holds).map(({ self }) => self.id)
+
+/** The nodes that would answer a node now, itself included. */
+export const inReach = <S extends Shape>(truth: Truth<S>, of: NodeId): NodeId[] =>
+  nodesWhere(
+    truth,
+    ({ self: { id }, state }) =>
+      id === of || (state === 'ok' && truth.link(of, id) === 'open' && truth.link(id, of) === 'open'),
+  )
+
+/** Settles a bet whose answers are yes and no. */
+export const yesIf = (holds: boolean, was: string): { right: number; was: string } => ({ right: holds ? 0 : 1, was })
+
+/** The node at a seat that a bet names. */
+export const nameAt = (seat = 0): NodeId => NODE_IDS[seat] ?? '?'

@@ -1,0 +1,62 @@
+import type { HindsightWords } from './words/hindsight-en.ts'
+import type { Heartbeat } from './types.ts'
+import type { Hindsight, Truth } from '../../sim/model/screen.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { nodesWhere } from '../from-above.ts'
+import { secondsText } from '../../i18n/format.ts'
+import { silentMs, suspects } from './state.ts'
+
+/** What keeps a peer's heartbeats from a node; `open` for nothing. */
+export function causeOf(
+  truth: Truth<Heartbeat>,
+  peer: NodeId,
+  to: NodeId,
+): 'crashed' | 'paused' | 'cut' | 'held' | 'open' {
+  const state = truth.nodes.find(({ self }) => self.id === peer)?.state ?? 'crashed'
+  return state === 'ok' ? truth.link(peer, to) : state
+}
+
+/** The nodes that suspect a node. */
+export const suspecting = (truth: Truth<Heartbeat>, node: NodeId): NodeId[] =>
+  nodesWhere(truth, ({ self, state }) => state !== 'crashed' && suspects(self, node))
+
+/** What a node believed and did, beside what was the case. */
+export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Heartbeat> => ({
+  review(self, action, truth) {
+    if (action.kind === 'suspect') {
+      const { peer } = action,
+        cause = causeOf(truth, peer, self.id)
+      return {
+        did: did.suspect(peer, secondsText(silentMs(self, peer), 'whole')),
+        was: was[cause](peer),
+        fitted: cause !== 'open',
+        weight: cause === 'crashed' ? 5 : 7,
+      }
+    }
+    const letter = action.kind === 'trust' ? self.inbox.find(({ n }) => n === action.letter) : undefined
+    if (letter === undefined) return null
+    const cause = causeOf(truth, letter.from, self.id)
+    return {
+      did: did.trust(letter.from, secondsText(self.clockMs - letter.atMs, 'whole')),
+      was: was[cause](letter.from),
+      fitted: cause === 'open',
+      weight: 2,
+    }
+  },
+  surprise(self, truth) {
+    const against = suspecting(truth, self.id),
+      [wronged] = nodesWhere(truth, ({ self: { id }, state }) => state === 'ok' && suspects(self, id))
+    // A node that has just started again is not surprised that it was missed.
+    if (against.length > 1 && against.every(peer => truth.link(self.id, peer) !== 'open'))
+      return { headline: [believed.fine, was.suspectedBy(against)], weight: 70 + against.length }
+    if (wronged === undefined) return null
+    return {
+      headline: [believed.suspected(wronged), was.alive(wronged)],
+      weight: truth.link(wronged, self.id) === 'open' ? 45 : 65,
+    }
+  },
+  peer: ({ id }, peer) => ({
+    was: suspects(peer, id) ? was.suspectedYou : was.trustedYou,
+    differs: suspects(peer, id),
+  }),
+})

@@ -1,0 +1,32 @@
+import type { HindsightWords } from './words/hindsight-en.ts'
+import type { Action, Self } from './types.ts'
+import type { DiaryLine } from '../../sim/model/screen.ts'
+import { inOrderOf } from './hindsight.ts'
+import { isReady, nextStamp, pairOf } from './state.ts'
+import { letterOf, rightAnswer } from './actions.ts'
+import { stampText } from '../../sim/model/fields.ts'
+
+/** What a bot notes of its own play. */
+export const diaryIn =
+  ({ diary }: HindsightWords) =>
+  (self: Self, action: Action | null): DiaryLine | null => {
+    if (action?.kind === 'apply') {
+      const { message } = letterOf(self, action.letter),
+        [clock = 0] = action.stamp
+      if (message.kind !== 'op') return null
+      const { name, stamp } = message.entry
+      return isReady(self, message.entry)
+        ? { text: diary.apply(self.disk.stamp[0], stamp[0], clock), isClue: clock !== nextStamp(self, stamp)[0] }
+        : { text: diary.early(name), isClue: true }
+    }
+    const pair = pairOf(self)
+    if (action?.kind !== 'answer' || pair === null) return null
+    const [first, second] = inOrderOf(pair, action.relation)
+    return {
+      text: diary[action.relation === 'concurrent' ? 'concurrent' : 'before'](
+        stampText(first.stamp),
+        stampText(second.stamp),
+      ),
+      isClue: action.relation !== rightAnswer(self),
+    }
+  }

@@ -1,0 +1,79 @@
+import type { HindsightWords } from './words/hindsight-en.ts'
+import type { Entry, LogicalClocks, Relation, Stamp } from './types.ts'
+import type { Hindsight, Review, Truth } from '../../sim/model/screen.ts'
+import { applied, broughtBy, entryOf, isReady, nextStamp, pairOf } from './state.ts'
+import { isSame } from '../../sim/engine/disk.ts'
+import { letterOf, rightAnswer, waitingOf } from './actions.ts'
+import { stampText } from '../../sim/model/fields.ts'
+
+/** How many operations there are: each is in the book of its maker. */
+const madeByAll = ({ nodes }: Truth<LogicalClocks>): number =>
+  nodes.reduce((sum, { self }, seat) => sum + (applied(self)[seat] ?? 0), 0)
+
+/** Two operations, that one first of which a relation says that it happened before. */
+export const inOrderOf = ([one, other]: [Entry, Entry], relation: Relation): [Entry, Entry] =>
+  relation === 'after' ? [other, one] : [one, other]
+
+/** What a node believed and did, beside what was the case. */
+export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<LogicalClocks> => ({
+  review(self, action, truth) {
+    /** What is said of a stamp that was miscounted by hand; null for a right one. */
+    const miscounted = (stamp: readonly number[], told: Stamp | null): Omit<Review, 'did'> | null => {
+      const right = nextStamp(self, told)
+      return isSame(stamp, right) ? null : { was: was.rightStamp(stampText(right)), fitted: false, weight: 1 }
+    }
+    if (action.kind === 'stamp') {
+      const brought = broughtBy(waitingOf(self, action.request).operation),
+        unseen = madeByAll(truth) - self.disk.log.length
+      return {
+        did: did.stamp(action.stamp[0] ?? 0),
+        ...(miscounted(action.stamp, brought?.stamp ?? null) ?? {
+          was: was.unseen(unseen),
+          fitted: true,
+          weight: Math.min(9, 1 + unseen),
+        }),
+      }
+    }
+    if (action.kind === 'apply') {
+      const { message } = letterOf(self, action.letter)
+      if (message.kind !== 'op') return null
+      const fitted = isReady(self, message.entry)
+      return {
+        did: did.apply(message.entry.name, action.stamp[0] ?? 0),
+        ...(miscounted(action.stamp, message.entry.stamp) ?? {
+          was: fitted ? was.ready : was.early,
+          fitted,
+          weight: 1,
+        }),
+      }
+    }
+    const pair = pairOf(self)
+    if (action.kind !== 'answer' || pair === null) return null
+    const right = rightAnswer(self),
+      [early, late] = inOrderOf(pair, right),
+      [first, second] = inOrderOf(pair, action.relation)
+    return {
+      did: did[action.relation === 'concurrent' ? 'concurrent' : 'before'](first.name, second.name),
+      was:
+        right === 'concurrent'
+          ? was.neither(first.stamp[0], second.stamp[0])
+          : was.knew(late.node, early.name, late.name),
+      fitted: action.relation === right,
+      weight: right === 'concurrent' ? 8 : 5,
+    }
+  },
+  surprise(self, truth) {
+    const known = self.disk.log.length,
+      all = madeByAll(truth)
+    return all - known < 2
+      ? null
+      : {
+          headline: [believed.book(known), was.all(all)],
+          weight: Math.min(70, 12 * (all - known)) + Math.min(20, all - known),
+        }
+  },
+  peer(self, peer) {
+    const count = peer.disk.log.filter(({ name }) => entryOf(self, name) === undefined).length
+    return { was: was.holds(count), differs: count > 0 }
+  },
+})

@@ -1,0 +1,24 @@
+import type { HindsightWords } from './words/hindsight-en.ts'
+import type { Action, Self } from './types.ts'
+import type { DiaryLine } from '../../sim/model/screen.ts'
+import { knownHolders, newest, next, under } from './state.ts'
+
+/** What a bot notes of its own play. */
+export const diaryIn =
+  ({ diary }: HindsightWords) =>
+  (self: Self, action: Action | null): DiaryLine | null => {
+    if (action === null) return null
+    if (action.kind === 'ack') return { text: diary.ack(action.durable), isClue: !action.durable }
+    const found = 'request' in action ? under(self).find(({ request }) => request.n === action.request) : undefined
+    if (found === undefined) return null
+    switch (action.kind) {
+      case 'store':
+        return { text: diary.store(newest(found.one).version[0]), isClue: false }
+      case 'store-by-clock':
+        return { text: diary.byClock(self.clockMs), isClue: true }
+      case 'reply-value':
+        return { text: diary.read(knownHolders(found.one), self.peers.length + 1), isClue: !next['reply-value'](found) }
+      default:
+        return null
+    }
+  }
