@@ -1,4 +1,4 @@
-import { clockText } from '../../shared/i18n/format.ts'
+import { clockText, inSeconds, secondsText } from '../../shared/i18n/format.ts'
 import { texts } from '../texts/common.ts'
 import type { Panel } from '../../shared/sim/model/screen.ts'
 
@@ -22,6 +22,8 @@ function ViewPanel({ panel }: { panel: Panel }) {
       return <TablePanel panel={panel} />
     case 'vector':
       return <VectorPanel panel={panel} />
+    case 'waits':
+      return <WaitsPanel panel={panel} />
     case 'log':
       return <LogPanel panel={panel} />
     case 'intervals':
@@ -168,6 +170,38 @@ function HistogramPanel({ panel: { title, of, mark } }: { panel: Extract<Panel, 
           </li>
         ))}
       </ol>
+    </section>
+  )
+}
+
+function WaitsPanel({ panel: { title, legend, mostMs, rows } }: { panel: Extract<Panel, { kind: 'waits' }> }) {
+  const percent = (ms: number): string => `${Math.min(100, (100 * ms) / mostMs)}%`
+  return (
+    <section class="view-panel">
+      <h3>{title}</h3>
+      <ul class="waits">
+        {rows.map(({ label, earlierMs, nowMs, limitMs }) => (
+          <li key={label} class={nowMs >= limitMs ? 'is-marked' : ''}>
+            <b>{label}</b>
+            <span
+              class="waits-line"
+              role="img"
+              aria-label={`${legend.earlier}: ${earlierMs.map(ms => inSeconds(ms, 'whole')).join(', ')}; ${legend.limit}: ${secondsText(limitMs, 'whole')}`}
+            >
+              {earlierMs.map(ms => (
+                <i class="waits-earlier" style={{ left: percent(ms) }} />
+              ))}
+              <i class="waits-now" style={{ width: percent(nowMs) }} />
+              <i class="waits-limit" style={{ left: percent(limitMs) }} />
+            </span>
+            <span class="mono">{secondsText(nowMs, 'whole')}</span>
+          </li>
+        ))}
+      </ul>
+      <p class="waits-legend" aria-hidden="true">
+        <i class="waits-earlier" /> {legend.earlier} <i class="waits-now" /> {legend.now} <i class="waits-limit" />{' '}
+        {legend.limit}
+      </p>
     </section>
   )
 }

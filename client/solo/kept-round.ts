@@ -1,20 +1,23 @@
 import { encodeRecording, inputsOf } from '../../shared/recording/format.ts'
 import { headerOf } from '../../shared/recording/header.ts'
-import { readRecording, versionOf } from '../../shared/recording/replay.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { keepInTab, keptInTab } from '../link/storage/tab.ts'
 import { choiceIn, searchOf } from './choice-address.ts'
 import { startSolo } from './solo-game.ts'
 import type { Solo } from './solo-game.ts'
+import { playableIn } from '../../shared/recording/replay.ts'
 
-/** A practice round outlives a reload. The tab keeps a line with its address, one with its time, then its recording. */
+/**
+ * A practice round outlives a reload. The tab keeps a line with its address, one with its time and what the try before
+ * earned, then its recording.
+ */
 
 export function keepRound({ choice, link: { sim, inputs } }: Solo): void {
   const recording = encodeRecording({
     header: headerOf(choice.mission, choice.seed, sim.world.settings, 'Practice', 1),
     entries: inputs.map(input => ({ t: 'input', input })),
   })
-  keepInTab('practice', [searchOf(choice), sim.world.nowMs, recording].join('\n'))
+  keepInTab('practice', [searchOf(choice), `${sim.world.nowMs} ${choice.before ?? ''}`.trim(), recording].join('\n'))
 }
 
 export function forgetRound(): void {
@@ -28,13 +31,22 @@ export function forgetRound(): void {
 export function resumeRound(search: string, missions: { readonly [id: string]: Scenario }): Solo | null {
   const [address, time, ...lines] = (keptInTab('practice') ?? '').split('\n'),
     { mission, minutes, chaos = false, hidden = false } = choiceIn(search, missions),
-    untilMs = Number(time)
+    [untilMs = NaN, before] = time?.split(' ').map(Number) ?? []
   if (address !== search || mission === undefined || minutes === undefined || !(untilMs >= 0)) return null
-  const read = readRecording(lines.join('\n'))
-  if (!read.ok || read.damage !== null || versionOf(read.recording.header) !== 'same') return null
-  const { seed, settings } = read.recording.header
+  const recording = playableIn(lines.join('\n'))
+  if (recording === null) return null
+  const { seed, settings } = recording.header
   return startSolo(
-    { mission, minutes, chaos, hidden, seed, level: settings.level, nodes: settings.nodes },
-    { inputs: inputsOf(read.recording), untilMs },
+    {
+      mission,
+      minutes,
+      chaos,
+      hidden,
+      seed,
+      level: settings.level,
+      nodes: settings.nodes,
+      before: Number.isInteger(before) ? before : undefined,
+    },
+    { inputs: inputsOf(recording), untilMs },
   )
 }

@@ -9,16 +9,20 @@ import { watchEarned } from '../../shared/analysis/earned.ts'
 import { foldScore, newScore, publicScoreOf } from '../../shared/analysis/score.ts'
 import { watchTrials } from '../../shared/analysis/trials.ts'
 import { nodeIds } from '../../shared/sim/create.ts'
-import { drawBetween } from '../../shared/sim/engine/random.ts'
 import type { FactOf } from '../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
-import type { Level, NodeId } from '../../shared/sim/model/types.ts'
+import type { Level, PlayedBy, Settings } from '../../shared/sim/model/types.ts'
 import type { QualityTold, Score } from '../../shared/analysis/public-figures.ts'
 import { texts } from '../texts/solo.ts'
 import { localGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
 import type { PlayedSoFar } from '../link/room/local-link.ts'
 import { missionSteps } from '../../shared/chaos/mission-plan.ts'
+import type { DiaryEntry } from '../../shared/reveal/diaries.ts'
+import type { Hidden, Undealt } from './hidden-idea.ts'
+import type { PlanStep } from '../../shared/sim/model/plan.ts'
+import { hiddenOf } from './hidden-idea.ts'
+import { watchDiaries } from '../../shared/reveal/diaries.ts'
 
 /** Practice alone: any mission, against bots, of whom one may hold a wrong idea. */
 
@@ -30,16 +34,17 @@ export interface SoloChoice {
   seed: number
   chaos: boolean
   hidden: boolean
+  /** What the try before earned on the same network. */
+  before?: number | undefined
+  /** A round of a class once more: the student's seat, and the settings and faults that it had. */
+  again?: { seat: number; settings: Settings; steps: readonly PlanStep[] }
 }
-/** A peer's wrong idea, by the name of the misconception. */
-export interface Hidden {
-  node: NodeId
-  belief: string
-}
-
 export interface Solo extends Readonly<LocalGame> {
   readonly choice: SoloChoice
   readonly hidden: Hidden | null
+  /** What the peers have noted so far; nothing where no idea is hidden. */
+  readonly diaries: readonly DiaryEntry[]
+  readonly seat: number
   readonly over: ReadonlySignal<boolean>
   score(): Score
   readonly breaches: readonly FactOf<'breached'>[]
@@ -48,41 +53,44 @@ export interface Solo extends Readonly<LocalGame> {
   recording(): Recording
 }
 
-/** The page's own node. */
-const SEAT = 0
-/** With fewer ideas to choose from than this, those that a whole cluster would share count too. */
-const IDEAS_LEAST = 2
-
-/** The wrong ideas that a single peer of this mission may hold. */
-export function ideasOf(mission: Scenario): string[] {
-  const all = Object.keys(mission.misconceptions),
-    own = all.filter(id => mission.misconceptions[id]?.heldBy === 'one')
-  return own.length < IDEAS_LEAST ? all : own
+/** The round that a choice stands for, with bots at all seats but the page's. */
+export function undealtOf({ mission, level, nodes, seed, minutes, chaos, again }: SoloChoice): Undealt {
+  const durationMs = simulatedMs(mission, level, minutes),
+    playedBy = nodeIds(nodes).map((_, seat): PlayedBy => (seat === (again?.seat ?? 0) ? 'student' : 'bot'))
+  return {
+    scenario: mission,
+    seed,
+    settings:
+      again === undefined
+        ? settingsFor(mission, seed, nodes, durationMs, level, playedBy)
+        : { ...again.settings, playedBy },
+    steps: again?.steps ?? (chaos ? missionSteps(mission, seed, durationMs) : []),
+  }
 }
 
-/** Who believes what: drawn from the seed, never the page's own node. */
-export function hiddenOf(mission: Scenario, seed: number, nodes: number): Hidden | null {
-  const ideas = ideasOf(mission),
-    belief = ideas[drawBetween(seed, 'hidden idea', 0, 0, 0, Math.max(0, ideas.length - 1))]
-  const node = nodeIds(nodes)[drawBetween(seed, 'hidden holder', 0, 0, 1, nodes - 1)]
-  return belief === undefined || node === undefined ? null : { node, belief }
+/** Seeds that are tried for a round in which a wrong idea shows. */
+const SEEDS_TRIED = 20
+
+/** The choice itself, or that of the next seed in which a wrong idea shows twice; null where none does. */
+export function dealt(choice: SoloChoice): SoloChoice | null {
+  if (!choice.hidden) return choice
+  return (
+    Array.from({ length: SEEDS_TRIED }, (_, more) => ({ ...choice, seed: choice.seed + more })).find(
+      one => hiddenOf(undealtOf(one)) !== null,
+    ) ?? null
+  )
 }
 
 /** Begins a round in this page, or takes up one that was `played` so far. */
 export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
-  const { mission, level, nodes, seed } = choice,
-    ids = nodeIds(nodes),
-    durationMs = simulatedMs(mission, level, choice.minutes)
-  const hidden = choice.hidden ? hiddenOf(mission, seed, nodes) : null
-  const settings = settingsFor(
-    mission,
-    seed,
-    nodes,
-    durationMs,
-    level,
-    ids.map((_, seat) => (seat === SEAT ? ('student' as const) : ('bot' as const))),
-    hidden === null ? {} : { [String(ids.indexOf(hidden.node))]: hidden.belief },
-  )
+  const { mission, seed } = choice,
+    ids = nodeIds(choice.nodes),
+    seat = choice.again?.seat ?? 0,
+    round = undealtOf(choice),
+    hidden = choice.hidden ? hiddenOf(round) : null,
+    settings =
+      hidden === null ? round.settings : { ...round.settings, beliefs: { [ids.indexOf(hidden.node)]: hidden.belief } },
+    diaries = watchDiaries(mission, seat)
   const watch = watchQuality(mission, () => own.link.sim),
     score = newScore(ids),
     earned = watchEarned(mission, { seed, settings }),
@@ -91,17 +99,16 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
     over = signal(false)
   const own = localGame(
     {
-      scenario: mission,
-      seed,
+      ...round,
       settings,
-      steps: choice.chaos ? missionSteps(mission, seed, durationMs) : [],
-      seat: SEAT,
+      seat,
       name: texts.you,
       cluster: texts.cluster,
       ...(played === undefined ? {} : { played }),
     },
     fact => {
       watch.take(fact)
+      if (hidden !== null) diaries.take(fact, own.link.sim)
       foldScore(score, fact, mission)
       earned.take(fact)
       trials.take(fact)
@@ -113,10 +120,12 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
     ...own,
     choice,
     hidden,
+    diaries: diaries.entries,
+    seat,
     over,
     breaches,
     score: () => publicScoreOf(score, earned.result(own.link.sim.world.nowMs), trials.isSafetyTried()),
-    quality: () => toldAt(watch, SEAT),
+    quality: () => toldAt(watch, seat),
     recording: () => recordInputs(mission, seed, settings, own.link.inputs, texts.cluster),
   }
 }

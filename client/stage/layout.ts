@@ -1,4 +1,4 @@
-import type { Spot, StageCut, StageScene } from './scene.ts'
+import type { Spot, StageCut, StageNode, StageScene } from './scene.ts'
 
 /** How far to the side of a student's own node the labels of others keep. */
 const ASIDE = 140
@@ -18,7 +18,7 @@ const ringPx = 10,
  * All lengths in CSS pixels.
  */
 export function layoutNodes(
-  scene: Pick<StageScene, 'viewport' | 'nodes' | 'bare'>,
+  scene: Pick<StageScene, 'viewport' | 'bare'> & { nodes: readonly Pick<StageNode, 'id' | 'own'>[] },
   width: number,
   height: number,
 ): Record<string, Spot> {

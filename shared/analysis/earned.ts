@@ -104,3 +104,30 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
     },
   }
 }
+
+/** The course of a round is told at so many even steps, of which the last is its end. */
+export const COURSE_STEPS = 60
+
+/** Watches how the total grows over a round that ends at `endMs`. `result` is asked at the end. */
+export function watchCourse(
+  mission: Scenario,
+  round: RoundStart,
+  endMs: SimMs,
+): { take(fact: Fact): void; result(): Earned & { course: number[] } } {
+  const earned = watchEarned(mission, round),
+    course: number[] = []
+  const nextMs = (): SimMs => Math.round(((course.length + 1) * endMs) / COURSE_STEPS)
+  const noteBefore = (atMs: SimMs): void => {
+    while (course.length < COURSE_STEPS && nextMs() < atMs) course.push(earned.result(nextMs()).total)
+  }
+  return {
+    take(fact) {
+      noteBefore(fact.atMs)
+      earned.take(fact)
+    },
+    result() {
+      noteBefore(Infinity)
+      return { ...earned.result(endMs), course }
+    },
+  }
+}

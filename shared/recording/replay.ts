@@ -106,6 +106,12 @@ export function versionOf(header: Header): Replayed['version'] {
   return recorded.simulation === here.simulation && recorded.mission === here.mission ? 'same' : 'other'
 }
 
+/** The recording in a text, if it can be played on as it went; null for a damaged one, or one of another version. */
+export function playableIn(text: string): Recording | null {
+  const read = readRecording(text)
+  return read.ok && read.damage === null && versionOf(read.recording.header) === 'same' ? read.recording : null
+}
+
 /**
  * Whether the digests of the recording vouch for every fact, to the last: whichever version made it, this is what
  * happened.

@@ -1,6 +1,6 @@
-import { missionOf, readRecording, replay, versionOf } from '../recording/replay.ts'
+import { missionOf, playableIn, replay } from '../recording/replay.ts'
 import { runThrough } from '../recording/run-steps.ts'
-import { watchEarned } from '../analysis/earned.ts'
+import { watchCourse } from '../analysis/earned.ts'
 import type { Earned } from '../analysis/earned.ts'
 import { luckOf } from '../fork/futures.ts'
 import { broughtTo, originOf, runFork } from '../fork/run.ts'
@@ -30,7 +30,11 @@ export interface Par extends Range {
   rounds: number
   /** What each seat earns in those rounds. */
   seats: readonly Range[]
+  /** The median at each step of the round, as `watchCourse` tells them. */
+  course: readonly number[]
 }
+
+type ParRound = Earned & { course?: readonly number[] }
 
 /** Where bots begin. To play well is also to put numbers right with which nobody can, such as R = W = 1. */
 function startOfPar(origin: Origin): Origin {
@@ -41,13 +45,13 @@ function startOfPar(origin: Origin): Origin {
 }
 
 /** What round `n` earned, from 1. `origin`: the beginning of the round. */
-export function parRounds(origin: Origin): (n: number) => Earned {
+export function parRounds(origin: Origin): (n: number) => ParRound {
   const { nodes, seed } = origin.header,
     led = leadersAtFaults(origin.scenario, origin.facts ?? []),
     near = { ...startOfPar(origin), facts: null },
     plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, belief: null })) }
   return n => {
-    const earned = watchEarned(origin.scenario, origin.header),
+    const earned = watchCourse(origin.scenario, origin.header, origin.endMs),
       leaders = watchLeaders(origin.scenario)
     runFork(near, plan, {
       luck: luckOf(seed, n),
@@ -58,14 +62,14 @@ export function parRounds(origin: Origin): (n: number) => Earned {
       },
       aim: fault => withSwapped(fault, led.get(fault.id), leaders.now()[0]),
     })
-    return earned.result(origin.endMs)
+    return earned.result()
   }
 }
 
 /** Plays all rounds of a par: each `next()` plays one. */
 export function* parSteps(origin: Origin): Generator<void, Par | null, void> {
   const round = parRounds(origin),
-    earned: Earned[] = []
+    earned: ParRound[] = []
   for (let n = 1; n <= PAR_ROUNDS; n++) {
     earned.push(round(n))
     yield
@@ -81,13 +85,14 @@ function rangeOf(results: readonly number[]): Range {
 }
 
 /** Par of these rounds; null for none. */
-export function parOf(rounds: readonly Earned[]): Par | null {
+export function parOf(rounds: readonly ParRound[]): Par | null {
   const seats = rounds[0]?.seats
   return seats === undefined
     ? null
     : {
         ...rangeOf(rounds.map(({ total }) => total)),
         rounds: rounds.length,
+        course: (rounds[0]?.course ?? []).map((_, step) => rangeOf(rounds.map(one => one.course?.[step] ?? 0)).total),
         seats: seats.map((_, seat) => rangeOf(rounds.map(one => one.seats[seat] ?? 0))),
       }
 }
@@ -97,8 +102,8 @@ export function parOf(rounds: readonly Earned[]): Par | null {
  * another version, or damaged.
  */
 export function parOfText(text: string): Par | null {
-  const read = readRecording(text)
-  if (!read.ok || read.damage !== null || versionOf(read.recording.header) !== 'same') return null
-  const { header } = read.recording
-  return runThrough(parSteps(originOf(missionOf(header), replay(read.recording), 0)))
+  const recording = playableIn(text)
+  if (recording === null) return null
+  const { header } = recording
+  return runThrough(parSteps(originOf(missionOf(header), replay(recording), 0)))
 }

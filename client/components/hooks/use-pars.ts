@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Par } from '../../../shared/report/par.ts'
 import type { ParAsked, ParTold } from '../../workers/par-worker.ts'
+import { recordingText } from '../../link/api/recording-text.ts'
 
 /** Par of each recording of a round, by its id, as they come: reckoned beside the page, one after the other. */
 export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
@@ -17,10 +18,7 @@ export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
         worker.terminate()
         return
       }
-      const text = await fetch(`/api/recordings/${encodeURIComponent(id)}`, { signal: mine.signal }).then(
-        answer => (answer.ok ? answer.text() : null),
-        () => null,
-      )
+      const text = await recordingText(id, mine.signal)
       if (mine.signal.aborted) return
       if (text === null) void next()
       else worker.postMessage({ id, text } satisfies ParAsked)

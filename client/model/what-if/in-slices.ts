@@ -1,14 +1,15 @@
 /** Longest time in ms that a page stands still for long work. */
 const SLICE_MS = 15
 
-/** Runs a generator to its end, in slices between which the page lives. */
+/** Runs a generator to its end, in slices of `sliceMs` between which the page lives. */
 export async function inSlices<Y, R>(
   steps: Generator<Y, R, void>,
   signal: AbortSignal,
   progress: (step: Y) => void,
+  sliceMs = SLICE_MS,
 ): Promise<R> {
   for (;;) {
-    const untilMs = performance.now() + SLICE_MS
+    const untilMs = performance.now() + sliceMs
     for (;;) {
       const step = steps.next()
       if (step.done === true) return step.value

@@ -13,11 +13,13 @@ export const ASLEEP_AFTER_MS = 2_000
 const GUESSES = ['nothing', 'clock', 'peers'] as const
 type Guess = (typeof GUESSES)[number]
 const keptGuess = (): Guess | undefined => GUESSES.find(one => one === keptInTab('guess'))
-const LETTERS = 'XYZ'
+export const GUESS_LETTERS = 'XYZ'
 
-/** Answers the question of a pause, if it is shown and a key is one of its letters. */
+/** Answers the question of a pause or a bet, if one is shown and a key is one of its letters. */
 export function pressGuess(key: string): void {
-  document.querySelectorAll<HTMLElement>('.asleep .key')[LETTERS.split('').indexOf(key.toUpperCase())]?.click()
+  document
+    .querySelectorAll<HTMLElement>('.asleep .key, .bet .key')
+    [GUESS_LETTERS.split('').indexOf(key.toUpperCase())]?.click()
 }
 
 /**
@@ -67,7 +69,7 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
         {GUESSES.map((one, at) => (
           <KeyButton
             key={one}
-            number={LETTERS.charAt(at)}
+            number={GUESS_LETTERS.charAt(at)}
             label={say.answers[one]}
             consequence={one === guess ? texts.yourAnswer : null}
             state={guess === undefined ? 'hot' : one === guess ? 'pressed' : 'rest'}

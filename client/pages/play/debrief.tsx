@@ -1,3 +1,4 @@
+import { useEffect, useState } from 'preact/hooks'
 import { missionNow } from '../../localized/missions.ts'
 import { OWN_SEAT } from '../../link/api/recording-info.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
@@ -16,10 +17,12 @@ import { LostBanner, Top } from './round/top.tsx'
 import { isAsked } from '../../model/cluster/has-clients.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
 import { AgainstPar } from './against-par.tsx'
+import type { SoloChoice } from '../../solo/solo-game.ts'
+import { revealParts } from './reveal/load.ts'
 
 const questionsShown = 3
 
-/** After the round: the way to the replay of the own cluster, and what to talk about. */
+/** After the round: the reveal. Below it the way to the replay of the own cluster, and what to talk about. */
 export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const mission = missionNow(lobby.scenario) ?? undefined,
     place = game.place.value,
@@ -27,85 +30,111 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const quality = game.student.quality.value,
     seat = game.student.seat.value,
     score = game.student.score.value,
-    par = usePars(recording === null ? [] : [recording.id]).get(recording?.id ?? '') ?? null
+    parts = revealParts(),
+    isAsking = game.student.question.value !== null
+  const [rematch, setRematch] = useState<SoloChoice | null>(null),
+    [isShown, setShown] = useState(false),
+    isRevealed = parts !== null && seat?.round === lobby.round && !isAsking,
+    // Par takes a core for seconds: the picture comes first.
+    par = usePars(recording === null || (isRevealed && !isShown) ? [] : [recording.id]).get(recording?.id ?? '') ?? null
+  useEffect(() => setRematch(null), [isAsking])
+  if (isRevealed && rematch !== null) return <parts.Rematch choice={rematch} onBack={() => setRematch(null)} />
   return (
     <div class="play">
       <Top game={game}>
         <b>{mission?.title}</b>
         <span>{texts.round(lobby.round)}</span>
+        {place !== null && <span class="wide-only">{texts.youWere(place.node, place.cluster)}</span>}
       </Top>
-      <main class="debrief">
-        <section>
-          <h1>{texts.debriefTitle}</h1>
-          <p class="debrief-lead">{texts.debriefLead}</p>
-          {place !== null && (
-            <div class="debrief-you">
-              <NodeGlyph letter={place.node} own sizePx={96} />
-              <b>{texts.youWere(place.node, place.cluster)}</b>
-            </div>
-          )}
-          {score !== null && (
-            <>
-              <p>
-                <Scores
-                  par={par}
-                  score={score}
-                  asked={mission === undefined || isAsked(mission, lobby.clusterSize)}
-                  over
-                />
-              </p>
-              <AgainstPar score={score} par={par} />
-            </>
-          )}
-          {recording === null ? (
-            <p class="quiet" role="status">
-              {texts.notYet}
-            </p>
-          ) : (
-            <p class="debrief-ways">
-              <a class="button button-primary" href={`/replay/${recording.id}`} target="_blank" rel="noopener">
-                <span>{texts.watch}</span>
-                <Icon name="right" />
-              </a>
-              <a href={`/report/${recording.id}${OWN_SEAT}`} target="_blank" rel="noopener">
-                {texts.report}
-              </a>
-            </p>
-          )}
-          {quality !== null && seat !== null && (
-            <Decisions told={quality} scenario={seat.scenario} level={seat.level} selfAt={() => seat.self} />
-          )}
-          {lobby.round > 1 && (
-            <div class="debrief-earlier">
-              <OwnRounds game={game} before={lobby.round} />
-            </div>
-          )}
-        </section>
-        {game.student.question.value !== null ? (
-          <section class="debrief-asked">
-            <QuestionAfter game={game} />
-          </section>
-        ) : (
-          <section>
-            <h2>{texts.questions}</h2>
-            {mission && (
-              <Explained label={texts.questions}>
-                <ol class="debrief-questions">
-                  {mission.lesson.questions.slice(0, questionsShown).map(question => (
-                    <li>
-                      <Glossed text={question.ask} glossary={mission.lesson.glossary} />
-                    </li>
-                  ))}
-                </ol>
-              </Explained>
-            )}
-            {mission !== undefined && game.student.figures.value !== null && (
-              <MissionFigures scenario={mission} values={game.student.figures.value} over />
-            )}
-          </section>
+      <main class="after-round">
+        {isRevealed && (
+          <parts.ClassReveal
+            id={recording?.id ?? null}
+            seat={seat}
+            par={par}
+            figures={game.student.figures.value}
+            onShown={() => setShown(true)}
+            onAgain={setRematch}
+          />
         )}
+        <div class="debrief">
+          <section>
+            <h1>{texts.debriefTitle}</h1>
+            <p class="debrief-lead">{texts.debriefLead}</p>
+            {place !== null && (
+              <div class="debrief-you">
+                <NodeGlyph letter={place.node} own sizePx={96} />
+                <b>{texts.youWere(place.node, place.cluster)}</b>
+              </div>
+            )}
+            {score !== null && (
+              <>
+                <p>
+                  <Scores
+                    par={par}
+                    score={score}
+                    asked={mission === undefined || isAsked(mission, lobby.clusterSize)}
+                    over
+                  />
+                </p>
+                <AgainstPar score={score} par={par} />
+              </>
+            )}
+            {recording === null ? (
+              <p class="quiet" role="status">
+                {texts.notYet}
+              </p>
+            ) : (
+              <p class="debrief-ways">
+                <a class="button button-primary" href={`/replay/${recording.id}`} target="_blank" rel="noopener">
+                  <span>{texts.watch}</span>
+                  <Icon name="right" />
+                </a>
+                <a href={`/report/${recording.id}${OWN_SEAT}`} target="_blank" rel="noopener">
+                  {texts.report}
+                </a>
+              </p>
+            )}
+            {quality !== null && seat !== null && (
+              <Decisions
+                told={isRevealed ? { ...quality, missed: [] } : quality}
+                scenario={seat.scenario}
+                level={seat.level}
+                selfAt={() => seat.self}
+              />
+            )}
+            {lobby.round > 1 && (
+              <div class="debrief-earlier">
+                <OwnRounds game={game} before={lobby.round} />
+              </div>
+            )}
+          </section>
+          {isAsking ? (
+            <section class="debrief-asked">
+              <QuestionAfter game={game} />
+            </section>
+          ) : (
+            <section>
+              <h2>{texts.questions}</h2>
+              {mission && (
+                <Explained label={texts.questions}>
+                  <ol class="debrief-questions">
+                    {mission.lesson.questions.slice(0, questionsShown).map(question => (
+                      <li>
+                        <Glossed text={question.ask} glossary={mission.lesson.glossary} />
+                      </li>
+                    ))}
+                  </ol>
+                </Explained>
+              )}
+              {mission !== undefined && game.student.figures.value !== null && (
+                <MissionFigures scenario={mission} values={game.student.figures.value} over />
+              )}
+            </section>
+          )}
+        </div>
+        <Mates game={game} note={texts.seatKept} rest={texts.nextRound} />
       </main>
-      <Mates game={game} note={texts.seatKept} rest={texts.nextRound} />
       <LostBanner game={game} />
       <Meanings />
     </div>

@@ -12,6 +12,7 @@ import { Over } from './own-rounds.tsx'
 import { Round } from './round/round.tsx'
 import { Alone, Seatless } from './seatless.tsx'
 import { LostBanner, Top } from './round/top.tsx'
+import { revealParts } from './reveal/load.ts'
 
 /** No way back in by itself: why, and what to do. */
 function Refused({ game }: { game: Game }) {
@@ -74,6 +75,12 @@ export function PlayPage({ game }: { game: Game }) {
   if (lobby?.phase === 'briefing') briefed.current = true
   useEffect(() => {
     if (plays && !briefed.current) game.student.say(texts.cameLate, 'info')
+  }, [plays])
+  // After the stage, and not by forty laptops in the same second.
+  useEffect(() => {
+    if (!plays) return
+    const timer = setTimeout(revealParts, 5_000 + Math.random() * 10_000)
+    return () => clearTimeout(timer)
   }, [plays])
   if (game.link.state.value === 'refused') return <Refused game={game} />
   if (lobby === null) return <Waiting game={game} text={texts.connecting} />

@@ -30,7 +30,7 @@ export function App() {
   const openFile = (file: File): void => begin((tell, signal) => loadFile(file, tell, signal))
 
   useEffect(() => {
-    const handed = id === null && location.hash === HANDED_OVER ? handedOver() : null
+    const handed = id === null && location.search.startsWith(HANDED_OVER) ? handedOver() : null
     if (handed === null) openId()
     else begin((tell, signal) => loadText(handed, 'netsplit.jsonl', tell, signal))
     return () => running.current?.abort()

@@ -1,62 +1,59 @@
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
 import { worstFirst } from '../../../shared/analysis/worst-first.ts'
 import { encodeRecording } from '../../../shared/recording/format.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
-import { Button, Segmented } from '../../components/controls.tsx'
+import { Button } from '../../components/controls.tsx'
 import { breachSentence } from '../../localized/fact-words.ts'
 import { HANDED_OVER, handOver } from '../../link/storage/hand-over.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { isAsked } from '../../model/cluster/has-clients.ts'
-import { ideasOf } from '../../solo/solo-game.ts'
-import type { Hidden, Solo } from '../../solo/solo-game.ts'
+import type { Solo, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 import { Decisions } from '../play/decisions.tsx'
 import { Scores } from '../play/round/scores.tsx'
 import { AgainstPar } from '../play/against-par.tsx'
 import { parSteps } from '../../../shared/report/par.ts'
 import { originOf } from '../../../shared/fork/run.ts'
-import { replay } from '../../../shared/recording/replay.ts'
-import { inSlices } from '../../model/what-if/in-slices.ts'
+import { replaySteps } from '../../../shared/recording/replay.ts'
 import type { Par } from '../../../shared/report/par.ts'
 import type { Recording } from '../../../shared/recording/format.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { FogLifts, StillFog, useReveal } from '../play/reveal/fog-lifts.tsx'
+import { Hunt } from './hunt.tsx'
+import { MissionFigures } from '../play/round/policy.tsx'
+import { Notice } from '../../components/slips.tsx'
+import { useSteps } from '../../components/hooks/use-steps.ts'
 
 /** A server that is there answers sooner, in ms. */
 const answerWithinMs = 4_000
 
 /** Par of a round, reckoned in the page itself: a worker's script would have to come from the server. */
-function usePar(mission: Scenario, recording: Recording): Par | null {
-  const [par, setPar] = useState<Par | null>(null)
-  useEffect(() => {
-    const mine = new AbortController(),
-      origin = originOf(mission, replay(recording), 0)
-    inSlices(parSteps(origin), mine.signal, () => undefined).then(setPar, (error: unknown) => {
-      if (!mine.signal.aborted) console.error(error)
-    })
-    return () => mine.abort()
-  }, [mission, recording])
-  return par
+function* parOfRound(mission: Scenario, recording: Recording): Generator<unknown, Par | null, void> {
+  return yield* parSteps(originOf(mission, yield* replaySteps(recording), 0))
+}
+
+export interface AfterProps {
+  solo: Solo
+  onAgain: (choice: SoloChoice) => void
+  /** Buttons that lead away from this round. */
+  ways: ComponentChildren
 }
 
 /** After the round: who believed what, what broke, and where to look. */
-export function After({
-  solo,
-  onAgain,
-  onChoose,
-}: {
-  solo: Solo
-  onAgain: (fresh: boolean) => void
-  onChoose: () => void
-}) {
+export function After({ solo, onAgain, ways }: AfterProps) {
   const { mission, nodes } = solo.choice,
     { hidden } = solo
   const recording = useMemo(() => solo.recording(), [solo]),
     text = useMemo(() => encodeRecording(recording), [recording])
   const quality = useMemo(() => solo.quality(), [solo]),
     seat = solo.game.student.seat.value
-  const par = usePar(mission, recording)
+  const reveal = useReveal(mission, recording, solo.seat),
+    figures = solo.game.student.figures.value,
+    par = useSteps(() => (reveal === null ? null : parOfRound(mission, recording)), [reveal]),
+    [isGuessed, setGuessed] = useState(false)
   const [said, setSaid] = useState<string | null>(null)
-  const watch = async (): Promise<void> => {
+  const watch = async (hash: string): Promise<void> => {
     if (!handOver(text)) return setSaid(texts.tooLarge)
     // A tab of its own, which takes along what was handed over: this one keeps the result. It is opened before anything
     // is waited for, or the browser takes it for one that nobody asked for.
@@ -74,7 +71,7 @@ export function After({
       tab?.close()
       return setSaid(texts.noNetwork)
     }
-    const address = `/replay${HANDED_OVER}`
+    const address = `/replay${HANDED_OVER}${hash}`
     if (tab === null) location.assign(address)
     else tab.location.replace(address)
   }
@@ -82,7 +79,7 @@ export function After({
   const broke = worstFirst(solo.breaches),
     claims = [...new Set(broke.map(({ claim }) => claim))]
   return (
-    <div class="solo">
+    <div class="play solo-over">
       <header class="topbar">
         <a class="solo-home" href="/">
           <Wordmark sizePx={28} />
@@ -91,100 +88,66 @@ export function After({
           <h1>{texts.over}</h1>
           <b>{mission.title}</b>
         </div>
-        <div class="topbar-right">
-          <Scores score={solo.score()} asked={isAsked(mission, nodes)} par={par} over />
-        </div>
+        <div class="topbar-right">{ways}</div>
       </header>
-      <main class="solo-after">
-        {hidden !== null && <Hunt solo={solo} hidden={hidden} />}
-        <section>
-          <h2>{texts.broke}</h2>
-          {claims.length === 0 && <p>{solo.score().safety === null ? texts.untried : texts.nothingBroke}</p>}
-          <ul class="solo-broke">
-            {claims.map(claim => {
-              const all = broke.filter(one => one.claim === claim),
-                one = all[0]
-              return one === undefined ? null : (
-                <li key={claim}>
-                  <b>{mission.claims[claim]?.words}</b> <span class="quiet">{texts.times(all.length)}</span>
-                  <p>{breachSentence(one, mission)}</p>
-                  <p class="quiet">{mission.claims[claim]?.prevention}</p>
-                </li>
-              )
-            })}
-          </ul>
-          <AgainstPar score={solo.score()} par={par} />
-        </section>
-        {quality !== null && seat !== null && (
-          <Decisions told={quality} scenario={mission} level={solo.choice.level} selfAt={() => seat.self} />
+      <main class="after-round">
+        {hidden !== null && !isGuessed ? (
+          <Hunt solo={solo} hidden={hidden} onDone={() => setGuessed(true)} />
+        ) : reveal === null ? (
+          <StillFog />
+        ) : (
+          <>
+            <FogLifts
+              scenario={mission}
+              recording={recording}
+              reveal={reveal}
+              par={par}
+              figures={figures}
+              before={solo.choice.before}
+              onAgain={() => onAgain({ ...solo.choice, before: reveal.earned.total })}
+              onReplay={hash => {
+                void watch(hash)
+              }}
+            />
+            <div class="solo-after">
+              <section>
+                <h2>{texts.broke}</h2>
+                {claims.length === 0 && <p>{solo.score().safety === null ? texts.untried : texts.nothingBroke}</p>}
+                <ul class="solo-broke">
+                  {claims.map(claim => {
+                    const all = broke.filter(one => one.claim === claim),
+                      one = all[0]
+                    return one === undefined ? null : (
+                      <li key={claim}>
+                        <b>{mission.claims[claim]?.words}</b> <span class="quiet">{texts.times(all.length)}</span>
+                        <p>{breachSentence(one, mission)}</p>
+                        <p class="quiet">{mission.claims[claim]?.prevention}</p>
+                      </li>
+                    )
+                  })}
+                </ul>
+                <AgainstPar score={solo.score()} par={par} />
+              </section>
+              <section class="solo-next">
+                <Scores score={solo.score()} asked={isAsked(mission, nodes)} par={par} over />
+                {quality !== null && seat !== null && (
+                  <Decisions
+                    told={{ ...quality, missed: [] }}
+                    scenario={mission}
+                    level={solo.choice.level}
+                    selfAt={() => seat.self}
+                  />
+                )}
+                {figures !== null && <MissionFigures scenario={mission} values={figures} over />}
+                <Button icon="save" onClick={save}>
+                  {texts.save}
+                </Button>
+              </section>
+            </div>
+          </>
         )}
-        <section class="solo-next">
-          <Button
-            kind="primary"
-            icon="play"
-            onClick={() => {
-              void watch()
-            }}
-          >
-            {texts.watch}
-          </Button>
-          <p class="quiet" role="status">
-            {said ?? texts.watchNote}
-          </p>
-          <div class="solo-go">
-            <Button icon="again" onClick={() => onAgain(false)}>
-              {texts.again}
-            </Button>
-            <Button onClick={() => onAgain(true)}>{texts.other}</Button>
-            <Button onClick={onChoose}>{texts.choices}</Button>
-            <Button icon="save" onClick={save}>
-              {texts.save}
-            </Button>
-          </div>
-        </section>
       </main>
+      {said !== null && <Notice kind="error">{said}</Notice>}
     </div>
-  )
-}
-
-/** Who, and what? Answered once; then the truth is told. */
-function Hunt({ solo, hidden }: { solo: Solo; hidden: Hidden }) {
-  const { mission } = solo.choice,
-    peers = solo.link.lobby.value.clusters[0]?.seats.filter(({ here }) => !here).map(({ node }) => node) ?? []
-  const [node, setNode] = useState(''),
-    [belief, setBelief] = useState(''),
-    [done, setDone] = useState(false)
-  const idea = (id: string): string => mission.misconceptions[id]?.idea ?? id
-  if (done) {
-    const verdict = node !== hidden.node ? texts.wrong : belief === hidden.belief ? texts.right : texts.rightPeer
-    return (
-      <section class="solo-hunt" role="status">
-        <h2>{verdict(hidden.node)}</h2>
-        <blockquote>{idea(hidden.belief)}</blockquote>
-      </section>
-    )
-  }
-  return (
-    <section class="solo-hunt">
-      <h2>{texts.whoTitle}</h2>
-      <Segmented
-        label={texts.whoTitle}
-        value={node}
-        onChange={setNode}
-        options={peers.map(value => ({ value, label: value }))}
-      />
-      <fieldset>
-        <legend>{texts.whatTitle}</legend>
-        {ideasOf(mission).map(id => (
-          <label key={id}>
-            <input type="radio" name="idea" value={id} checked={belief === id} onChange={() => setBelief(id)} />
-            <span>{idea(id)}</span>
-          </label>
-        ))}
-      </fieldset>
-      <Button kind="primary" refusal={node === '' || belief === '' ? texts.choose : null} onClick={() => setDone(true)}>
-        {texts.name}
-      </Button>
-    </section>
   )
 }

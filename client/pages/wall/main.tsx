@@ -1,5 +1,6 @@
 import '../../style/index.css'
 import './wall.css'
+import './after-round.css'
 import { takeWallKey, wallLink } from '../../link/room/wall-link.ts'
 import { texts } from '../../texts/wall.ts'
 import { Wall, WallNotice } from './wall.tsx'

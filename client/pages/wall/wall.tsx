@@ -12,7 +12,8 @@ import { Island, Ticket } from './island.tsx'
 import { WallLobby } from './lobby.tsx'
 import { Sea } from './sea.tsx'
 import { lengthText } from '../../../shared/i18n/format.ts'
-import { usePars } from '../../components/hooks/use-pars.ts'
+import { AfterRound } from './after-round.tsx'
+import type { Par } from '../../../shared/report/par.ts'
 
 /** One sentence on an empty wall, with what to do. */
 export function WallNotice({ title, note = null }: { title: string; note?: string | null }) {
@@ -54,6 +55,12 @@ export function Wall({ link }: { link: WallLink }) {
         <WallLobby view={view} />
       ) : view.phase === 'briefing' ? (
         <Briefing view={view} />
+      ) : view.phase === 'debrief' ? (
+        <AfterRound
+          key={view.round}
+          view={view}
+          clusters={(pars, next) => <Islands view={view} link={link} pars={pars} next={next} />}
+        />
       ) : (
         <Islands view={view} link={link} />
       )}
@@ -158,9 +165,18 @@ function useElapsed(view: WallView, link: WallLink): number {
 }
 
 /** Live and afterwards: an island of light for each cluster in the fog. */
-function Islands({ view, link }: { view: WallView; link: WallLink }) {
-  const elapsedMs = useElapsed(view, link),
-    pars = usePars(view.clusters.flatMap(({ recording }) => recording ?? []))
+function Islands({
+  view,
+  link,
+  pars,
+  next,
+}: {
+  view: WallView
+  link: WallLink
+  pars?: ReadonlyMap<string, Par>
+  next?: preact.ComponentChildren
+}) {
+  const elapsedMs = useElapsed(view, link)
   const over = view.phase === 'debrief',
     open = view.live || over,
     mission = scenarios[view.scenario]
@@ -182,7 +198,7 @@ function Islands({ view, link }: { view: WallView; link: WallLink }) {
                   place={place}
                   open={open}
                   over={over}
-                  par={pars.get(cluster.recording ?? '')?.total}
+                  par={pars?.get(cluster.recording ?? '')?.total}
                   mission={mission}
                 />
               )
@@ -213,6 +229,7 @@ function Islands({ view, link }: { view: WallView; link: WallLink }) {
             )}
           </>
         )}
+        {next}
       </footer>
     </main>
   )

@@ -222,11 +222,16 @@ export const texts = {
   earned: 'Earned',
   earnedNote: 'One for each customer served right, less many for each severe mistake.',
   par: 'Par',
+  bet: {
+    title: 'A bet',
+    note: (ago: string): string => `A bet, asked ${ago} ago. It changes nothing. You see the truth after the round.`,
+    placed: (answer: string): string => `Your bet: “${answer}”. You see the truth after the round.`,
+  },
   againstPar: {
     below: (by: number): string => `Your cluster is ${by} below par.`,
     above: (by: number): string => `Your cluster is ${by} above par.`,
     stoodIn: 'Bots stood in for idle or absent students.',
-    level: 'Your cluster is at par.',
+    level: 'Your cluster is near par. Any difference may be luck.',
     what: (total: number, low: number, high: number): string =>
       `Bots that play well earn ${total} with the same faults: ${low} with bad luck, ${high} with good luck.`,
   },

@@ -215,11 +215,16 @@ export const texts: Words<typeof english> = {
   earned: 'Ganado',
   earnedNote: 'Uno por cada cliente bien atendido, menos muchos por cada error grave.',
   par: 'El par',
+  bet: {
+    title: 'Una apuesta',
+    note: ago => `Una apuesta, de hace ${ago}. No cambia nada. Verás la verdad tras la ronda.`,
+    placed: answer => `Tu apuesta: «${answer}». Verás la verdad tras la ronda.`,
+  },
   againstPar: {
     below: by => `Tu grupo está ${by} por debajo del par.`,
     above: by => `Tu grupo está ${by} por encima del par.`,
     stoodIn: 'Unos bots sustituyeron a estudiantes inactivos o ausentes.',
-    level: 'Tu grupo está en el par.',
+    level: 'Tu clúster está cerca del par. La diferencia puede ser suerte.',
     what: (total, low, high) =>
       `Unos bots que juegan bien ganan ${total} con los mismos fallos: ${low} con mala suerte, ${high} con buena.`,
   },

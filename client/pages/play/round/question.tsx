@@ -1,9 +1,10 @@
-import { useLayoutEffect, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { Segmented } from '../../../components/controls.tsx'
 import { Tally } from '../../../components/tally.tsx'
 import { figureOf } from '../../../model/student/digit-key.ts'
 import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
+import { useKeys } from '../../../components/hooks/use-keys.ts'
 
 /** How sure somebody is, in percent, behind three words. */
 const confidences = [50, 75, 95] as const
@@ -96,23 +97,11 @@ export function QuestionSheet({ game }: { game: Game }) {
 
 /** The same after a round, where no other key has a figure. */
 export function QuestionAfter({ game }: { game: Game }) {
-  useLayoutEffect(() => {
-    const down = (event: KeyboardEvent): void => {
-      const figure = figureOf(event)
-      if (
-        figure === null ||
-        event.ctrlKey ||
-        event.altKey ||
-        event.metaKey ||
-        event.repeat ||
-        game.student.question.value?.open !== true
-      )
-        return
-      event.preventDefault()
-      pressAnswer(figure)
-    }
-    addEventListener('keydown', down)
-    return () => removeEventListener('keydown', down)
-  }, [game])
+  useKeys(event => {
+    const figure = figureOf(event)
+    if (figure === null || game.student.question.value?.open !== true) return
+    event.preventDefault()
+    pressAnswer(figure)
+  })
   return <QuestionSheet game={game} />
 }

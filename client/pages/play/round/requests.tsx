@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import type { ClockMs, NodeId } from '../../../../shared/sim/model/types.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
@@ -27,6 +28,7 @@ export function Requests({
   peers,
   asked,
   glossary,
+  children,
 }: {
   game: Game
   desk: Desk
@@ -34,6 +36,8 @@ export function Requests({
   peers: readonly NodeId[]
   asked: boolean
   glossary: Glossary
+  /** What fills a quiet minute. */
+  children: ComponentChildren
 }) {
   const outcomes = game.student.outcomes.value.slice(0, logged),
     { panels = [] } = desk.view
@@ -42,6 +46,7 @@ export function Requests({
       <section class="side side-right" aria-label={texts.youKnow}>
         <h2 class="side-head">{texts.youKnow}</h2>
         <ViewPanels panels={panels} />
+        {children}
       </section>
     )
   return (
@@ -74,6 +79,7 @@ export function Requests({
             {hot && <Keys game={game} choices={choices} hot={() => true} peers={peers} />}
           </RequestTicket>
         ))}
+        {children}
       </div>
       <div class="view-panels">
         <ViewPanels panels={panels} />

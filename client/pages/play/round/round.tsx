@@ -30,6 +30,8 @@ import { LostBanner, Top } from './top.tsx'
 import { isAsked } from '../../../model/cluster/has-clients.ts'
 import { lengthText, secondsText } from '../../../../shared/i18n/format.ts'
 import { Asleep, ASLEEP_AFTER_MS, pressGuess } from '../asleep.tsx'
+import { useKeys } from '../../../components/hooks/use-keys.ts'
+import { BetCard } from '../bet.tsx'
 
 const panelsEveryMs = 250,
   clockEveryMs = 100,
@@ -70,41 +72,22 @@ function OwnClock({ game }: { game: Game }) {
   )
 }
 
-/**
- * Keys that a hand finds without looking: figures act, ? opens the rules. Letters typed into a field are no commands.
- */
-function useKeys(game: Game, desk: Desk, openRules: () => void, on: boolean): void {
-  // At once, not after the next frame: on a slow laptop a key was on the screen before anything listened for it.
-  useLayoutEffect(() => {
-    if (!on) return
-    const down = (event: KeyboardEvent): void => {
-      if (
-        event.ctrlKey ||
-        event.altKey ||
-        event.metaKey ||
-        event.repeat ||
-        document.querySelector('dialog[open]') !== null
-      )
-        return
-      if (event.target instanceof HTMLInputElement && event.target.type !== 'range') return
-      if (event.key === 'Escape') return game.hands.cancel()
-      if (event.key === '?') return openRules()
-      const figure = figureOf(event)
-      if (figure === null) return pressGuess(event.key)
-      // While a question is open the figures answer it: the world stands still.
-      if (game.student.question.value?.open === true) {
-        event.preventDefault()
-        if (game.hands.isSteady(figure)) pressAnswer(figure)
-        return
-      }
-      event.preventDefault()
-      if (game.stoodIn.value) game.playAgain()
-      if (desk.dials.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${figure}"]`)?.focus()
-      else game.hands.pressNumber(desk, figure)
-    }
-    addEventListener('keydown', down)
-    return () => removeEventListener('keydown', down)
-  }, [game, desk, openRules, on])
+/** Keys that a hand finds without looking: figures act, ? opens the rules. */
+function hearKey(event: KeyboardEvent, game: Game, desk: Desk, openRules: () => void): void {
+  if (event.key === 'Escape') return game.hands.cancel()
+  if (event.key === '?') return openRules()
+  const figure = figureOf(event)
+  if (figure === null) return pressGuess(event.key)
+  // While a question is open the figures answer it: the world stands still.
+  if (game.student.question.value?.open === true) {
+    event.preventDefault()
+    if (game.hands.isSteady(figure)) pressAnswer(figure)
+    return
+  }
+  event.preventDefault()
+  if (game.stoodIn.value) game.playAgain()
+  if (desk.dials.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${figure}"]`)?.focus()
+  else game.hands.pressNumber(desk, figure)
 }
 
 /** One thing that is said once, for as long as it takes to read. */
@@ -162,13 +145,15 @@ interface RoundProps {
   seat: Seat
   tools?: ComponentChildren
   coach?: ComponentChildren
+  /** What stands in the place of bets, if anything does. */
+  aside?: () => ComponentChildren
   watched?: true
 }
 
 /**
  * The student's screen: left peers, right customers, in the middle what is believed, below what may be done unasked.
  */
-export function Round({ game, lobby, seat, tools = null, coach = null, watched }: RoundProps) {
+export function Round({ game, lobby, seat, tools = null, coach = null, aside, watched }: RoundProps) {
   useTick(panelsEveryMs)
   const [rulesOpen, setRulesOpen] = useState(false)
   const { student, hands } = game
@@ -189,7 +174,9 @@ export function Round({ game, lobby, seat, tools = null, coach = null, watched }
     glossed = (text: string) => <Glossed text={text} glossary={glossary} />,
     asked = isAsked(seat.scenario, seat.self.peers.length + 1)
   const openRules = useMemo(() => () => setRulesOpen(true), [])
-  useKeys(game, desk, openRules, watched !== true)
+  useKeys(event => {
+    if (watched !== true) hearKey(event, game, desk, openRules)
+  })
 
   const scene = (): StageScene => {
     const clockMs = student.clockMs(),
@@ -273,7 +260,9 @@ export function Round({ game, lobby, seat, tools = null, coach = null, watched }
           peers={seat.self.peers}
           asked={asked}
           glossary={glossary}
-        />
+        >
+          {aside?.() ?? (watched !== true && <BetCard game={game} lobby={lobby} seat={seat} />)}
+        </Requests>
       </div>
       <LostBanner game={game} />
       {rulesOpen && (

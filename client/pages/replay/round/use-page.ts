@@ -38,11 +38,12 @@ export function usePage(round: Round) {
     goTo(one.n)
   }
   // The debrief links to one breach, by its fact: `/replay/ID#breach=412`; any link may name a moment in ms:
-  // `#t=61500`.
+  // `#t=61500`, or `#what-if=61500` for its futures.
   useEffect(() => {
     const asked = /^#breach=(\d{1,9})$/.exec(location.hash)?.[1]
-    const atMs = /^#t=(\d{1,9})$/.exec(location.hash)?.[1]
+    const atMs = /^#(?:t|what-if)=(\d{1,9})$/.exec(location.hash)?.[1]
     if (atMs !== undefined) seek(Number(atMs))
+    if (location.hash.startsWith('#what-if=')) setBelow('whatIf')
     const breach = asked === undefined ? -1 : breaches.findIndex(one => one.n === Number(asked))
     if (breach >= 0) choose(breach)
   }, [round])

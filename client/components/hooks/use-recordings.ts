@@ -1,0 +1,24 @@
+import { useLayoutEffect, useState } from 'preact/hooks'
+import type { Recording } from '../../../shared/recording/format.ts'
+import { playableIn } from '../../../shared/recording/replay.ts'
+import { recordingText } from '../../link/api/recording-text.ts'
+
+/** Finished rounds from the server; null until all are here. What cannot be played as it went is left out. */
+export function useRecordings(ids: readonly string[]): readonly Recording[] | null {
+  const asked = ids.join(),
+    [got, setGot] = useState<{ asked: string; recordings: Recording[] } | null>(null)
+  useLayoutEffect(() => {
+    const mine = new AbortController()
+    const load = async (): Promise<void> => {
+      const recordings: Recording[] = []
+      for (const id of ids) {
+        const recording = playableIn((await recordingText(id, mine.signal)) ?? '')
+        if (recording !== null) recordings.push(recording)
+      }
+      if (!mine.signal.aborted) setGot({ asked, recordings })
+    }
+    void load()
+    return () => mine.abort()
+  }, [asked])
+  return got?.asked === asked ? got.recordings : null
+}

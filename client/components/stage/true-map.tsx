@@ -1,0 +1,143 @@
+import { useId } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
+import type { Spot } from '../../stage/scene.ts'
+import { NodeGlyph } from './glyphs.tsx'
+import type { NodeGlyphProps } from './glyphs.tsx'
+import type { NodeId } from '../../../shared/sim/model/types.ts'
+import type { Tear } from '../../stage/layout.ts'
+import type { TrueMap } from '../../../shared/reveal/truth.ts'
+import { isClosed } from '../../../shared/reveal/truth.ts'
+import { tearsOf } from '../../stage/layout.ts'
+import './true-map.css'
+
+type Point = Pick<Spot, 'x' | 'y'>
+type Spots = Record<NodeId, Spot>
+
+/** The point at a share of what is seen of the way between two nodes. */
+export function between(from: Spot, to: Spot, share: number): Point {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1,
+    part = (from.r + (length - from.r - to.r) * share) / length
+  return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
+}
+
+/** How far the n-th tooth of a tear stands out, in px. */
+const tooth = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
+
+function tornLine([from, to]: Tear['line']): string {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1,
+    x = (to.x - from.x) / length,
+    y = (to.y - from.y) / length,
+    teeth = Math.ceil(length / 16)
+  return `M${Array.from({ length: teeth + 1 }, (_, n) => `${from.x + (x * length * n) / teeth + y * tooth(n)} ${from.y + (y * length * n) / teeth - x * tooth(n)}`).join('L')}`
+}
+
+function tornRing({ x, y, r }: Spot): string {
+  const radius = r * 1.8 + 8,
+    teeth = 2 * Math.round(radius / 5)
+  return `M${Array.from({ length: teeth }, (_, n) => `${x + Math.cos((2 * Math.PI * n) / teeth) * (radius + tooth(n))} ${y + Math.sin((2 * Math.PI * n) / teeth) * (radius + tooth(n))}`).join('L')}z`
+}
+
+/** The tears that one node meets: a ring where it is cut off alone, a line through a partition, else one a link. */
+function tearsAt(map: TrueMap, id: NodeId, spots: Spots, width: number, height: number): string[] {
+  const ids = map.nodes.map(node => node.id),
+    spot = spots[id],
+    isParted = (a: NodeId, b: NodeId): boolean => isClosed(map, a, b) || isClosed(map, b, a),
+    far = ids.filter(one => isParted(id, one)),
+    near = ids.filter(one => !far.includes(one))
+  if (far.length === 0 || spot === undefined) return []
+  if (near.length === 1) return [tornRing(spot)]
+  const whole = near.every(a => far.every(b => isParted(a, b)))
+    ? tearsOf({ sides: [near, far] }, spots, width, height)
+    : []
+  return (whole.length === 1 ? whole : tearsOf({ sides: [[id], far] }, spots, width, height)).map(({ line }) =>
+    tornLine(line),
+  )
+}
+
+/** A node's glyph with its middle and its radius at a spot. */
+export function NodeAt({ spot: { x, y, r }, ...glyph }: NodeGlyphProps & { spot: Spot }) {
+  const sizePx = (r * 102) / 28
+  return (
+    <g transform={`translate(${x - sizePx / 2} ${y - (sizePx * 54) / 102})`}>
+      <NodeGlyph {...glyph} sizePx={sizePx} />
+    </g>
+  )
+}
+
+/**
+ * A cluster as it really was, standing still. With an `own` node only its links are drawn. What is sent into a closed
+ * link ends at a cross. `children` are drawn on top. The page says in words what the picture shows.
+ */
+export function TrueMapPicture({
+  map,
+  spots,
+  width,
+  height,
+  own,
+  marked = [],
+  children,
+}: {
+  map: TrueMap
+  spots: Spots
+  width: number
+  height: number
+  own?: NodeId
+  marked?: readonly NodeId[]
+  children?: ComponentChildren
+}) {
+  const hatch = useId(),
+    ids = map.nodes.map(({ id }) => id),
+    closedAt = (id: NodeId): number => map.closed.filter(link => link.includes(id)).length,
+    torn = own ?? ids.toSorted((a, b) => closedAt(b) - closedAt(a))[0] ?? '',
+    tears = tearsAt(map, torn, spots, width, height).join('')
+  const links = ids.flatMap(from =>
+    ids.map(to => {
+      const a = spots[from],
+        b = spots[to]
+      if (a === undefined || b === undefined || from === to || (own !== undefined && from !== own && to !== own))
+        return null
+      if (!isClosed(map, from, to)) return <line class="true-link" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+      const { x, y } = between(a, b, 0.16)
+      return (
+        <>
+          <line class="true-lost" x1={a.x} y1={a.y} x2={x} y2={y} />
+          <path class="true-cross" d={`M${x - 5} ${y - 5}l10 10m0-10l-10 10`} />
+        </>
+      )
+    }),
+  )
+  return (
+    <svg class="true-map" width={width} height={height} aria-hidden="true">
+      <pattern id={hatch} width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect width="7" height="7" fill="var(--void)" />
+        <rect width="1.5" height="7" fill="var(--fault)" />
+      </pattern>
+      <g class="true-network">
+        {links}
+        <path d={tears} stroke="var(--fault)" stroke-width="16" />
+        <path d={tears} stroke={`url(#${hatch})`} stroke-width="11" />
+      </g>
+      {map.nodes.map(({ id, fill, pennant, tab, state, isBot }) => {
+        const spot = spots[id]
+        return (
+          spot && (
+            <g key={id} class={id === own ? undefined : 'true-peer'}>
+              <NodeAt
+                spot={spot}
+                letter={id}
+                fill={fill}
+                pennant={pennant}
+                tab={tab.length > 4 ? null : tab}
+                state={state}
+                shape={isBot && id !== own ? 'square' : 'circle'}
+                own={id === own}
+                selected={marked.includes(id)}
+              />
+            </g>
+          )
+        )
+      })}
+      {children}
+    </svg>
+  )
+}

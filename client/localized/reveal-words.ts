@@ -1,0 +1,74 @@
+import { texts } from '../texts/reveal.ts'
+import { breachSentence } from './fact-words.ts'
+import type { Moment } from '../../shared/reveal/moments.ts'
+import type { NodeId } from '../../shared/sim/model/types.ts'
+import type { PeerSight, Sight } from '../../shared/reveal/sight.ts'
+import type { Reveal } from '../../shared/reveal/reveal.ts'
+import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import { clockText, secondsText } from '../../shared/i18n/format.ts'
+import { isClosed } from '../../shared/reveal/truth.ts'
+
+/** The sentences of a reveal, in the page's language. */
+
+/** What was believed, and what was. */
+export function headlineOf({ error, peers }: Sight): readonly string[] {
+  const say = texts.headline
+  if (error === null) return [peers.length === 0 ? say.stopped : say.none]
+  switch (error.kind) {
+    case 'mission':
+      return error.headline
+    case 'alone':
+    case 'unheard':
+      return say[error.kind]
+    case 'hidden':
+      return [say.hidden(error.nodes), say.behindCut]
+    case 'dead':
+      return [say.trusted(error.nodes), say.dead(error.nodes)]
+  }
+}
+
+/** When the picture was, and one fact of this round. */
+export function captionOf({ atMs, cut }: Sight, { endMs, post }: Reveal): string {
+  const say = texts.sight
+  return `${atMs === endMs ? say.atEnd : say.at(clockText(atMs, 'm:ss'))} ${cut === null ? say.post(post.sent, post.lost) : say.cut(clockText(cut.sinceMs, 'm:ss'), cut.lost)}`
+}
+
+/** What the node `own` believed of a peer, and what that was. */
+export function peerWords(
+  sight: Sight,
+  own: NodeId,
+  { id, believed, silentMs, held }: PeerSight,
+): [believed: string, was: string] {
+  const say = texts.sight,
+    state = sight.nodes.find(node => node.id === id)?.state ?? 'ok',
+    how = state !== 'ok' ? state : isClosed(sight, id, own) ? 'cutOff' : isClosed(sight, own, id) ? 'deaf' : 'ok'
+  return [
+    silentMs === null
+      ? say.never(id)
+      : say[believed.belief === 'suspected' ? 'suspected' : 'heard'](id, secondsText(silentMs, 'whole')),
+    `${say[how](id)} ${held ?? ''}`.trim(),
+  ]
+}
+
+/** What happened at a moment, and why it counted. */
+export function momentWords(moment: Moment, scenario: Scenario): [what: string, why: string] {
+  const say = texts.moment,
+    broke = (claim: string): string =>
+      `${say.broke(scenario.claims[claim]?.words ?? claim)} ${moment.cost > 0 ? say.cost(moment.cost) : ''}`.trim()
+  switch (moment.kind) {
+    case 'decision':
+      return [
+        moment.review.did,
+        `${moment.review.was} ${moment.broke === null ? texts.verdict[moment.verdict ?? 'good'] : broke(moment.broke)}`,
+      ]
+    case 'passed':
+      return [say.passed(moment.what), say.key(moment.key)]
+    case 'left':
+      return [
+        say.left(moment.command),
+        moment.key !== null ? say.key(moment.key) : moment.hold === null ? say.paused : say.knew(moment.hold),
+      ]
+    case 'breach':
+      return [breachSentence(moment.breach, scenario), broke(moment.breach.claim)]
+  }
+}

@@ -1,0 +1,62 @@
+import { useMemo, useState } from 'preact/hooks'
+import { texts } from '../../texts/play.ts'
+import type { Seat } from '../../model/student/known.ts'
+import { refusalWords } from '../../localized/refusals.ts'
+import type { AskedBet } from '../../model/student/bets.ts'
+import { GUESS_LETTERS } from './asleep.tsx'
+import type { Game } from '../../model/student/game.ts'
+import { Icon } from '../../components/icon.tsx'
+import { KeyButton } from '../../components/controls.tsx'
+import type { LobbyView } from '../../link/room/lobby-view.ts'
+import { STEADY_MS } from '../../model/student/selection.ts'
+import { elapsedAt } from '../../link/room/lobby-view.ts'
+import { secondsText } from '../../../shared/i18n/format.ts'
+import { watchBets } from '../../model/student/bets.ts'
+
+/** A question for a quiet minute. Its keys are letters, since the node's keys keep their numbers. */
+export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; seat: Seat }) {
+  const { student } = game,
+    nowMs = Math.round(elapsedAt(lobby, game.now())),
+    watch = useMemo(() => watchBets(seat.scenario, nowMs), [game, seat.round, seat.self.id]),
+    [placed, setPlaced] = useState<{ on: AskedBet; answer: string } | null>(null)
+  const runs = student.crash.value === null && !student.frozen.value && game.link.state.value === 'live'
+  watch.see(seat.level, runs ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
+  const asked = watch.asked(),
+    shownMs = useMemo(() => game.now(), [asked]),
+    bet = seat.scenario.bets?.[asked?.bet ?? '']
+  if (asked === null || bet === undefined) return null
+  if (placed?.on === asked)
+    return (
+      <p class="bet bet-placed" role="status">
+        <Icon name="lock" sizePx={16} /> {texts.bet.placed(placed.answer)}
+      </p>
+    )
+  const agoMs = Math.max(0, nowMs - asked.askedMs)
+  const place = async (answer: number): Promise<void> => {
+    // The finger was on its way to the question before.
+    if (game.now() - shownMs < STEADY_MS) return
+    setPlaced({ on: asked, answer: bet.answers[answer] ?? '' })
+    const given = await game.link.request('bet', { bet: asked.bet, values: asked.values, answer, agoMs })
+    if (given.ok) return
+    setPlaced(null)
+    student.say(refusalWords(given.reason, null), 'warning')
+  }
+  return (
+    <section class="bet" aria-label={texts.bet.title}>
+      <h3>{bet.question(asked.values)}</h3>
+      <div class="bet-keys">
+        {bet.answers.map((answer, at) => (
+          <KeyButton
+            key={answer}
+            number={GUESS_LETTERS.charAt(at)}
+            label={answer}
+            onPress={() => {
+              void place(at)
+            }}
+          />
+        ))}
+      </div>
+      <p>{texts.bet.note(secondsText(agoMs, 'whole'))}</p>
+    </section>
+  )
+}

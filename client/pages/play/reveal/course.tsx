@@ -1,0 +1,67 @@
+import { faultTitle } from '../../../localized/fact-words.ts'
+import { texts } from '../../../texts/reveal.ts'
+import { COURSE_STEPS } from '../../../../shared/analysis/earned.ts'
+import type { Moment } from '../../../../shared/reveal/moments.ts'
+import type { Par } from '../../../../shared/report/par.ts'
+import type { Reveal } from '../../../../shared/reveal/reveal.ts'
+import { clockText } from '../../../../shared/i18n/format.ts'
+
+/** A difference of so many points fills the line's height at least: a single customer is a small step. */
+const SPAN_LEAST = 6
+
+/** One line of time. Par is straight, the cluster steps away from it, and the numbered moments sit on its way. */
+export function Course({
+  reveal: { earned, endMs, faults },
+  par,
+  moments,
+}: {
+  reveal: Reveal
+  par: Par | null
+  moments: readonly Moment[]
+}) {
+  const over = [0, ...earned.course.map((total, step) => total - (par?.course[step] ?? total))],
+    high = Math.max(SPAN_LEAST / 2, ...over),
+    low = Math.min(-SPAN_LEAST / 2, ...over)
+  const xOf = (ms: number): number => Math.min(100, (100 * ms) / Math.max(1, endMs)),
+    yOf = (points = 0): number => (100 * (high - points)) / (high - low)
+  const tickMs = 60_000 * Math.max(1, Math.ceil(endMs / 360_000))
+  // What lasts for most of a round is its weather, and would cover the events.
+  const events = faults.filter(({ atMs, durationMs }) => (durationMs ?? endMs - atMs) <= 90_000)
+  return (
+    <div class="course" role="img" aria-label={texts.moment.course}>
+      <div class="course-line">
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+          <path class="course-par" d={`M0 ${yOf(0)}H100`} />
+          {par !== null && (
+            <path
+              class="course-own"
+              d={`M0 ${yOf(0)}${over.map((points, step) => `H${(100 * Math.max(0, step - 0.5)) / COURSE_STEPS}V${yOf(points)}`).join('')}H100`}
+            />
+          )}
+        </svg>
+        <small style={{ top: `${yOf(0)}%` }}>{texts.wall.par}</small>
+        {moments.map(({ atMs }, at) => (
+          <b
+            class="moment-number"
+            style={{ left: `${xOf(atMs)}%`, top: `${yOf(over[Math.ceil((xOf(atMs) * COURSE_STEPS) / 100)])}%` }}
+          >
+            {at + 1}
+          </b>
+        ))}
+      </div>
+      <div class="course-axis">
+        {events.map(({ atMs, durationMs, type }) => (
+          <i
+            title={faultTitle(type)}
+            style={{ left: `${xOf(atMs)}%`, right: `${100 - xOf(atMs + (durationMs ?? endMs))}%` }}
+          />
+        ))}
+        {Array.from({ length: Math.floor(endMs / tickMs) + 1 }, (_, n) => (
+          <time class="mono" style={{ left: `${xOf(n * tickMs)}%` }}>
+            {clockText(n * tickMs, 'm:ss')}
+          </time>
+        ))}
+      </div>
+    </div>
+  )
+}

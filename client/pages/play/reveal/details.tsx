@@ -1,0 +1,54 @@
+import { texts } from '../../../texts/reveal.ts'
+import { Icon } from '../../../components/icon.tsx'
+import { MomentList } from './moment-list.tsx'
+import type { Reveal } from '../../../../shared/reveal/reveal.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { clockText } from '../../../../shared/i18n/format.ts'
+import { isDoubtful } from '../../../../shared/reveal/moments.ts'
+
+const DOUBTFUL_SHOWN = 12
+
+/** Below the picture: how each bet came out, and each doubtful decision with its reason. */
+export function Details({
+  reveal: { bets, moments },
+  scenario,
+  onReplay,
+}: {
+  reveal: Reveal
+  scenario: Scenario
+  onReplay: (hash: string) => void
+}) {
+  const doubtful = moments.filter(isDoubtful),
+    say = texts.bets
+  return (
+    <>
+      {bets.length > 0 && (
+        <section class="settled-bets">
+          <h2>{say.title}</h2>
+          <ul>
+            {bets.map(({ askedMs, question, answer, outcome }, at) => (
+              <li key={at}>
+                <Icon name={outcome === null ? 'help' : outcome.isWon ? 'check' : 'cross'} />
+                <span>
+                  <time class="mono">{clockText(askedMs, 'm:ss')}</time> {question}{' '}
+                  <b>
+                    {outcome === null
+                      ? say.open
+                      : `${outcome.isWon ? say.right(answer) : say.wrong(answer, outcome.right)} ${outcome.was}`}
+                  </b>
+                </span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {doubtful.length > 0 && (
+        <section>
+          <h2>{texts.moment.doubtful}</h2>
+          <MomentList moments={doubtful.slice(0, DOUBTFUL_SHOWN)} scenario={scenario} onReplay={onReplay} />
+          {doubtful.length > DOUBTFUL_SHOWN && <p>{texts.moment.more(doubtful.length - DOUBTFUL_SHOWN)}</p>}
+        </section>
+      )}
+    </>
+  )
+}

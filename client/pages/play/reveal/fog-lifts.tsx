@@ -1,0 +1,142 @@
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useKeys } from '../../../components/hooks/use-keys.ts'
+import { replaySteps } from '../../../../shared/recording/replay.ts'
+import { texts } from '../../../texts/reveal.ts'
+import { Course } from './course.tsx'
+import { Details } from './details.tsx'
+import type { FiguresTold } from '../../../../shared/wire/messages.ts'
+import { KeyButton } from '../../../components/controls.tsx'
+import { LiftedMap } from './lifted-map.tsx'
+import { justBefore, MomentList } from './moment-list.tsx'
+import type { Par } from '../../../../shared/report/par.ts'
+import type { Recording } from '../../../../shared/recording/format.ts'
+import { Result } from './result.tsx'
+import type { Reveal } from '../../../../shared/reveal/reveal.ts'
+import { STEADY_MS } from '../../../model/student/selection.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { SimMs } from '../../../../shared/sim/model/types.ts'
+import { chiefMoments } from '../../../../shared/reveal/chief-moments.ts'
+import { clockText } from '../../../../shared/i18n/format.ts'
+import { figureOf } from '../../../model/student/digit-key.ts'
+import { futuresOf } from '../../../../shared/fork/futures.ts'
+import { originOf } from '../../../../shared/fork/run.ts'
+import { revealSteps } from '../../../../shared/reveal/reveal.ts'
+import { useSteps } from '../../../components/hooks/use-steps.ts'
+import { isDoubtful } from '../../../../shared/reveal/moments.ts'
+
+/** So long the fog lifts, in ms. A key ends that and does nothing else: it may have been meant for the round. */
+const LIFTING_MS = 2_400
+/** Nothing can be done on the page before the reveal is there, so its slices may be long. In ms. */
+const REVEAL_SLICE_MS = 250
+const FUTURES = 100
+
+/** In how many futures of a moment some promise breaks, as the replay's "what if" counts them. */
+function* brokenFutures(scenario: Scenario, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
+  const future = futuresOf(originOf(scenario, yield* replaySteps(recording), atMs), { atMs, changes: [] })
+  let broken = 0
+  for (let n = 1; n <= FUTURES; n++) {
+    if (future(n).length > 0) broken++
+    yield
+  }
+  return broken
+}
+
+/** The reveal of a seat; null until it is reckoned. */
+export const useReveal = (scenario: Scenario, recording: Recording | null, seat: number): Reveal | null =>
+  useSteps(
+    () => (recording === null ? null : revealSteps(scenario, recording, seat)),
+    [recording, seat],
+    REVEAL_SLICE_MS,
+  )
+
+/** The room of the picture, while it is reckoned. */
+export const StillFog = () => (
+  <section class="reveal reveal-waiting" role="status">
+    <h2>{texts.lifting}</h2>
+  </section>
+)
+
+interface Props {
+  scenario: Scenario
+  recording: Recording
+  reveal: Reveal
+  par: Par | null
+  figures: FiguresTold['values'] | null
+  /** What the try before earned on the same network. */
+  before?: number | undefined
+  onAgain: () => void
+  /** Opens the replay; `hash` says where. */
+  onReplay: (hash: string) => void
+}
+
+/** The end of a round: the truth around the student's map, three moments, the number, and the ways on. */
+export function FogLifts({ scenario, recording, reveal, par, figures, before, onAgain, onReplay }: Props) {
+  const [isLifting, setLifting] = useState(true),
+    below = useRef<HTMLDivElement>(null),
+    shownMs = useMemo(() => performance.now(), [])
+  useEffect(() => {
+    const timer = setTimeout(() => setLifting(false), LIFTING_MS)
+    return () => clearTimeout(timer)
+  }, [])
+  const moments = useMemo(() => chiefMoments(reveal.moments), [reveal]),
+    say = texts.keys,
+    doubtful = moments.find(isDoubtful),
+    forkMs = justBefore((doubtful ?? moments[0])?.atMs ?? 0),
+    // Par comes first. After good play no future breaks anything.
+    isCounted = par !== null && doubtful !== undefined,
+    broken = useSteps(() => (isCounted ? brokenFutures(scenario, recording, forkMs) : null), [reveal, isCounted]),
+    settled = reveal.bets.flatMap(({ outcome }) => outcome ?? [])
+  const ways = [
+    { label: say.again, note: say.beat(reveal.earned.total), go: onAgain },
+    { label: say.above, note: say.whole, go: () => onReplay('') },
+    {
+      label: say.whatIf(clockText(forkMs, 'm:ss')),
+      note: broken === null ? say.change : say.futures(broken, FUTURES),
+      go: () => onReplay(`#what-if=${forkMs}`),
+    },
+    {
+      label: say.more,
+      note: settled.length === 0 ? null : texts.bets.won(settled.filter(({ isWon }) => isWon).length, settled.length),
+      go: () => {
+        below.current?.focus()
+        below.current?.scrollIntoView()
+      },
+    },
+  ]
+  const press = (at: number): void => {
+    if (performance.now() - shownMs >= STEADY_MS) ways[at]?.go()
+  }
+  useKeys(event => (isLifting ? setLifting(false) : press((figureOf(event) ?? 0) - 1)))
+  return (
+    <>
+      <section class={isLifting ? 'reveal is-lifting' : 'reveal'} aria-label={texts.lifting}>
+        <LiftedMap reveal={reveal} />
+        <div class="reveal-story">
+          <Course reveal={reveal} par={par} moments={moments} />
+          <h3 class="sr-only">{texts.moment.title}</h3>
+          {moments.length === 0 ? (
+            <p>{texts.moment.none}</p>
+          ) : (
+            <MomentList moments={moments} scenario={scenario} onReplay={onReplay} />
+          )}
+          <div class="reveal-ways">
+            {ways.map(({ label, note }, at) => (
+              <KeyButton
+                key={at}
+                number={at + 1}
+                label={label}
+                consequence={note}
+                state={at === 0 ? 'hot' : 'rest'}
+                onPress={() => press(at)}
+              />
+            ))}
+          </div>
+        </div>
+        <Result scenario={scenario} earned={reveal.earned} par={par} before={before} figures={figures} />
+      </section>
+      <div class="reveal-details" ref={below} tabIndex={-1}>
+        <Details reveal={reveal} scenario={scenario} onReplay={onReplay} />
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,78 @@
+import { useEffect, useState } from 'preact/hooks'
+import { texts } from '../../../texts/reveal.ts'
+
+import type { Seat } from '../../../model/student/known.ts'
+import { Playing } from '../../solo/playing.tsx'
+import { Button } from '../../../components/controls.tsx'
+import type { FiguresTold } from '../../../../shared/wire/messages.ts'
+import { FogLifts, StillFog, useReveal } from './fog-lifts.tsx'
+import { NODE_IDS } from '../../../../shared/sim/model/types.ts'
+import type { Par } from '../../../../shared/report/par.ts'
+import type { SoloChoice } from '../../../solo/solo-game.ts'
+import { startSolo } from '../../../solo/solo-game.ts'
+import { useRecordings } from '../../../components/hooks/use-recordings.ts'
+
+/** What a class's page loads while its round runs, so that the fog lifts at once. */
+
+/** The reveal of a seat in a class, from the recording with this id; nothing where that cannot be played here. */
+export function ClassReveal({
+  id,
+  seat: { scenario, self },
+  par,
+  figures,
+  onShown,
+  onAgain,
+}: {
+  id: string | null
+  seat: Seat
+  par: Par | null
+  figures: FiguresTold['values'] | null
+  onShown: () => void
+  onAgain: (choice: SoloChoice) => void
+}) {
+  const recordings = useRecordings(id === null ? [] : [id]),
+    recording = recordings?.[0] ?? null,
+    seat = NODE_IDS.indexOf(self.id),
+    reveal = useReveal(scenario, recording, seat)
+  useEffect(() => {
+    if (reveal !== null) onShown()
+  }, [reveal])
+  if (id !== null && recordings?.length === 0) return null
+  if (recording === null || reveal === null) return <StillFog />
+  const { seed, settings } = recording.header
+  const again = (): void =>
+    onAgain({
+      mission: scenario,
+      seed,
+      level: settings.level,
+      nodes: settings.nodes,
+      minutes: reveal.endMs / 60_000,
+      chaos: true,
+      hidden: false,
+      before: reveal.earned.total,
+      again: { seat, settings: { ...settings, durationMs: Math.max(1_000, reveal.endMs) }, steps: reveal.faults },
+    })
+  return (
+    <FogLifts
+      scenario={scenario}
+      recording={recording}
+      reveal={reveal}
+      par={par}
+      figures={figures}
+      onAgain={again}
+      onReplay={hash => window.open(`/replay/${id}${hash}`, '_blank', 'noopener')}
+    />
+  )
+}
+
+/** The same network once more, with bots. It runs in the class's page, so the class can call the student back. */
+export function Rematch({ choice, onBack }: { choice: SoloChoice; onBack: () => void }) {
+  const [solo, setSolo] = useState(() => startSolo(choice))
+  return (
+    <Playing
+      solo={solo}
+      onAgain={next => setSolo(startSolo(next))}
+      ways={<Button onClick={onBack}>{texts.keys.back}</Button>}
+    />
+  )
+}

@@ -1,0 +1,100 @@
+import { useRef, useState } from 'preact/hooks'
+import { texts } from '../../../texts/reveal.ts'
+import { Button } from '../../../components/controls.tsx'
+import { Icon } from '../../../components/icon.tsx'
+import { NodeAt, TrueMapPicture } from '../../../components/stage/true-map.tsx'
+import type { NodeId } from '../../../../shared/sim/model/types.ts'
+import type { Reveal } from '../../../../shared/reveal/reveal.ts'
+import type { Sight } from '../../../../shared/reveal/sight.ts'
+import { captionOf, headlineOf, peerWords } from '../../../localized/reveal-words.ts'
+import { clockText } from '../../../../shared/i18n/format.ts'
+import { layoutNodes } from '../../../stage/layout.ts'
+import { useSize } from '../../../components/hooks/use-size.ts'
+import type { Spot } from '../../../stage/scene.ts'
+
+/** The stage on which the places of the peers are found: as in a round, on a low screen. In px. */
+const STAGE = { width: 726, height: 399 }
+
+/** Peers stay on the side and in the row where they were; the distances follow the room that there is. */
+function spotsOf({ nodes }: Sight, own: NodeId, width: number, height: number): Record<NodeId, Spot> {
+  const before = layoutNodes(
+      { viewport: 'student', nodes: nodes.map(({ id }) => ({ id, own: id === own })) },
+      STAGE.width,
+      STAGE.height,
+    ),
+    r = Math.min(44, height / (nodes.length > 5 ? 12 : 10.5))
+  return Object.fromEntries(
+    Object.entries(before).map(([id, { x, y }]) => [
+      id,
+      {
+        x: width / 2 + Math.sign(x - STAGE.width / 2) * width * 0.18,
+        y: height / 2 + Math.sign(y - STAGE.height / 2) * (height / 2 - Math.max(36, r * 1.8)),
+        r: id === own ? height / 6 : r,
+      },
+    ]),
+  )
+}
+
+/** The student's map with the truth around it: at their greatest error, or at the end. */
+export function LiftedMap({ reveal }: { reveal: Reveal }) {
+  const { last, worst, node } = reveal,
+    [isEnd, setEnd] = useState(false),
+    sight = isEnd ? last : (worst ?? last),
+    place = useRef<HTMLDivElement>(null),
+    { width, height } = useSize(place),
+    spots = spotsOf(sight, node, width, height),
+    [believed, was] = headlineOf(sight)
+  return (
+    <div class="lifted">
+      <h2>
+        {believed} <em>{was}</em>
+      </h2>
+      <p class="lifted-caption">
+        {captionOf(sight, reveal)}
+        {worst !== null && worst !== last && (
+          <Button kind="quiet" onClick={() => setEnd(!isEnd)}>
+            {isEnd ? texts.sight.showAt(clockText(worst.atMs, 'm:ss')) : texts.sight.showEnd}
+          </Button>
+        )}
+      </p>
+      <div class="lifted-map" ref={place}>
+        <i class="lifted-fog" />
+        <TrueMapPicture map={sight} spots={spots} width={width} height={height} own={node}>
+          <g class="lifted-believed">
+            {sight.peers.map(
+              ({ id, believed: { belief, fill, pennant } }) =>
+                spots[id] && (
+                  <NodeAt
+                    key={id}
+                    spot={spots[id]}
+                    letter={id}
+                    fill={fill}
+                    pennant={pennant}
+                    state={belief === 'alive' ? 'ok' : belief}
+                  />
+                ),
+            )}
+          </g>
+        </TrueMapPicture>
+        <ul>
+          {sight.peers.map(peer => {
+            const { x = 0, y = 0, r = 0 } = spots[peer.id] ?? {},
+              words = peerWords(sight, node, peer)
+            return (
+              <li
+                key={peer.id}
+                class={x < width / 2 ? 'is-left' : 'is-right'}
+                style={{ top: `${y}px`, width: `${Math.max(0, Math.min(x, width - x) - r * 1.5)}px` }}
+              >
+                <span>
+                  <Icon name={peer.believed.belief === 'alive' ? 'check' : 'help'} sizePx={18} /> {words[0]}
+                </span>
+                <p>{peer.differs ? <b>{words[1]}</b> : words[1]}</p>
+              </li>
+            )
+          })}
+        </ul>
+      </div>
+    </div>
+  )
+}

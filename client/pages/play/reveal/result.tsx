@@ -1,0 +1,40 @@
+import { texts } from '../../../texts/reveal.ts'
+import type { Earned } from '../../../../shared/analysis/earned.ts'
+import type { FiguresTold } from '../../../../shared/wire/messages.ts'
+import type { Par } from '../../../../shared/report/par.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { meets } from '../../../../shared/analysis/figures.ts'
+
+/** The number beside par, what it is made of, and the try before. `figures`: the mission's, where they were told. */
+export function Result({
+  scenario,
+  earned: { total, right, wrong, wrongCosts, forfeited },
+  par,
+  before,
+  figures,
+}: {
+  scenario: Scenario
+  earned: Earned
+  par: Par | null
+  before: number | undefined
+  figures: FiguresTold['values'] | null
+}) {
+  const say = texts.number,
+    paid = scenario.figures[scenario.pay.figure ?? ''],
+    missed = Object.entries(scenario.figures).flatMap(([id, figure]) =>
+      meets(figure, figures?.[id] ?? null) === false ? [figure.title] : [],
+    )
+  return (
+    <div class="result">
+      <p class="result-par" aria-live="polite">
+        <b>{par === null ? say.reckoning : say.par(par.total)}</b> {before !== undefined && <b>{say.before(before)}</b>}
+      </p>
+      <strong class={String(total).length > 3 ? 'is-long' : undefined}>{total}</strong>
+      <p>
+        {paid === undefined ? say.served(right) : say.figure(paid.title, right)}{' '}
+        {wrong > 0 && say.wrong(wrong, wrongCosts)} {forfeited > 0 && say.forfeited(forfeited)} {say.parIs}{' '}
+        {missed.length > 0 && <b>{say.missed(missed)}</b>}
+      </p>
+    </div>
+  )
+}

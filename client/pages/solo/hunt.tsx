@@ -1,0 +1,101 @@
+import { useState } from 'preact/hooks'
+import { texts } from '../../texts/solo.ts'
+import { Button, Segmented } from '../../components/controls.tsx'
+import { CLUES_LEAST, ideasOf } from '../../solo/hidden-idea.ts'
+import type { DiaryEntry } from '../../../shared/reveal/diaries.ts'
+import type { Hidden } from '../../solo/hidden-idea.ts'
+import type { Solo } from '../../solo/solo-game.ts'
+import { clockText } from '../../../shared/i18n/format.ts'
+
+const LATEST_SHOWN = 3
+
+function Diaries({ entries }: { entries: readonly DiaryEntry[] }) {
+  return (
+    <ul class="diaries">
+      {entries.map(({ atMs, node, text }, at) => (
+        <li key={at}>
+          <time class="mono">{clockText(atMs, 'm:ss')}</time> <b>{node}:</b> {text}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** In the round: what the peers noted last, newest first. */
+export function LatestDiaries({ entries }: { entries: readonly DiaryEntry[] }) {
+  return (
+    <section class="bet">
+      <h3>{texts.diaries.title}</h3>
+      {entries.length === 0 && <p>{texts.diaries.empty}</p>}
+      <Diaries entries={entries.slice(-LATEST_SHOWN).toReversed()} />
+    </section>
+  )
+}
+
+/** After the round, before the fog lifts: the question, beside all that the peers noted. */
+export function Hunt(props: HuntProps) {
+  return (
+    <div class="solo-after">
+      <Guess {...props} />
+      <section>
+        <h2>{texts.diaries.title}</h2>
+        <Diaries entries={props.solo.diaries} />
+      </section>
+    </div>
+  )
+}
+
+interface HuntProps {
+  solo: Solo
+  hidden: Hidden
+  onDone: () => void
+}
+
+/** Who, and what? Answered once; then the truth is told. */
+function Guess({ solo, hidden, onDone }: HuntProps) {
+  const { mission } = solo.choice,
+    peers = solo.link.lobby.value.clusters[0]?.seats.filter(({ here }) => !here).map(({ node }) => node) ?? []
+  const [node, setNode] = useState(''),
+    [belief, setBelief] = useState(''),
+    [done, setDone] = useState(false)
+  const idea = (id: string): string => mission.misconceptions[id]?.idea ?? id
+  if (done) {
+    const clues = solo.diaries.filter(({ isClue }) => isClue).slice(0, CLUES_LEAST)
+    const verdict = node !== hidden.node ? texts.wrong : belief === hidden.belief ? texts.right : texts.rightPeer
+    return (
+      <section class="solo-hunt" role="status">
+        <h2>{verdict(hidden.node)}</h2>
+        <blockquote>{idea(hidden.belief)}</blockquote>
+        {clues.length > 0 && <h3>{texts.diaries.clues}</h3>}
+        <Diaries entries={clues} />
+        {clues.length < CLUES_LEAST && <p>{texts.diaries.tooFew}</p>}
+        <Button kind="primary" onClick={onDone}>
+          {texts.diaries.lift}
+        </Button>
+      </section>
+    )
+  }
+  return (
+    <section class="solo-hunt">
+      <h2>{texts.whoTitle}</h2>
+      <Segmented
+        label={texts.whoTitle}
+        value={node}
+        onChange={setNode}
+        options={peers.map(value => ({ value, label: value }))}
+      />
+      <fieldset>
+        <legend>{texts.whatTitle}</legend>
+        {ideasOf(mission).map(id => (
+          <label key={id}>
+            <input type="radio" name="idea" value={id} checked={belief === id} onChange={() => setBelief(id)} />
+            <span>{idea(id)}</span>
+          </label>
+        ))}
+      </fieldset>
+      <Button kind="primary" refusal={node === '' || belief === '' ? texts.choose : null} onClick={() => setDone(true)}>
+        {texts.name}
+      </Button>
+    </section>
+  )
+}

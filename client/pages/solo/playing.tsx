@@ -1,0 +1,58 @@
+import { useEffect } from 'preact/hooks'
+import { texts } from '../../texts/solo.ts'
+import { Round } from '../play/round/round.tsx'
+import { After } from './after.tsx'
+import type { AfterProps } from './after.tsx'
+import { Button } from '../../components/controls.tsx'
+import { LatestDiaries } from './hunt.tsx'
+import { keepRound } from '../../solo/kept-round.ts'
+import './solo.css'
+
+/** The round itself, and what comes after. */
+export function Playing({ solo, onAgain, ways }: AfterProps) {
+  const { game, link } = solo,
+    lobby = link.lobby.value,
+    seat = game.student.seat.value
+  useEffect(() => () => game.close(), [game])
+  // Nobody plays in a tab that is not seen, and no bot takes over here. The browser may drop such a tab.
+  useEffect(() => {
+    const leave = (): void => {
+      if (!link.lobby.peek().paused && !solo.over.peek()) link.pause(true)
+      // A class's page comes back to its class.
+      if (solo.choice.again === undefined) keepRound(solo)
+    }
+    const listening = new AbortController()
+    document.addEventListener('visibilitychange', () => document.hidden && leave(), listening)
+    addEventListener('pagehide', leave, listening)
+    return () => listening.abort()
+  }, [solo])
+  if (solo.over.value) return <After solo={solo} onAgain={onAgain} ways={ways} />
+  if (seat === null) return null
+  return (
+    <Round
+      game={game}
+      lobby={lobby}
+      seat={seat}
+      aside={() => (solo.hidden === null ? null : <LatestDiaries entries={solo.diaries} />)}
+      tools={
+        <>
+          <Button
+            kind={lobby.paused ? 'light' : 'quiet'}
+            icon={lobby.paused ? 'play' : 'pause'}
+            onClick={() => link.pause(!lobby.paused)}
+          >
+            {lobby.paused ? texts.goOn : texts.pause}
+          </Button>
+          <Button kind="quiet" icon="cross" onClick={() => link.end()}>
+            {solo.hidden === null ? texts.end : texts.knowIt}
+          </Button>
+          {lobby.paused && (
+            <span class="stopped" role="status">
+              {texts.stopped}
+            </span>
+          )}
+        </>
+      }
+    />
+  )
+}

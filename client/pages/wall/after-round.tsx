@@ -1,0 +1,78 @@
+import { useState } from 'preact/hooks'
+import type { ComponentChildren, JSX } from 'preact'
+import { texts } from '../../texts/reveal.ts'
+import { useKeys } from '../../components/hooks/use-keys.ts'
+import { scenarios } from '../../localized/all-missions.ts'
+import { Mark } from '../../components/stage/brand.tsx'
+import { HighlightPicture, highlightWords } from './highlight.tsx'
+import { Icon } from '../../components/icon.tsx'
+import type { Par } from '../../../shared/report/par.ts'
+import { ParAxis } from './par-axis.tsx'
+import type { WallView } from '../../../shared/wire/messages.ts'
+import { clockText } from '../../../shared/i18n/format.ts'
+import { highlightSteps } from '../../../shared/reveal/highlight.ts'
+import { usePars } from '../../components/hooks/use-pars.ts'
+import { useRecordings } from '../../components/hooks/use-recordings.ts'
+import { useSteps } from '../../components/hooks/use-steps.ts'
+
+/** What the key says at each step: first the question, then its answer, then each cluster by its name. */
+const NEXT = ['toAnswer', 'toClusters', 'toMoment'] as const
+/** A presenter's remote sends the keys for pages. */
+const STEPS: { readonly [key: string]: number } = { ' ': 1, ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }
+
+/** The wall after a round. `clusters` draws the last step, which is the only one where no recording can be played. */
+export function AfterRound({
+  view,
+  clusters,
+}: {
+  view: WallView
+  clusters: (pars: ReadonlyMap<string, Par>, next: ComponentChildren) => JSX.Element
+}) {
+  const ids = view.clusters.flatMap(({ recording }) => recording ?? []),
+    mission = scenarios[view.scenario],
+    recordings = useRecordings(ids),
+    highlight = useSteps(
+      () => (mission === undefined || recordings === null ? null : highlightSteps(mission, recordings)),
+      [recordings],
+    ),
+    pars = usePars(ids),
+    [step, setStep] = useState(0)
+  const go = (by: number): void => setStep(at => (at + by + NEXT.length) % NEXT.length)
+  useKeys(event => {
+    const by = STEPS[event.key]
+    // A button that has the focus takes the space bar by itself.
+    if (by === undefined || (event.key === ' ' && event.target instanceof HTMLButtonElement)) return
+    event.preventDefault()
+    go(by)
+  })
+  const name = NEXT[step] ?? 'toAnswer',
+    next = (
+      <button type="button" class="wall-next" onClick={() => go(1)}>
+        {texts.wall[name]} <small>{texts.wall.space}</small>
+      </button>
+    )
+  if (mission === undefined || recordings?.length === 0) return clusters(pars, null)
+  if (name === 'toMoment') return clusters(pars, next)
+  const words = highlight === null ? null : highlightWords(highlight, mission)
+  const results = view.clusters.flatMap(({ recording, score }) => {
+    const par = pars.get(recording ?? '')
+    return par === undefined || score === null ? [] : [{ earned: score.earned, par }]
+  })
+  return (
+    <main class="wall wall-reveal">
+      <header class="wall-head">
+        <Mark sizePx={42} />
+        <h1>{words?.title ?? texts.lifting}</h1>
+        {highlight !== null && <span>{texts.wall.at(clockText(highlight.map.atMs, 'm:ss'))}</span>}
+      </header>
+      {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}
+      {/* All at once: the order in which they come would tell which is which. */}
+      <ParAxis count={ids.length} results={results.length < (recordings?.length ?? Infinity) ? [] : results} />
+      <footer class="wall-foot">
+        <Icon name={name === 'toAnswer' ? 'help' : 'eye'} sizePx={34} />
+        <b role="status">{name === 'toAnswer' ? words?.question : words?.answer}</b>
+        {next}
+      </footer>
+    </main>
+  )
+}

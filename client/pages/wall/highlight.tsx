@@ -1,0 +1,119 @@
+import { useRef } from 'preact/hooks'
+import { texts } from '../../texts/reveal.ts'
+import { breachSentence } from '../../localized/fact-words.ts'
+import type { Highlight } from '../../../shared/reveal/highlight.ts'
+import { between, TrueMapPicture } from '../../components/stage/true-map.tsx'
+import type { NodeId } from '../../../shared/sim/model/types.ts'
+import { PacketGlyph } from '../../components/stage/glyphs.tsx'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { TrueMap } from '../../../shared/reveal/truth.ts'
+import { clockText, secondsText } from '../../../shared/i18n/format.ts'
+import { headlineOf } from '../../localized/reveal-words.ts'
+import { isClosed } from '../../../shared/reveal/truth.ts'
+import { useSize } from '../../components/hooks/use-size.ts'
+import type { Spot } from '../../stage/scene.ts'
+
+/** What the wall says of its moment. */
+export function highlightWords(
+  highlight: Highlight,
+  mission: Scenario,
+): { title: string; question: string; answer: string } {
+  const say = texts.wall
+  switch (highlight.why) {
+    case 'breach': {
+      const { breach } = highlight
+      return {
+        title: say.broke(mission.claims[breach.claim]?.words ?? breach.claim),
+        question: say.askBreach,
+        answer: breachSentence(breach, mission),
+      }
+    }
+    case 'leaderless': {
+      const { fromMs, forMs, unserved, sent } = highlight
+      return {
+        title: say.leaderless(secondsText(forMs, 'whole')),
+        question: say.askLeaderless,
+        answer: say.waited(clockText(fromMs, 'm:ss'), unserved, sent),
+      }
+    }
+    case 'blind':
+      return { title: say.blind, question: say.askBlind(highlight.node), answer: headlineOf(highlight.sight).join(' ') }
+  }
+}
+
+/** Two rows, in which nodes that reach each other stand together: a partition is then one tear. */
+function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Spot> {
+  const ids = map.nodes.map(({ id }) => id),
+    r = Math.min(height / 7.2, width / ids.length / 3),
+    sideOf = (id: NodeId): number => ids.findIndex(other => !isClosed(map, id, other) && !isClosed(map, other, id))
+  return Object.fromEntries(
+    ids
+      .toSorted((a, b) => sideOf(a) - sideOf(b))
+      .map((id, at) => {
+        const across = (at + 0.5) / ids.length,
+          bow = r * 4 * (across - 0.5) ** 2
+        // The rows are bowed, so that no link runs through a third node.
+        return [id, { x: width * across, y: at % 2 === 0 ? r * 1.8 + bow * 2 : height - r * 2.3 - bow / 2, r }]
+      }),
+  )
+}
+
+/** The moment, drawn large: what each node was, the tears, and the messages that led to it. */
+export function HighlightPicture({ highlight, mission }: { highlight: Highlight; mission: Scenario }) {
+  const place = useRef<HTMLDivElement>(null),
+    { width, height } = useSize(place),
+    { map } = highlight,
+    spots = spotsOf(map, width, height),
+    marked = highlight.why === 'breach' ? highlight.marked : highlight.why === 'blind' ? [highlight.node] : []
+  return (
+    <div class="highlight" ref={place}>
+      <TrueMapPicture map={map} spots={spots} width={width} height={height} marked={marked}>
+        {highlight.why === 'breach' &&
+          highlight.arrows.map(({ from, to, body, atMs }) => {
+            const a = spots[from],
+              b = spots[to],
+              spec = mission.messages[body.kind]
+            if (a === undefined || b === undefined || spec === undefined) return null
+            const tail = between(a, b, 0.04),
+              tip = between(a, b, 0.94),
+              { x, y } = between(a, b, 0.4)
+            return (
+              <g class="highlight-arrow">
+                <line x1={tail.x} y1={tail.y} x2={tip.x} y2={tip.y} />
+                <path
+                  d="M6 0l-20-9v18z"
+                  transform={`translate(${tip.x} ${tip.y}) rotate(${(Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI})`}
+                />
+                <g transform={`translate(${x - 30} ${y - 30})`}>
+                  <PacketGlyph
+                    family={spec.family}
+                    letter={spec.letter}
+                    hollow={spec.hollow?.(body) ?? false}
+                    sizePx={40}
+                  />
+                </g>
+                <text x={x} y={y - 30}>
+                  {spec.name} {clockText(atMs, 'm:ss')}
+                </text>
+              </g>
+            )
+          })}
+      </TrueMapPicture>
+      {map.nodes.map(({ id, words, state }) => {
+        const { x = 0, y = 0, r = 0 } = spots[id] ?? {}
+        return (
+          <b key={id} style={{ left: `${x}px`, top: `${y + r * 1.62}px` }}>
+            {state === 'ok' ? (
+              <>
+                <span class="sr-only">{id}: </span>
+                {words}
+              </>
+            ) : (
+              texts.sight[state](id)
+            )}
+          </b>
+        )
+      })}
+    </div>
+  )
+}

@@ -1,0 +1,52 @@
+import { texts } from '../../texts/reveal.ts'
+import type { Par } from '../../../shared/report/par.ts'
+
+/** Clusters that are nearer than so many percent of the axis stand above each other. */
+const APART_PERCENT = 4
+
+/** All clusters on one axis against their par, without names or ranks. Dots cover what luck alone does to good bots. */
+export function ParAxis({ count, results }: { count: number; results: readonly { earned: number; par: Par }[] }) {
+  const over = results.map(({ earned, par }) => earned - par.total).toSorted((a, b) => a - b),
+    meanOf = (edge: 'low' | 'high'): number =>
+      results.reduce((sum, { par }) => sum + (par[edge] - par.total) / results.length, 0),
+    luck = { low: meanOf('low'), high: meanOf('high') },
+    unit = Math.max(1, luck.high - luck.low)
+  // One wrong answer may cost more than a round earns: far from par the axis shrinks.
+  const scaled = (points: number): number => Math.asinh(points / unit),
+    least = scaled(Math.min(-unit, ...over)),
+    most = scaled(Math.max(unit, ...over)),
+    xOf = (points: number): number => 4 + (92 * (scaled(points) - least)) / (most - least)
+  const columns: number[][] = []
+  for (const points of over) {
+    const last = columns.at(-1)
+    if (last !== undefined && xOf(points) - xOf(last[0] ?? 0) < APART_PERCENT) last.push(points)
+    else columns.push([points])
+  }
+  const signed = (points: number): string => (points > 0 ? `+${points}` : String(points))
+  return (
+    <section class="par-axis">
+      <h2>
+        {texts.wall.against(count)} <span>{texts.wall.luck}</span>
+      </h2>
+      <div role="img" aria-label={`${texts.wall.against(count)}: ${over.map(signed).join(', ')}`}>
+        <i class="par-luck" style={{ left: `${xOf(luck.low)}%`, right: `${100 - xOf(luck.high)}%` }} />
+        <span class="par-column par-line" style={{ left: `${xOf(0)}%` }}>
+          <b>{texts.wall.par}</b>
+        </span>
+        {columns.map(([points = 0, ...more]) => (
+          <span class="par-column" style={{ left: `${xOf(points)}%` }}>
+            {[points, ...more].map(() => (
+              <svg class="par-cluster" viewBox="-24 -24 48 48">
+                <circle r="24" fill="var(--stage)" />
+                {[0, 1, 2, 3, 4].map(n => (
+                  <circle cy="-15" r="6.5" transform={`rotate(${n * 72})`} />
+                ))}
+              </svg>
+            ))}
+            {Math.abs(xOf(points) - xOf(0)) >= APART_PERCENT && <b>{signed(points)}</b>}
+          </span>
+        ))}
+      </div>
+    </section>
+  )
+}

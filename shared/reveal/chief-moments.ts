@@ -1,0 +1,39 @@
+import type { Moment } from './moments.ts'
+
+/** So many moments stand on the line of time. */
+const CHIEF_COUNT = 3
+
+/** What cost points comes first, the student's own before the cluster's; then slips and gambles; then good play. */
+function weightOf(moment: Moment): number {
+  switch (moment.kind) {
+    case 'decision':
+      if (moment.broke !== null) return 1_000 + moment.cost
+      return moment.review.weight + { good: 0, unknowable: 5, luck: 100, mistake: 120 }[moment.verdict ?? 'good']
+    case 'breach':
+      return moment.cost > 0 ? 500 : 50
+    case 'left':
+      return moment.key === null ? 8 : 200
+    case 'passed':
+      return 80
+  }
+}
+
+/** Moments of one sort teach the same. */
+const sortOf = (moment: Moment): string =>
+  `${moment.kind === 'decision' ? moment.action : moment.kind === 'breach' ? moment.breach.claim : moment.key} ${moment.verdict}`
+
+/** The three moments that counted most, in the order of time. One that is like a chosen one, or near it, counts less. */
+export function chiefMoments(moments: readonly Moment[]): Moment[] {
+  const chosen: Moment[] = []
+  const worth = (moment: Moment): number =>
+    chosen.reduce(
+      (weight, one) =>
+        weight / (sortOf(one) === sortOf(moment) ? 12 : 1) / (Math.abs(one.atMs - moment.atMs) < 15_000 ? 2 : 1),
+      weightOf(moment),
+    )
+  while (chosen.length < Math.min(CHIEF_COUNT, moments.length))
+    chosen.push(
+      moments.filter(one => !chosen.includes(one)).reduce((best, one) => (worth(one) > worth(best) ? one : best)),
+    )
+  return chosen.toSorted((a, b) => a.atMs - b.atMs)
+}

@@ -1,0 +1,123 @@
+import type { Played } from '../analysis/worst-first.ts'
+import { endOf } from '../recording/format.ts'
+import type { Fact, FactKind, FactOf } from '../sim/model/facts.ts'
+import type { NodeId, Shape, SimMs } from '../sim/model/types.ts'
+import type { Recording } from '../recording/format.ts'
+import type { Scenario } from '../sim/model/scenario.ts'
+import type { Sight } from './sight.ts'
+import type { Simulation } from '../sim/simulation.ts'
+import type { TrueMap } from './truth.ts'
+import { assert, fail } from '../sim/model/assert.ts'
+import { mapOf } from './truth.ts'
+import { playAgain } from './play-again.ts'
+import { watchLeaderless } from '../chaos/leaderless.ts'
+import { watchSight } from './sight.ts'
+import { worthShowing } from '../analysis/worst-first.ts'
+
+/** The one moment of a round that a whole class looks at. It names no cluster and no student. */
+
+/** A message that belongs to the moment. */
+export interface Arrow {
+  from: NodeId
+  to: NodeId
+  body: Shape['message']
+  atMs: SimMs
+}
+const ARROWS_MAX = 6
+
+export type Highlight = { map: TrueMap } &
+  /** `marked`: the nodes of its witness. */
+  (
+    | { why: 'breach'; breach: FactOf<'breached'>; arrows: readonly Arrow[]; marked: readonly NodeId[] }
+    | { why: 'leaderless'; fromMs: SimMs; forMs: number; sent: number; unserved: number }
+    /** Nothing broke, and nobody leads: the node whose picture was furthest from the truth. */
+    | { why: 'blind'; node: NodeId; sight: Sight }
+  )
+
+function* mapAt(scenario: Scenario, recording: Recording, atMs: SimMs): Generator<void, TrueMap, void> {
+  const maps: TrueMap[] = []
+  const look = (sim: Simulation): void => {
+    if (sim.world.nowMs === atMs) maps.push(mapOf(scenario, sim))
+  }
+  yield* playAgain(scenario, recording, [{ alsoAtMs: [atMs], look }])
+  return maps[0] ?? fail(`the round has no moment ${atMs}`)
+}
+
+function* factsOf(scenario: Scenario, recording: Recording): Generator<void, Fact[], void> {
+  const facts: Fact[] = []
+  yield* playAgain(scenario, recording, [{ take: fact => facts.push(fact) }])
+  return facts
+}
+
+/** The messages of a witness, and those that its decisions answered: the last one between any two nodes. */
+function arrowsOf(witness: readonly Fact[], facts: readonly Fact[]): Arrow[] {
+  const ids = new Set(witness.flatMap(fact => ('message' in fact ? [fact.message] : [])))
+  const arrows = facts.flatMap(fact =>
+    fact.kind === 'sent' && ids.has(fact.message)
+      ? [{ from: fact.node, to: fact.to, body: fact.body, atMs: fact.atMs }]
+      : [],
+  )
+  return [...new Map(arrows.map(one => [[one.from, one.to].toSorted().join(), one])).values()].slice(-ARROWS_MAX)
+}
+
+function* blindest(scenario: Scenario, recording: Recording): Generator<void, Highlight | null, void> {
+  const watches = recording.header.nodes.map((node, seat) => ({
+    node,
+    ...watchSight(scenario, seat, endOf(recording)),
+  }))
+  yield* playAgain(scenario, recording, watches)
+  const [first] = watches
+    .map(({ node, result }) => ({ node, sight: result().worst ?? result().last }))
+    .toSorted((a, b) => (b.sight.error?.weight ?? 0) - (a.sight.error?.weight ?? 0))
+  return first === undefined ? null : { why: 'blind', map: first.sight, ...first }
+}
+
+/**
+ * Finds it in the recordings of all clusters: the worst breach, else the longest time without a leader, else the
+ * greatest error of a node of the first cluster. Null for no recordings.
+ */
+export function* highlightSteps(
+  scenario: Scenario,
+  recordings: readonly Recording[],
+): Generator<void, Highlight | null, void> {
+  const played: Played[] = []
+  for (const [cluster, recording] of recordings.entries()) {
+    const facts = yield* factsOf(scenario, recording),
+      leaderless = watchLeaderless(scenario)
+    for (const fact of facts) leaderless.take(fact)
+    played.push({
+      cluster,
+      breaches: facts.filter(fact => fact.kind === 'breached'),
+      leaderless: leaderless.longest(endOf(recording)),
+      overPar: null,
+    })
+  }
+  const worth = worthShowing(played),
+    recording = recordings[worth?.cluster ?? 0]
+  if (recording === undefined) return null
+  if (worth === null || worth.why === 'par') return yield* blindest(scenario, recording)
+  const facts = yield* factsOf(scenario, recording)
+  if (worth.why === 'leaderless') {
+    const { atMs: fromMs, forMs } = worth,
+      count = (kind: FactKind): number =>
+        facts.filter(fact => fact.kind === kind && fact.atMs >= fromMs && fact.atMs < fromMs + forMs).length
+    return {
+      why: 'leaderless',
+      fromMs,
+      forMs,
+      sent: count('sent'),
+      unserved: count('expired') + count('unreached'),
+      map: yield* mapAt(scenario, recording, fromMs + Math.floor(forMs / 2)),
+    }
+  }
+  const breach = facts[worth.n]
+  assert(breach?.kind === 'breached', 'facts are numbered by their place')
+  const witness = breach.because.flatMap(n => facts[n] ?? [])
+  return {
+    why: 'breach',
+    breach,
+    arrows: arrowsOf(witness, facts),
+    marked: witness.flatMap(({ node }) => node ?? []),
+    map: yield* mapAt(scenario, recording, breach.atMs),
+  }
+}

@@ -1,0 +1,51 @@
+import { registry as faults } from '../faults/index.ts'
+import { start } from '../sim/simulation.ts'
+import { endOf, inputsOf } from '../recording/format.ts'
+import type { Fact } from '../sim/model/facts.ts'
+import type { Recording } from '../recording/format.ts'
+import type { Scenario } from '../sim/model/scenario.ts'
+import type { SimMs } from '../sim/model/types.ts'
+import type { Simulation } from '../sim/simulation.ts'
+
+/** So many times a round is looked at, once a second at most. */
+const LOOKS = 300
+
+/** Somebody who watches a round: of each fact as it happens, and of the world at rest now and then. */
+export interface Onlooker {
+  take?(fact: Fact, sim: Simulation): void
+  look?(sim: Simulation): void
+  /** Times at which the world must be looked at too. */
+  alsoAtMs?: readonly SimMs[]
+}
+
+/**
+ * Plays a recording of this version for some onlookers, from 0 to its end, at which they look last. Each `next()` plays
+ * until the next look. Returns the world at the end.
+ */
+export function* playAgain(
+  scenario: Scenario,
+  recording: Recording,
+  onlookers: readonly Onlooker[],
+): Generator<void, Simulation, void> {
+  const { seed, settings } = recording.header,
+    endMs = endOf(recording),
+    inputs = inputsOf(recording),
+    apartMs = Math.max(1_000, Math.ceil(endMs / LOOKS))
+  const times = new Set([
+    ...Array.from({ length: Math.ceil(endMs / apartMs) }, (_, n) => n * apartMs),
+    ...onlookers.flatMap(({ alsoAtMs = [] }) => alsoAtMs.filter(ms => ms >= 0 && ms < endMs)),
+    endMs,
+  ])
+  const sink = (fact: Fact): void => {
+    for (const one of onlookers) one.take?.(fact, sim)
+  }
+  const sim: Simulation = start({ scenario, faults, sink }, seed, settings)
+  let next = 0
+  for (const atMs of [...times].toSorted((a, b) => a - b)) {
+    for (let input = inputs[next]; input !== undefined && input.atMs <= atMs; input = inputs[++next]) sim.submit(input)
+    sim.runUntil(atMs)
+    for (const one of onlookers) one.look?.(sim)
+    yield
+  }
+  return sim
+}

@@ -1,0 +1,74 @@
+import { endOf, inputsOf } from '../recording/format.ts'
+import type { Earned } from '../analysis/earned.ts'
+import type { Fact } from '../sim/model/facts.ts'
+import type { FaultParams } from '../sim/model/fault.ts'
+import type { Moment } from './moments.ts'
+import type { NodeId, SimMs } from '../sim/model/types.ts'
+import type { PlannedFault } from '../sim/model/plan.ts'
+import type { Recording } from '../recording/format.ts'
+import type { Scenario } from '../sim/model/scenario.ts'
+import type { SettledBet } from './settled-bets.ts'
+import type { Sight } from './sight.ts'
+import { fail } from '../sim/model/assert.ts'
+import { playAgain } from './play-again.ts'
+import { watchCourse } from '../analysis/earned.ts'
+import { watchMoments } from './moments.ts'
+import { watchSettled } from './settled-bets.ts'
+import { watchSight } from './sight.ts'
+
+/** What one student is shown when the fog lifts. Its sentences are in the language of the mission that made it. */
+export interface Reveal {
+  node: NodeId
+  endMs: SimMs
+  last: Sight
+  worst: Sight | null
+  moments: readonly Moment[]
+  bets: readonly SettledBet[]
+  earned: Earned & { course: readonly number[] }
+  /** Messages that were sent to the node, and how many of them were lost. */
+  post: { sent: number; lost: number }
+  /** The faults of the round as they were, as a plan with which it can be played once more. */
+  faults: readonly PlannedFault[]
+}
+
+/** Plays a finished round again for one seat; each `next()` plays a little. The recording must be of this version. */
+export function* revealSteps(scenario: Scenario, recording: Recording, seat: number): Generator<void, Reveal, void> {
+  const { header } = recording,
+    endMs = endOf(recording),
+    node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`),
+    sight = watchSight(scenario, seat, endMs),
+    moments = watchMoments(scenario, header, seat),
+    bets = watchSettled(scenario, inputsOf(recording), seat),
+    course = watchCourse(scenario, header, endMs),
+    post = { sent: 0, lost: 0 },
+    faults: PlannedFault[] = []
+  const take = (fact: Fact): void => {
+    course.take(fact)
+    if (fact.kind === 'sent' && fact.to === node) post.sent++
+    if (fact.kind === 'lost' && fact.to === node && fact.copy === 0) post.lost++
+    if (fact.kind === 'fault-started') {
+      const { fault: id, atMs, type, params, endsAtMs } = fact
+      faults.push({
+        do: 'fault',
+        id,
+        atMs,
+        type,
+        params: params as FaultParams,
+        durationMs: endsAtMs === null ? null : endsAtMs - atMs,
+      })
+    }
+    const healed = fact.kind === 'fault-ended' ? faults.findLast(({ id }) => id === fact.fault) : undefined
+    if (healed !== undefined) healed.durationMs = Math.max(1, fact.atMs - healed.atMs)
+  }
+  yield* playAgain(scenario, recording, [sight, moments, bets, { take }])
+  return {
+    node,
+    endMs,
+    ...sight.result(),
+    moments: moments.result(),
+    bets: bets.result(),
+    earned: course.result(),
+    post,
+    faults,
+  }
+}

@@ -1,0 +1,51 @@
+import type { Badge, TrueNode, Truth } from '../sim/model/screen.ts'
+import type { NodeId, SimMs } from '../sim/model/types.ts'
+import type { Scenario } from '../sim/model/scenario.ts'
+import type { Simulation } from '../sim/simulation.ts'
+import { closes, linkEffectOf } from '../faults/effects.ts'
+
+/** A simulation from above, now. It shares the world's own state: read it before the world moves on. */
+export function truthOf(sim: Simulation): Truth {
+  const { world, ids } = sim
+  return {
+    nodes: world.nodes.map(({ up, pausedAtMs }, seat) => ({
+      self: sim.self(seat),
+      state: !up ? 'crashed' : pausedAtMs === null ? 'ok' : 'paused',
+    })),
+    link(from, to) {
+      const closing =
+        from === to
+          ? []
+          : world.faults.map(fault => linkEffectOf(fault, from, to, { ids, phase: fault.phase })).filter(closes)
+      return closing.length === 0 ? 'open' : closing.every(effect => effect?.hold === true) ? 'held' : 'cut'
+    },
+  }
+}
+
+/** What is drawn of a cluster at one moment. */
+export interface TrueMap {
+  atMs: SimMs
+  nodes: readonly (Badge & { id: NodeId; state: TrueNode['state']; isBot: boolean })[]
+  /** Directions in which nothing arrives. */
+  closed: readonly (readonly [from: NodeId, to: NodeId])[]
+}
+
+/** The map of a simulation now; it stays true when the world moves on. */
+export function mapOf(scenario: Scenario, sim: Simulation): TrueMap {
+  const truth = truthOf(sim)
+  return {
+    atMs: sim.world.nowMs,
+    nodes: truth.nodes.map(({ self, state }, seat) => ({
+      ...scenario.badge(self, self),
+      id: self.id,
+      state,
+      isBot: sim.world.nodes[seat]?.playedBy === 'bot',
+    })),
+    closed: sim.ids.flatMap(from =>
+      sim.ids.filter(to => truth.link(from, to) !== 'open').map(to => [from, to] as const),
+    ),
+  }
+}
+
+export const isClosed = ({ closed }: TrueMap, from: NodeId, to: NodeId): boolean =>
+  closed.some(link => link[0] === from && link[1] === to)

@@ -1,0 +1,79 @@
+import { scenarios } from '../../shared/scenarios/index.ts'
+import { NODE_IDS } from '../../shared/sim/model/types.ts'
+import type { Thing } from '../shared/reveal/students.ts'
+import { jsonAsked, median, print } from './table.ts'
+import { secondsText } from '../../shared/i18n/format.ts'
+import { gapsOf, sit } from '../shared/reveal/students.ts'
+
+/**
+ * How long a student waits for something to decide or to bet on: five students who play well and take 2 to 5 s, under
+ * each mission's plan. It counts with the page's own `watchBets`. Hand work with one right key is not counted.
+ */
+
+const ROUNDS = 200,
+  ROUND_MS = 300_000,
+  SEATS = [0, 1, 2, 3, 4],
+  LIMITS_MS = { first: 20_000, median: 20_000, longest: 40_000 }
+
+function paceOf(rounds: readonly Thing[][]) {
+  const gaps = rounds.map(things => gapsOf(things, ROUND_MS)),
+    aMinute = (sort: Thing['what']): number =>
+      (rounds.flat().filter(({ what }) => what === sort).length * 60_000) / ROUND_MS / rounds.length
+  const busiest = (things: readonly Thing[]): number =>
+    Math.max(...things.map(from => things.filter(({ atMs }) => atMs >= from.atMs && atMs < from.atMs + 60_000).length))
+  return {
+    firstMs: Math.max(...gaps.map(([first = 0]) => first)),
+    medianMs: median(gaps.flat()),
+    longestMs: Math.max(...gaps.flat()),
+    decisions: aMinute('decision'),
+    bets: aMinute('bet'),
+    busiest: median(rounds.map(things => busiest(things.filter(({ what }) => what === 'decision' || what === 'bet')))),
+  }
+}
+
+const json = jsonAsked(process.argv.slice(2))
+const results = Object.values(scenarios).flatMap(mission =>
+  (['L1', 'L2'] as const).flatMap(level => {
+    const rounds = Array.from({ length: ROUNDS }, (_, n) => sit(mission, { seed: n + 1, level, seats: SEATS }).things)
+    return SEATS.map(seat => ({
+      mission: mission.id,
+      level,
+      seat,
+      ...paceOf(rounds.map(things => things[seat] ?? [])),
+    }))
+  }),
+)
+const ok = results.every(
+  ({ firstMs, medianMs, longestMs }) =>
+    firstMs <= LIMITS_MS.first && medianMs <= LIMITS_MS.median && longestMs <= LIMITS_MS.longest,
+)
+print(
+  json,
+  { bench: 'pace', rounds: ROUNDS, results, ok },
+  [
+    'mission',
+    'level',
+    'seat',
+    'first, at worst',
+    'median gap',
+    'longest gap',
+    'decisions a minute',
+    'bets',
+    'busiest minute',
+  ],
+  results.map(({ mission, level, seat, firstMs, medianMs, longestMs, decisions, bets, busiest }) => [
+    mission,
+    level,
+    NODE_IDS[seat] ?? '',
+    ...[firstMs, medianMs, longestMs].map(ms => secondsText(ms, 'whole')),
+    decisions.toFixed(1),
+    bets.toFixed(1),
+    String(busiest),
+  ]),
+  [
+    '',
+    `${ROUNDS} rounds of five minutes a row. The longest gap is that of all rounds; the busiest minute is a median.`,
+    ok ? 'No minute is empty.' : 'A limit is missed: first by 20 s, median 20 s, longest 40 s.',
+  ],
+)
+process.exitCode = ok ? 0 : 1

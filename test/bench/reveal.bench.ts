@@ -1,0 +1,64 @@
+import { scenarios } from '../../shared/scenarios/index.ts'
+import { jsonAsked, median, print, timed } from './table.ts'
+import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import { captionOf, headlineOf, momentWords } from '../../client/localized/reveal-words.ts'
+import { chiefMoments } from '../../shared/reveal/chief-moments.ts'
+import { clockText } from '../../shared/i18n/format.ts'
+import { isDoubtful } from '../../shared/reveal/moments.ts'
+import { replay } from '../../shared/recording/replay.ts'
+import { revealSteps } from '../../shared/reveal/reveal.ts'
+import { runThrough } from '../../shared/recording/run-steps.ts'
+import { sit } from '../shared/reveal/students.ts'
+
+/**
+ * What the reveal says of 200 rounds that were played well, and of 200 with slips: how often it has three moments, how
+ * many of its texts differ, and how long it takes beside a plain replay. Some are printed, to be read by eye.
+ */
+
+const ROUNDS = 50,
+  PRINTED = 4
+
+function told(mission: Scenario, seed: number, slips: number) {
+  const seat = seed % 5,
+    { recording } = sit(mission, { seed, seats: [seat], slips }),
+    beganMs = performance.now(),
+    reveal = runThrough(revealSteps(mission, recording, seat)),
+    ms = performance.now() - beganMs,
+    sight = reveal.worst ?? reveal.last,
+    moments = chiefMoments(reveal.moments)
+  const text = [
+    `${headlineOf(sight).join(' ')} ${captionOf(sight, reveal)}`,
+    ...moments.map(one => `  ${clockText(one.atMs, 'm:ss')} ${momentWords(one, mission).join(' ')}`),
+  ].join('\n')
+  return { ms, replayMs: timed(() => replay(recording).facts.length).ms, text, moments }
+}
+
+const json = jsonAsked(process.argv.slice(2))
+const results = Object.values(scenarios).flatMap(mission =>
+  [0, 4].map(slips => {
+    const rounds = Array.from({ length: ROUNDS }, (_, n) => told(mission, n + 1, slips))
+    return {
+      mission: mission.id,
+      play: slips === 0 ? 'well' : 'with slips',
+      withThree: rounds.filter(({ moments }) => moments.length === 3).length,
+      blamed: rounds.filter(({ moments }) => moments.some(isDoubtful)).length,
+      different: new Set(rounds.map(({ text }) => text.replaceAll(/\d+:\d\d/g, ''))).size,
+      ms: median(rounds.map(({ ms }) => ms)),
+      replayMs: median(rounds.map(({ replayMs }) => replayMs)),
+      texts: rounds.slice(0, PRINTED).map(({ text }) => text),
+    }
+  }),
+)
+print(
+  json,
+  { bench: 'reveal', rounds: ROUNDS, results },
+  ['mission', 'played', `three moments, of ${ROUNDS}`, 'one is doubtful', 'different texts', 'ms', 'replays'],
+  results.map(({ mission, play, withThree, blamed, different, ms, replayMs }) => [
+    mission,
+    play,
+    ...[withThree, blamed, different].map(String),
+    ms.toFixed(0),
+    (ms / replayMs).toFixed(1),
+  ]),
+  results.flatMap(({ mission, play, texts }) => ['', `${mission}, played ${play}:`, ...texts]),
+)

@@ -1,0 +1,152 @@
+import { registry as faults } from '../../../shared/faults/index.ts'
+import { start } from '../../../shared/sim/simulation.ts'
+import { actionOf } from '../../../shared/seat/action.ts'
+import type { Fact } from '../../../shared/sim/model/facts.ts'
+import type { Input } from '../../../shared/sim/model/inputs.ts'
+import type { Level, Seed, Self, Settings, Shape, SimMs } from '../../../shared/sim/model/types.ts'
+import type { Recording } from '../../../shared/recording/format.ts'
+import { RunningPlan } from '../../../shared/chaos/plan-runner.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
+import { drawBetween } from '../../../shared/sim/engine/random.ts'
+import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
+import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
+import { nodeIds } from '../../../shared/sim/create.ts'
+import { openQuestions } from '../../../shared/analysis/open-questions.ts'
+import { runPlanned } from '../../../shared/chaos/run-plan.ts'
+import { watchBets } from '../../../client/model/student/bets.ts'
+import { watchLeaders } from '../../../shared/chaos/leaders.ts'
+
+/** Students who take 2 to 5 s for each key, and answer each bet by chance. They look once a second. */
+
+export interface Sitting {
+  seed: Seed
+  level?: Level
+  /** Where students sit; bots play the rest of five nodes. */
+  seats: readonly number[]
+  durationMs?: number
+  /** In so many percent of their looks they press some key, or none (`idle`). */
+  slips?: number | 'idle'
+  beliefs?: Settings['beliefs']
+  onFact?(fact: Fact, sim: Simulation): void
+}
+
+/** Something new on a student's screen. A pause is a bet, by its question. */
+export interface Thing {
+  atMs: SimMs
+  what: 'decision' | 'bet' | 'crashed' | 'restarted'
+}
+
+/** The keys on a screen that need no numbers. */
+function anyKeys(scenario: Scenario, self: Self, pick: (count: number) => number): Shape['action'][] {
+  return Object.entries(scenario.actions).flatMap(([kind, spec]) => {
+    const fields = Object.entries(spec.fields),
+      has = (type: string): boolean => fields.some(([, field]) => field.type === type)
+    const things = has('integer') ? [] : has('letter') ? self.inbox.slice(-3) : has('request') ? self.requests : [null]
+    return things
+      .filter(on => spec.offered(self, on))
+      .map(on => ({
+        kind,
+        ...Object.fromEntries(
+          fields.map(([name, field]) => [
+            name,
+            field.type === 'peer'
+              ? self.peers[pick(self.peers.length)]
+              : field.type === 'choice'
+                ? field.options[pick(field.options.length)]
+                : name === 'durable'
+                  ? true
+                  : on?.n,
+          ]),
+        ),
+        ...spec.fill?.(self, on),
+      }))
+  })
+}
+
+/** Plays a round under the mission's plan. `things`: of each of `seats`. The recording has no digests. */
+export function sit(
+  scenario: Scenario,
+  { seed, level = 'L2', seats, durationMs = 300_000, slips = 0, beliefs, onFact }: Sitting,
+): { recording: Recording; things: Thing[][] } {
+  const settings = settingsFor(
+      scenario,
+      seed,
+      5,
+      durationMs,
+      level,
+      nodeIds(5).map((_, seat) => (seats.includes(seat) ? 'student' : 'bot')),
+      beliefs,
+    ),
+    leaders = watchLeaders(scenario),
+    plan = new RunningPlan(missionSteps(scenario, seed, durationMs)),
+    inputs: Input[] = [],
+    students = seats.map(seat => ({
+      seat,
+      bets: watchBets(scenario, 0),
+      dueMs: new Map<string, SimMs>(),
+      things: [] as Thing[],
+    }))
+  const sink = (fact: Fact): void => {
+    leaders.take(fact)
+    onFact?.(fact, sim)
+    if (fact.kind === 'crashed' || fact.kind === 'restarted' || fact.kind === 'paused')
+      students
+        .find(({ seat }) => sim.ids[seat] === fact.node)
+        ?.things.push(
+          fact.kind === 'paused' ? { atMs: fact.atMs + 2_000, what: 'bet' } : { atMs: fact.atMs, what: fact.kind },
+        )
+  }
+  const sim: Simulation = start({ scenario, faults, sink }, seed, settings)
+  const put = (input: Input): void => {
+    inputs.push(input)
+    sim.submit(input)
+    plan.took(input)
+  }
+  let draws = 0
+  const pick = (count: number): number => drawBetween(seed, 'student', draws++, 0, 0, Math.max(0, count - 1))
+  function turn(student: (typeof students)[number], atMs: SimMs): void {
+    const { seat, bets, things } = student,
+      node = sim.world.nodes[seat]!,
+      self = node.up && node.pausedAtMs === null ? sim.self(seat) : null,
+      what = bets.see(level, self, atMs)
+    if (what !== null) things.push({ atMs, what })
+    if (self === null || slips === 'idle') return
+    const asked = bets.asked()
+    if (asked?.askedMs === atMs - 3_000)
+      put({
+        kind: 'bet',
+        atMs,
+        seat,
+        bet: asked.bet,
+        values: asked.values,
+        answer: pick(scenario.bets![asked.bet]!.answers.length),
+        agoMs: 3_000,
+      })
+    const open = openQuestions(scenario, level, self).filter(({ action }) => action !== null)
+    student.dueMs = new Map(open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 2_000 + 1_000 * pick(4)]))
+    const keys = pick(100) < slips ? anyKeys(scenario, self, pick) : [],
+      action = keys[pick(keys.length)] ?? open.find(({ key }) => student.dueMs.get(key)! <= atMs)?.action ?? null,
+      read = action === null ? null : actionOf({ scenario, sim }, seat, action as never)
+    if (read?.ok === true) put({ kind: 'act', atMs, seat, action: read.action })
+  }
+  for (let atMs = 1_000; atMs < durationMs; atMs += 1_000) {
+    runPlanned(sim, leaders, plan, atMs + 1, put)
+    sim.runUntil(atMs)
+    for (const student of students) turn(student, atMs)
+  }
+  put({ kind: 'end', atMs: durationMs })
+  return {
+    recording: {
+      header: headerOf(scenario, seed, settings, 'Test', 1),
+      entries: inputs.map(input => ({ t: 'input', input })),
+    },
+    things: students.map(({ things }) => things),
+  }
+}
+
+/** The waits of one student, from the start of the round to its end, in ms. The time of a crash is none. */
+export function gapsOf(things: readonly Thing[], endMs: SimMs): number[] {
+  const all: Thing[] = [{ atMs: 0, what: 'restarted' }, ...things]
+  return all.flatMap(({ atMs, what }, at) => (what === 'crashed' ? [] : [(all[at + 1]?.atMs ?? endMs) - atMs]))
+}
