@@ -53,13 +53,12 @@ export function peerWords(
 /** What happened at a moment, and why it counted. */
 export function momentWords(moment: Moment, scenario: Scenario): [what: string, why: string] {
   const say = texts.moment,
-    broke = (claim: string): string =>
-      `${say.broke(scenario.claims[claim]?.words ?? claim)} ${moment.cost > 0 ? say.cost(moment.cost) : ''}`.trim()
+    broke = moment.cost > 0 ? `${say.broke} ${say.cost(moment.cost)}` : say.broke
   switch (moment.kind) {
     case 'decision':
       return [
         moment.review.did,
-        `${moment.review.was} ${moment.broke === null ? texts.verdict[moment.verdict ?? 'good'] : broke(moment.broke)}`,
+        `${moment.review.was} ${moment.broke === null ? texts.verdict[moment.verdict ?? 'good'] : broke}`,
       ]
     case 'passed':
       return [say.passed(moment.what), say.key(moment.key)]
@@ -69,6 +68,6 @@ export function momentWords(moment: Moment, scenario: Scenario): [what: string, 
         moment.key !== null ? say.key(moment.key) : moment.hold === null ? say.paused : say.knew(moment.hold),
       ]
     case 'breach':
-      return [breachSentence(moment.breach, scenario), broke(moment.breach.claim)]
+      return [breachSentence(moment.breach, scenario), broke]
   }
 }

@@ -54,7 +54,7 @@ function cluesIn({ scenario, seed, settings, steps }: Undealt, { node, belief }:
     leaders.take(fact)
     diaries.take(fact, sim)
   }
-  const sim: Simulation = start({ scenario, faults, sink }, seed, {
+  const sim: Simulation = start({ scenario, faults, sink, undigested: true }, seed, {
     ...settings,
     beliefs: { [NODE_IDS.indexOf(node)]: belief },
     playedBy: settings.playedBy.with(0, player),

@@ -118,6 +118,10 @@ function decide(scenario: Scenario, seat: Seat, node: NodeWorld, fact: FactOf<'a
   openOffers(scenario, seat, node)
   const asked = answeredBy(scenario, node.self, seat.open, fact.action)
   if (asked !== undefined) seat.open = seat.open.filter(({ key }) => key !== asked.key)
+  // A late answer may have changed what a request asks for: one step settles all that was asked about it.
+  const { request } = fact.action
+  if (request !== undefined)
+    seat.open = seat.open.filter(({ acts }) => acts.length === 0 || acts.some(one => one.request !== request))
   const isPartOfLast = asked === undefined && seat.answered !== null && isAbout(fact.action, seat.answered),
     decision = judgeAction(scenario, node, fact, asked)
   seat.answered = asked ?? seat.answered

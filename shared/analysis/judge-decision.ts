@@ -5,6 +5,7 @@ import type { NodeWorld } from '../sim/model/world.ts'
 import { eventsFor } from './offers.ts'
 import type { Offer } from './offers.ts'
 import { triggerOf, waitingRules } from './pending-rules.ts'
+import { LEAST } from '../sim/engine/dice.ts'
 
 /** One decision of a student, judged by the mission's `allows` and by what the node knew then. */
 export interface Decision {
@@ -22,17 +23,25 @@ export interface Decision {
 
 /**
  * To have let an offer pass. `self`: the node when its time was up. Null where that was no decision: nothing could have
- * been wrong, or no rule would act any more.
+ * been wrong, or no rule would do the same any more.
  */
 export function judgePassed(
   scenario: Scenario,
   { level }: Pick<NodeWorld, 'level'>,
   self: Self,
-  { event, fact, trigger, would, isDecision }: Offer,
+  { event, fact, trigger, would, acts, isDecision }: Offer,
   atMs: SimMs,
 ): Decision | null {
   const agreed = scenario.allows(self, event, 'nothing')
-  if ((!isDecision && agreed) || waitingRules(scenario, level, self, event).length === 0) return null
+  // The next step of the same request is a new question, and an alarm that was put off asks nothing any more.
+  const isPutOff = event.on === 'alarm' && (scenario.alarms(self)[event.name] ?? Infinity) > self.clockMs,
+    isStillAsked = waitingRules(scenario, level, self, event)
+      .flatMap(([, rule]) => rule.act(self, event, LEAST))
+      .some(
+        ({ kind, request }) =>
+          (request !== undefined || !isPutOff) && acts.some(one => one.kind === kind && one.request === request),
+      )
+  if ((!isDecision && agreed) || !isStillAsked) return null
   return { atMs, fact, about: trigger, choice: 'nothing', agreed, would }
 }
 

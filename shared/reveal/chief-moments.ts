@@ -20,9 +20,11 @@ function weightOf(moment: Moment): number {
 
 /** Moments of one sort teach the same. */
 const sortOf = (moment: Moment): string =>
-  `${moment.kind === 'decision' ? moment.action : moment.kind === 'breach' ? moment.breach.claim : moment.key} ${moment.verdict}`
+  moment.verdict === 'unknowable'
+    ? moment.verdict
+    : `${moment.kind === 'decision' ? moment.action : moment.kind === 'breach' ? moment.breach.claim : moment.key} ${moment.verdict}`
 
-/** The three moments that counted most, in the order of time. One that is like a chosen one, or near it, counts less. */
+/** The three moments that counted most, in the order of time. One like a chosen one, or near it, counts less. */
 export function chiefMoments(moments: readonly Moment[]): Moment[] {
   const chosen: Moment[] = []
   const worth = (moment: Moment): number =>

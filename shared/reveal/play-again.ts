@@ -39,7 +39,7 @@ export function* playAgain(
   const sink = (fact: Fact): void => {
     for (const one of onlookers) one.take?.(fact, sim)
   }
-  const sim: Simulation = start({ scenario, faults, sink }, seed, settings)
+  const sim: Simulation = start({ scenario, faults, sink, undigested: true }, seed, settings)
   let next = 0
   for (const atMs of [...times].toSorted((a, b) => a - b)) {
     for (let input = inputs[next]; input !== undefined && input.atMs <= atMs; input = inputs[++next]) sim.submit(input)

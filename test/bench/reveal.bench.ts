@@ -9,6 +9,7 @@ import { replay } from '../../shared/recording/replay.ts'
 import { revealSteps } from '../../shared/reveal/reveal.ts'
 import { runThrough } from '../../shared/recording/run-steps.ts'
 import { sit } from '../shared/reveal/students.ts'
+import { liftingTimes } from './page/lifting.ts'
 
 /**
  * What the reveal says of 200 rounds that were played well, and of 200 with slips: how often it has three moments, how
@@ -49,9 +50,10 @@ const results = Object.values(scenarios).flatMap(mission =>
     }
   }),
 )
+const lifting = await liftingTimes(Object.values(scenarios))
 print(
   json,
-  { bench: 'reveal', rounds: ROUNDS, results },
+  { bench: 'reveal', rounds: ROUNDS, results, lifting },
   ['mission', 'played', `three moments, of ${ROUNDS}`, 'one is doubtful', 'different texts', 'ms', 'replays'],
   results.map(({ mission, play, withThree, blamed, different, ms, replayMs }) => [
     mission,
@@ -60,5 +62,6 @@ print(
     ms.toFixed(0),
     (ms / replayMs).toFixed(1),
   ]),
-  results.flatMap(({ mission, play, texts }) => ['', `${mission}, played ${play}:`, ...texts]),
+  ['', ...lifting, ...results.flatMap(({ mission, play, texts }) => ['', `${mission}, played ${play}:`, ...texts])],
 )
+process.exit(0)

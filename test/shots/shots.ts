@@ -6,7 +6,7 @@ import { launch } from '../e2e/browser.ts'
 import { serve } from '../server/harness/classroom.ts'
 import { barriers } from './axe.ts'
 import { misfits } from './fits.ts'
-import { tour } from './tour.ts'
+import { ALL, tour } from './tour.ts'
 import type { Stop } from './tour.ts'
 import { naiveWalk } from './walk.ts'
 import { drawing } from '../e2e/laptops.ts'
@@ -35,12 +35,19 @@ const MOCKS: { readonly [stop: string]: string } = {
   'wall-live': 'projector-live',
   'wall-scores': 'projector-live',
   replay: 'replay',
+  'reveal-election': 'reveal',
+  'reveal-quorum-store': 'reveal-halves',
+  'wall-reveal-election': 'wall-reveal-answer',
+  'bet-heartbeat': 'student-calm',
+  'asleep-election': 'student-asleep',
   styleguide: 'sheet',
 }
 
 interface Asked {
   walk: boolean
   only: string
+  /** `--part NAME`: one part of the tour alone. */
+  part: string | null
   to: string
   mock: string | null
 }
@@ -55,11 +62,12 @@ function asked(args: readonly string[]): Asked {
     walk: words[0] === 'walk',
     only: words[0] === 'walk' ? '' : (words[0] ?? ''),
     to: resolve(value('--to') ?? mkdtempSync(join(tmpdir(), 'netsplit-shots-'))),
+    part: value('--part'),
     mock: value('--mock'),
   }
 }
 
-const { walk, only, to, mock } = asked(process.argv.slice(2))
+const { walk, only, part, to, mock } = asked(process.argv.slice(2))
 ensureBuilt()
 mkdirSync(to, { recursive: true })
 const served = await serve(),
@@ -101,7 +109,14 @@ async function shoot({ name, page, fits }: Stop): Promise<void> {
 drawing.everyFrame = true
 try {
   if (walk) await naiveWalk(browser, served.url, to)
-  else await tour(browser, served.url, shoot, only)
+  else
+    await tour(
+      browser,
+      served.url,
+      shoot,
+      only,
+      ALL.filter(one => one === (part ?? one)),
+    )
 } catch (error) {
   wrong++
   process.stderr.write(`The walk ended early: ${error instanceof Error ? error.stack : String(error)}\n`)

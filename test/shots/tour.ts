@@ -8,6 +8,7 @@ import { others } from './tour-other.ts'
 import { solo } from './tour-solo.ts'
 import { studentAsked, studentDown, studentVotes } from './tour-student.ts'
 import { newContext } from '../e2e/laptops.ts'
+import { reveal } from './tour-reveal.ts'
 
 /**
  * A walk through every page and state, by what a person would see and press. Whoever walks along looks at each in turn.
@@ -22,12 +23,12 @@ export interface Stop {
 export type Look = (stop: Stop) => Promise<void>
 
 /**
- * The parts of the walk: what needs no class, practice alone, a whole lesson, and a round in the other language and
- * other colours.
+ * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
+ * other colours, and the end of a round of each mission.
  */
-const PARTS = { aside, solo, lesson, others }
+const PARTS = { aside, solo, lesson, others, reveal }
 export type Part = keyof typeof PARTS
-const ALL = Object.keys(PARTS) as Part[]
+export const ALL = Object.keys(PARTS) as Part[]
 
 /**
  * Walks through all of it, or through some parts. `only` leaves out stops whose name does not hold this text; they are
@@ -143,6 +144,10 @@ async function lesson(walk: Walk): Promise<void> {
   await look('debrief-asked', student, true)
   await done(host.command({ kind: 'dismiss' }))
   await student.getByText('Talk about it').waitFor()
+  await wall.locator('.true-map').waitFor()
+  await wall.keyboard.press('Space')
+  await look('wall-reveal', wall)
+  await wall.keyboard.press('Space')
   await wall.getByText('The fog has lifted').waitFor()
   await look('wall-debrief', wall)
   const { recordings } = await host.first('recordings')

@@ -65,6 +65,7 @@ export function AfterRound({
         <h1>{words?.title ?? texts.lifting}</h1>
         {highlight !== null && <span>{texts.wall.at(clockText(highlight.map.atMs, 'm:ss'))}</span>}
       </header>
+      {words?.promise !== undefined && <p class="wall-promise">{words.promise}</p>}
       {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}
       {/* All at once: the order in which they come would tell which is which. */}
       <ParAxis count={ids.length} results={results.length < (recordings?.length ?? Infinity) ? [] : results} />

@@ -17,13 +17,14 @@ import type { Spot } from '../../stage/scene.ts'
 export function highlightWords(
   highlight: Highlight,
   mission: Scenario,
-): { title: string; question: string; answer: string } {
+): { title: string; promise?: string; question: string; answer: string } {
   const say = texts.wall
   switch (highlight.why) {
     case 'breach': {
       const { breach } = highlight
       return {
-        title: say.broke(mission.claims[breach.claim]?.words ?? breach.claim),
+        title: say.broke,
+        promise: mission.claims[breach.claim]?.words ?? breach.claim,
         question: say.askBreach,
         answer: breachSentence(breach, mission),
       }

@@ -18,7 +18,7 @@ export const texts = {
     atEnd: 'Your last map, and the truth.',
     cut: (since: string, lost: number): string =>
       lost === 0
-        ? `A link was closed since ${since}.`
+        ? `Since ${since} the network had stopped messages.`
         : `Since ${since} a cut had lost ${lost} of your messages, in and out.`,
     post: (sent: number, lost: number): string => `Messages to you in this round: ${sent}. Lost: ${lost}.`,
     showEnd: 'Show the end',
@@ -46,7 +46,7 @@ export const texts = {
     left: (command: string): string => `A customer left without an answer: ${command}.`,
     knew: (hold: string): string => `Your screen said: “${hold}”`,
     paused: 'Your node was paused.',
-    broke: (promise: string): string => `It broke “${promise}”.`,
+    broke: 'That broke a promise.',
     cost: (points: number): string => `Cost: ${points}.`,
     watch: (time: string): string => `Watch ${time} from above`,
     doubtful: 'Worth another look',
@@ -84,7 +84,7 @@ export const texts = {
   },
   wall: {
     at: (time: string): string => `at ${time}`,
-    broke: (promise: string): string => `Broken: “${promise}”`,
+    broke: 'A promise broke',
     askBreach: 'How could this happen? Look at the marked nodes.',
     leaderless: (time: string): string => `${time} without a leader`,
     askLeaderless: 'No promise broke. What did the wait cost?',

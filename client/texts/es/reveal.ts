@@ -19,7 +19,7 @@ export const texts: Words<typeof english> = {
     atEnd: 'Tu último mapa, y la verdad.',
     cut: (since, lost) =>
       lost === 0
-        ? `Un enlace estaba cerrado desde ${since}.`
+        ? `Desde ${since} la red detenía mensajes.`
         : `Desde ${since} un corte había perdido ${lost} de tus mensajes.`,
     post: (sent, lost) => `Mensajes para ti en esta ronda: ${sent}. Perdidos: ${lost}.`,
     showEnd: 'Ver el final',
@@ -47,7 +47,7 @@ export const texts: Words<typeof english> = {
     left: command => `Un cliente se fue sin respuesta: ${command}.`,
     knew: hold => `Tu pantalla decía: «${hold}»`,
     paused: 'Tu nodo estaba en pausa.',
-    broke: promise => `Rompió «${promise}».`,
+    broke: 'Eso rompió una promesa.',
     cost: points => `Coste: ${points}.`,
     watch: time => `Ver ${time} desde arriba`,
     doubtful: 'Merece otra mirada',
@@ -85,7 +85,7 @@ export const texts: Words<typeof english> = {
   },
   wall: {
     at: time => `en ${time}`,
-    broke: promise => `Roto: «${promise}»`,
+    broke: 'Se rompió una promesa',
     askBreach: '¿Cómo pudo pasar? Mirad los nodos marcados.',
     leaderless: time => `${time} sin líder`,
     askLeaderless: 'No se rompió ninguna promesa. ¿Qué costó la espera?',

@@ -47,7 +47,7 @@ function reviewVote(
         ? did.grantEarly(letter.from, secondsText(self.clockMs - leader.atMs, 'whole'))
         : did[kind](letter.from, term),
     was: bar ?? whoLed(was, truth),
-    fitted: isDeserved === (kind === 'grant'),
+    fitted: kind === 'grant' ? isDeserved : bar !== null || governs(truth, ruling),
     weight: before === null ? 3 : 6,
   }
 }
@@ -79,7 +79,10 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<E
       }
       case 'stand':
         return {
-          did: did.stand(disk.term + 1, secondsText(clockMs - memory.waitsSinceMs, 'whole')),
+          did:
+            memory.leader !== null && mustWait(self)
+              ? did.standEarly(secondsText(clockMs - memory.leader.atMs, 'whole'))
+              : did.stand(disk.term + 1, secondsText(clockMs - memory.waitsSinceMs, 'whole')),
           was: rivalWas,
           fitted: !governs(truth, rival),
           weight: 7,

@@ -23,12 +23,12 @@ export const suspecting = (truth: Truth<Heartbeat>, node: NodeId): NodeId[] =>
 /** What a node believed and did, beside what was the case. */
 export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Heartbeat> => ({
   review(self, action, truth) {
-    if (action.kind === 'suspect') {
+    if (action.kind === 'suspect' && !suspects(self, action.peer)) {
       const { peer } = action,
         cause = causeOf(truth, peer, self.id)
       return {
         did: did.suspect(peer, secondsText(silentMs(self, peer), 'whole')),
-        was: was[cause](peer),
+        was: was[cause === 'open' ? 'late' : cause](peer),
         fitted: cause !== 'open',
         weight: cause === 'crashed' ? 5 : 7,
       }

@@ -107,14 +107,12 @@ const MARGIN_MS = 2_000
 
 /**
  * A gap between a peer's beats that is nothing unusual: the mission's, or a longer one that the node has seen, once it
- * has seen enough to go by. A crash must be noticed all the same.
+ * has seen enough to go by. A gap beyond the longest timeout was an outage, and is nothing to go by.
  */
 export function usualGapMs(self: Self, peer: NodeId): number {
   const gaps = knownOf(self, peer)?.gapsMs ?? []
-  return Math.min(
-    timing(self, 'tuneMostMs'),
-    Math.max(timing(self, 'earnedMs'), ...(gaps.length < GAPS_LEAST ? [] : gaps)),
-  )
+  const usual = gaps.length < GAPS_LEAST ? [] : gaps.filter(ms => ms <= timing(self, 'tuneMostMs'))
+  return Math.max(timing(self, 'earnedMs'), ...usual)
 }
 
 /**

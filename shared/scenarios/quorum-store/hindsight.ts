@@ -16,6 +16,15 @@ const newestAt = ({ nodes }: Truth<QuorumStore>, own: Self, key: string): Self =
 /** What a node believed and did, beside what was the case. */
 export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<QuorumStore> => ({
   review(self, action, truth) {
+    if (action.kind === 'set-quorum') {
+      const fitted = action.read + action.write > truth.nodes.length
+      return {
+        did: did.quorum(action.read, action.write, truth.nodes.length),
+        was: fitted ? was.overlap : was.noOverlap,
+        fitted,
+        weight: 9,
+      }
+    }
     const request = 'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
     if (request === undefined) return null
     const { key, read, write } = request.operation,

@@ -36,6 +36,7 @@ export function MomentList({
               </b>
               <span>
                 <time class="mono">{time}</time> {what} <b>{why}</b>
+                {moment.kind === 'decision' && <small>{scenario.claims[moment.broke ?? '']?.words}</small>}
               </span>
             </button>
           </li>

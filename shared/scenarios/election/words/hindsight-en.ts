@@ -16,6 +16,7 @@ export const hindsight = {
     stampUnleased: 'You stamped without a lease.',
     stampFollower: 'You stamped, but you were not the leader.',
     redirect: (node: string): string => `You sent a customer to ${node}.`,
+    standEarly: (time: string): string => `You started an election only ${time} after you heard a leader.`,
     stand: (term: number, time: string): string => `You started term ${term} after waiting ${time}.`,
     lead: (term: number, votes: number, nodes: number): string =>
       `You led term ${term} with the votes of ${votes} of ${nodes} nodes.`,

@@ -15,6 +15,7 @@ export const hindsight: HindsightWords = {
     stampUnleased: 'Sellaste sin permiso.',
     stampFollower: 'Sellaste, pero no eras el líder.',
     redirect: node => `Mandaste a un cliente a ${node}.`,
+    standEarly: time => `Te presentaste solo ${time} después de oír a un líder.`,
     stand: (term, time) => `Empezaste el mandato ${term} tras esperar ${time}.`,
     lead: (term, votes, nodes) => `Mandaste en ${term} con los votos de ${votes} de ${nodes} nodos.`,
     grant: (node, term) => `Votaste por ${node} en el mandato ${term}.`,

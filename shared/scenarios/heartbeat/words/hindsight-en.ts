@@ -25,6 +25,7 @@ export const hindsight = {
     cut: (peer: string): string => `${peer} was alive, but cut off from you.`,
     held: (peer: string): string => `${peer} was alive. The network held its heartbeats back.`,
     open: (peer: string): string => `${peer} was running, and its link was open.`,
+    late: (peer: string): string => `${peer} was running at that moment.`,
     alive: (peer: string): string => `${peer} was alive.`,
     suspectedBy: (peers: readonly string[]): string => `${peers.length === 0 ? 'Nobody' : and(peers)} suspected you.`,
     disagreed: (peers: readonly string[]): string =>

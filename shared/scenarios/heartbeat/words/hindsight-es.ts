@@ -23,6 +23,7 @@ export const hindsight: HindsightWords = {
     cut: peer => `${peer} vivía, pero aislado de ti.`,
     held: peer => `${peer} vivía. La red retenía sus latidos.`,
     open: peer => `${peer} estaba en marcha, con su enlace abierto.`,
+    late: peer => `${peer} estaba en marcha en ese momento.`,
     alive: peer => `${peer} vivía.`,
     suspectedBy: peers =>
       `${peers.length === 0 ? 'Nadie' : and(peers, 'y')} sospechaba${peers.length > 1 ? 'n' : ''} de ti.`,

@@ -12,6 +12,8 @@ export const hindsight = {
     howMany: ['Half at most', 'Most', 'All'],
   },
   did: {
+    quorum: (read: number, write: number, nodes: number): string =>
+      `You set R ${read} and W ${write}, for ${nodes} copies.`,
     read: (key: string, count: string): string => `You answered a read of ${key} with ${count}.`,
     readUnsafe: (key: string, holders: number, needed: number): string =>
       `You answered a read of ${key} that you knew on only ${holders} of ${needed} needed disks.`,
@@ -27,6 +29,8 @@ export const hindsight = {
     copy: (key: string, version: number): string => `You had version ${version} of ${key}.`,
   },
   was: {
+    overlap: 'Every read meets every write.',
+    noOverlap: 'A read can miss a write.',
     newest: 'No node had a newer one.',
     newer: (node: string, version: number): string => `${node} had a newer one, version ${version}.`,
     ahead: (node: string, version: number): string => `${node} had version ${version}.`,

@@ -9,6 +9,7 @@ export const hindsight: HindsightWords = {
     howMany: ['La mitad o menos', 'La mayoría', 'Todos'],
   },
   did: {
+    quorum: (read, write, nodes) => `Pusiste R ${read} y W ${write}, para ${nodes} copias.`,
     read: (key, count) => `Respondiste a una lectura de ${key} con ${count}.`,
     readUnsafe: (key, holders, needed) =>
       `Respondiste un valor de ${key} que sabías solo en ${holders} de ${needed} discos necesarios.`,
@@ -24,6 +25,8 @@ export const hindsight: HindsightWords = {
     copy: (key, version) => `Tenías la versión ${version} de ${key}.`,
   },
   was: {
+    overlap: 'Toda lectura se cruza con toda escritura.',
+    noOverlap: 'Una lectura puede perderse una escritura.',
     newest: 'Ningún nodo tenía otra más nueva.',
     newer: (node, version) => `${node} tenía otra más nueva, la versión ${version}.`,
     ahead: (node, version) => `${node} tenía la versión ${version}.`,

@@ -1,0 +1,82 @@
+import type { Page } from 'playwright-core'
+import { ensureBuilt } from '../../../server/tools/build.mjs'
+import { launch } from '../../e2e/browser.ts'
+import { done, joinAt, openAt, serve } from '../../server/harness/classroom.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { drawing, newContext } from '../../e2e/laptops.ts'
+import { sit } from '../../shared/reveal/students.ts'
+import { takeUp } from '../../e2e/student/played-so-far.ts'
+
+const ROUND_MS = 300_000,
+  SLOWDOWN = 4
+
+/** Ms from `end` until the reveal has been drawn, on a slowed processor, and until par is there. */
+async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ revealMs: number; parMs: number }> {
+  await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN })
+  const seen = (selector: string): Promise<number> =>
+    page.evaluate(
+      wanted =>
+        new Promise<number>(tell => {
+          new MutationObserver((_, observer) => {
+            if (document.querySelector(wanted) === null) return
+            observer.disconnect()
+            requestAnimationFrame(() => setTimeout(() => tell(Date.now())))
+          }).observe(document.body, { childList: true, subtree: true })
+        }),
+      selector,
+    )
+  const reveal = seen('.lifted'),
+    par = seen('.course-own')
+  await page.waitForTimeout(500)
+  const endedMs = Date.now()
+  await end()
+  const times = { revealMs: (await reveal) - endedMs, parMs: (await par) - endedMs }
+  await page.close()
+  return times
+}
+
+/** How soon the fog lifts after five minutes of each mission, in a class and in practice. */
+export async function liftingTimes(missions: readonly Scenario[]): Promise<string[]> {
+  ensureBuilt()
+  drawing.everyFrame = true
+  const served = await serve(),
+    browser = await launch(),
+    lines: string[] = []
+  const visit = async (path: string): Promise<Page> => {
+    const page = await (await newContext(browser)).newPage()
+    await page.goto(served.url + path)
+    return page
+  }
+  const note = (what: string, { revealMs, parMs }: { revealMs: number; parMs: number }): unknown =>
+    lines.push(`${what}, ${SLOWDOWN} times slower: the reveal after ${revealMs} ms, par after ${parMs} ms`)
+  try {
+    const classes = await Promise.all(
+      missions.map(async ({ id }) => {
+        const { code, secret } = await openAt(served.url),
+          host = await joinAt(served.url, code, { role: 'host', secret }),
+          page = await visit(`/play?code=${code}#name=Ann`)
+        await page.getByText('You are A.').waitFor()
+        await done(host.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 6 }))
+        await done(host.command({ kind: 'brief' }))
+        await done(host.command({ kind: 'start', chaos: true }))
+        await done(host.command({ kind: 'speed', speed: 4 }))
+        await page.waitForTimeout(ROUND_MS / 4)
+        await done(host.command({ kind: 'pause' }))
+        return { id, host, page }
+      }),
+    )
+    for (const { id, host, page } of classes)
+      note(`${id} in a class`, await timeLifting(page, () => done(host.command({ kind: 'end' }))))
+    for (const mission of missions) {
+      const page = await visit('/solo')
+      await takeUp(page, mission, sit(mission, { seed: 1, seats: [0] }).recording, ROUND_MS - 1_000)
+      await page.locator('.stage canvas').waitFor()
+      await page.getByRole('button', { name: 'End', exact: true }).focus()
+      note(`${mission.id} in practice`, await timeLifting(page, () => page.keyboard.press('Enter')))
+    }
+    return lines
+  } finally {
+    await browser.close()
+    await served.stop()
+  }
+}

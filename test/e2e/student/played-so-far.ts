@@ -1,0 +1,27 @@
+import type { Page } from 'playwright-core'
+import { searchOf } from '../../../client/solo/choice-address.ts'
+import type { Recording } from '../../../shared/recording/format.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { SimMs } from '../../../shared/sim/model/types.ts'
+import { encodeRecording } from '../../../shared/recording/format.ts'
+
+/** Has a page of `/solo` take up a recording of a student at A at some time, as after a reload: it waits there. */
+export async function takeUp(
+  page: Page,
+  mission: Scenario,
+  { header, entries }: Recording,
+  untilMs: SimMs,
+  hidden = false,
+): Promise<void> {
+  const {
+      seed,
+      settings: { level, nodes, durationMs },
+    } = header,
+    search = searchOf({ mission, seed, level, nodes, minutes: durationMs / 60_000, chaos: true, hidden }),
+    text = encodeRecording({
+      header,
+      entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),
+    })
+  await page.evaluate(kept => sessionStorage.setItem('netsplit-practice', kept), [search, untilMs, text].join('\n'))
+  await page.goto(new URL(`/solo${search}`, page.url()).href)
+}

@@ -1,0 +1,62 @@
+import { describe, expect, test } from 'vitest'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import { done } from '../../server/harness/classroom.ts'
+import { needs } from '../../needs.ts'
+import { barriers } from '../../shots/axe.ts'
+import { fitsAt, laptop, low, site } from '../browser.ts'
+import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import { annAt } from './ann.ts'
+import { sit } from '../../shared/reveal/students.ts'
+import { takeUp } from './played-so-far.ts'
+
+describe.skipIf(needs('chromium'))('the fog lifts', () => {
+  const at = site('reveal', () => ({ newSeed: () => 1 })),
+    ann = annAt(at)
+
+  test('[FOG-1] in a class: a bet outlives a reload and is settled; a question ends the second try', async () => {
+    const { page, host } = await ann()
+    await done(host.command({ kind: 'stand-in', afterS: 0 }))
+    await done(
+      host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
+    )
+    await done(host.command({ kind: 'speed', speed: 4 }))
+    await page.locator('.bet .key').first().waitFor()
+    await done(host.command({ kind: 'pause' }))
+    await page.waitForTimeout(STEADY_MS)
+    const question = await page.locator('.bet h3').innerText()
+    await page.keyboard.press('x')
+    await page.getByText('Your bet: “Yes”.').waitFor()
+    await page.reload()
+    await done(host.command({ kind: 'end' }))
+    await page.getByRole('heading', { name: 'They were not gone. You were.' }).waitFor()
+    expect(await page.locator('.settled-bets li').innerText()).toContain(question)
+    await page.locator('.reveal:not(.is-lifting)').waitFor()
+    await fitsAt(page, [low, laptop])
+    expect(await barriers(page)).toEqual([])
+    await page.keyboard.press('1')
+    await page.getByRole('button', { name: 'Pause' }).waitFor()
+    await done(host.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
+    await page.getByText('Your instructor asks').waitFor()
+  })
+
+  test('[FOG-2] in practice: what if opens at the slip, and the second try stands beside the first', async () => {
+    const mission = scenarios['heartbeat']!,
+      page = await at.visit('/solo')
+    await takeUp(page, mission, sit(mission, { seed: 1, seats: [0], slips: 4, durationMs: 120_000 }).recording, 120_000)
+    await page
+      .locator('.reveal:not(.is-lifting)')
+      .getByText(/in \d+ of 100 futures/)
+      .waitFor()
+    expect(await page.locator('.reveal .moment-list li').count()).toBe(3)
+    const earned = await page.locator('.result strong').innerText(),
+      opened = page.context().waitForEvent('page')
+    await page.keyboard.press('3')
+    await (await opened).locator('.what-if').waitFor()
+    await (await opened).close()
+    await page.keyboard.press('1')
+    await page.locator('.dock').waitFor()
+    await page.reload()
+    await page.getByRole('button', { name: 'End', exact: true }).click()
+    await page.getByText(`before: ${earned}`).waitFor()
+  })
+})

@@ -1,0 +1,208 @@
+import { describe, expect, test } from 'vitest'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import { missions } from '../../../shared/scenarios/registry.ts'
+import type { Input, PlacedBet } from '../../../shared/sim/model/inputs.ts'
+import type { Json } from '../../../shared/sim/model/json.ts'
+import { NODE_IDS } from '../../../shared/sim/model/types.ts'
+import type { Recording } from '../../../shared/recording/format.ts'
+import type { Reveal } from '../../../shared/reveal/reveal.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { chiefMoments } from '../../../shared/reveal/chief-moments.ts'
+import { dealt, undealtOf } from '../../../client/solo/solo-game.ts'
+import { encodeRecording } from '../../../shared/recording/format.ts'
+import { gapsOf, sit } from './students.ts'
+import { headlineOf, momentWords } from '../../../client/localized/reveal-words.ts'
+import { hiddenOf } from '../../../client/solo/hidden-idea.ts'
+import { highlightSteps } from '../../../shared/reveal/highlight.ts'
+import { isDoubtful } from '../../../shared/reveal/moments.ts'
+import { nodeIds } from '../../../shared/sim/create.ts'
+import { playableIn, replay } from '../../../shared/recording/replay.ts'
+import { recordInputs } from '../../../shared/recording/play-headless.ts'
+import { revealSteps } from '../../../shared/reveal/reveal.ts'
+import { runThrough } from '../../../shared/recording/run-steps.ts'
+import { settingsFor } from '../../../shared/recording/header.ts'
+import { watchDiaries } from '../../../shared/reveal/diaries.ts'
+
+const heartbeat = scenarios['heartbeat']!,
+  election = scenarios['election']!
+
+/** A round of a student at A and four bots, with these inputs. */
+const recorded = (scenario: Scenario, endMs: number, ...inputs: Input[]): Recording =>
+  recordInputs(scenario, 1, settingsFor(scenario, 1, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']), [
+    ...inputs,
+    { kind: 'end', atMs: endMs },
+  ])
+const revealed = (...round: Parameters<typeof recorded>): Reveal =>
+  runThrough(revealSteps(round[0], recorded(...round), 0))
+const fault = (atMs: number, type: string, params: Json): Input => ({
+  kind: 'fault',
+  atMs,
+  id: type,
+  type,
+  params,
+  durationMs: 30_000,
+})
+const crashB = fault(10_000, 'crash', { nodes: ['B'] }),
+  cutA = fault(10_000, 'partition', { side: ['A'] })
+const suspectB = (atMs: number): Input => ({ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } })
+const bet = (atMs: number, more: Partial<PlacedBet> = {}): Input => ({
+  kind: 'bet',
+  atMs,
+  seat: 0,
+  bet: 'silence',
+  values: [1, 9],
+  answer: 0,
+  agoMs: 0,
+  ...more,
+})
+
+describe('bets', () => {
+  test.each([
+    ['Dead', crashB],
+    ['Cut off', cutA],
+    ['Slow', fault(10_000, 'pause', { nodes: ['B'] })],
+    ['Slow', fault(10_000, 'hold', { from: ['B'], to: ['A'] })],
+  ])('[BET-1] a silence is settled as "%s" by the moment of the question, however late the answer', (right, cause) => {
+    expect(revealed(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
+      { askedMs: 20_000, outcome: { right, isWon: right === 'Dead' } },
+    ])
+  })
+
+  test('[BET-2] a bet changes no fact; an unknown one is left out, and one about a time after the end stays open', () => {
+    const bets = [
+      bet(1_000, { bet: 'constructor' }),
+      bet(2_000, { bet: 'term', answer: 2 }),
+      bet(40_000, { bet: 'follows' }),
+    ]
+    expect(revealed(election, 60_000, ...bets).bets).toMatchObject([{ askedMs: 40_000, outcome: null }])
+    expect(replay(playableIn(encodeRecording(recorded(election, 60_000, ...bets)))!).digest).toBe(
+      replay(recorded(election, 60_000)).digest,
+    )
+  })
+})
+
+describe('what was believed, and what was', () => {
+  test('[REVEAL-1] a node that was cut off alone is told so, with the messages that the cut lost', () => {
+    const { worst, last } = revealed(heartbeat, 70_000, cutA),
+      lost = replay(recorded(heartbeat, 70_000, cutA)).facts.filter(
+        ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
+      ).length
+    expect(headlineOf(worst!)).toEqual(['They were not gone.', 'You were.'])
+    expect(worst).toMatchObject({ atMs: 39_000, cut: { sinceMs: 10_000, lost } })
+    expect(headlineOf(last)).toEqual(['It was as you thought.'])
+  })
+
+  test('[REVEAL-2] only the peer about which the node was wrong differs', () => {
+    const { last } = revealed(heartbeat, 15_000, crashB)
+    expect(last.peers.filter(({ differs }) => differs).map(({ id }) => id)).toEqual(['B'])
+  })
+
+  test('[REVEAL-3] a decision is judged by what was known and by what was, and pays for its own breach', () => {
+    const decided = (...round: Parameters<typeof recorded>) =>
+      revealed(...round).moments.find(({ kind }) => kind === 'decision')
+    expect(decided(heartbeat, 30_000, crashB, suspectB(26_000))).toMatchObject({ verdict: 'good', cost: 0 })
+    expect(decided(heartbeat, 45_000, crashB, suspectB(40_500))).toMatchObject({ verdict: 'unknowable' })
+    expect(decided(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
+      verdict: 'mistake',
+      cost: heartbeat.pay.wrongCosts,
+      broke: 'suspicion-earned',
+    })
+    const stand: Input = { kind: 'act', atMs: 61_000, seat: 0, action: { kind: 'stand', durable: true } }
+    expect(decided(election, 62_000, fault(60_000, 'crash', { nodes: ['B', 'C', 'D', 'E'] }), stand)).toMatchObject({
+      verdict: 'luck',
+    })
+  })
+
+  test('[REVEAL-4] a latecomer answers neither for the decisions nor for the bets of the student before', () => {
+    const { moments, bets } = revealed(
+      heartbeat,
+      30_000,
+      suspectB(15_000),
+      bet(16_000),
+      { kind: 'seat', atMs: 17_000, seat: 0, playedBy: 'bot' },
+      { kind: 'seat', atMs: 25_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
+    )
+    expect([moments.filter(isDoubtful), bets]).toEqual([[], []])
+  })
+
+  test('[REVEAL-5] a fault that was healed by hand lasts as long in the next try', () => {
+    expect(revealed(heartbeat, 30_000, cutA, { kind: 'heal', atMs: 17_000, id: 'partition' }).faults).toMatchObject([
+      { atMs: 10_000, durationMs: 7_000, params: { side: ['A'] } },
+    ])
+  })
+
+  test('[REVEAL-6] the wall shows a breach of any cluster; else the time without a leader; else the blindest node', () => {
+    const shown = (scenario: Scenario, ...all: Recording[]) => runThrough(highlightSteps(scenario, all)),
+      calm = recorded(heartbeat, 30_000, cutA)
+    expect(shown(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
+      why: 'breach',
+      map: { atMs: 26_000, closed: [] },
+      arrows: [{ from: 'B', to: 'A' }],
+    })
+    expect(shown(election, recorded(election, 40_000))).toMatchObject({ why: 'leaderless', fromMs: 0 })
+    expect(shown(heartbeat, calm)).toMatchObject({ why: 'blind', node: 'A' })
+    expect(shown(heartbeat)).toBeNull()
+  })
+})
+
+describe.each(Object.entries(scenarios))('%s', (id, mission) => {
+  test.each(['L1', 'L2'] as const)('[PACE-1] at %s no seat waits for more than 40 s, or 20 s at first', level => {
+    for (const things of sit(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).things) {
+      const gaps = gapsOf(things, 300_000)
+      expect(gaps[0]).toBeLessThanOrEqual(20_000)
+      expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
+    }
+  })
+
+  test.each([1, 4])('[REVEAL-7] seed %i: a student who plays well has three moments, and is blamed for none', seed => {
+    const { moments } = runThrough(revealSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
+    expect(chiefMoments(moments)).toHaveLength(3)
+    expect(moments.filter(isDoubtful)).toEqual([])
+  })
+
+  test('[REVEAL-8] the costs of all moments are what the cluster paid, and the dearest slip is shown', async () => {
+    const { recording } = sit(mission, { seed: 4, seats: [4], slips: 10 }),
+      spanish = await missions[id]!.es(),
+      { moments, earned, bets } = runThrough(revealSteps(spanish, recording, 4))
+    expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)
+    expect(chiefMoments(moments).some(isDoubtful)).toBe(true)
+    expect(chiefMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
+    expect(earned.course.at(-1)).toBe(earned.total)
+    expect(JSON.stringify([bets, moments.map(one => momentWords(one, spanish))])).not.toMatch(/undefined|NaN/)
+  })
+
+  test('[BET-3] every bet is settled with any numbers, even where all nodes have crashed; so is a round of no length', () => {
+    const all = Object.keys(mission.bets!).flatMap(name =>
+        [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
+      ),
+      { bets } = revealed(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)
+    expect(bets.map(({ outcome }) => outcome !== null && outcome.right !== '')).toEqual(all.map(() => true))
+    expect(revealed(mission, 0).moments).toEqual([])
+  })
+
+  test.each([1, 2])(
+    '[CLUE-1] seed %i: the peer with the wrong idea leaves two clues, and no other peer leaves one',
+    first => {
+      const choice = dealt({ mission, seed: first, level: 'L2', nodes: 5, minutes: 3, chaos: true, hidden: true })!,
+        { node, belief } = hiddenOf(undealtOf(choice))!,
+        diaries = watchDiaries(mission, 0)
+      sit(mission, {
+        seed: choice.seed,
+        seats: [0],
+        durationMs: 180_000,
+        beliefs: { [NODE_IDS.indexOf(node)]: belief },
+        onFact: diaries.take,
+      })
+      const clues = diaries.entries.filter(({ isClue }) => isClue)
+      expect(clues.length).toBeGreaterThanOrEqual(2)
+      expect(clues.filter(one => one.node !== node)).toEqual([])
+      expect(diaries.entries.some(one => one.node !== node)).toBe(true)
+    },
+  )
+})
+
+test('[CLUE-2] a round in which no idea can show is not dealt', () => {
+  expect(
+    dealt({ mission: election, seed: 1, level: 'L2', nodes: 3, minutes: 0.25, chaos: false, hidden: true }),
+  ).toBeNull()
+})

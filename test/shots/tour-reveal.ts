@@ -1,0 +1,60 @@
+import { scenarios } from '../../shared/scenarios/index.ts'
+import type { Walk } from './tour-class.ts'
+import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import { done, joinAt, openAt } from '../server/harness/classroom.ts'
+import { sit } from '../shared/reveal/students.ts'
+import { takeUp } from '../e2e/student/played-so-far.ts'
+
+/** For each mission: a bet, a sleeping node, and the end of a round, on a laptop and on the wall. */
+export async function reveal(walk: Walk): Promise<void> {
+  for (const mission of Object.values(scenarios)) {
+    await inPractice(walk, mission)
+    await inClass(walk, mission)
+  }
+}
+
+/** A whole round, with some slips. */
+async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<void> {
+  const page = await visit('/solo')
+  await takeUp(page, mission, sit(mission, { seed: 10, seats: [0], slips: 2 }).recording, 300_000)
+  await page.getByText(/^par \d/).waitFor()
+  await look(`reveal-${mission.id}`, page, true)
+  await page.close()
+}
+
+/** Eight clusters at four times the speed. One student has a page, and decides nothing; bots play the rest. */
+async function inClass({ url, visit, look }: Walk, { id }: Scenario): Promise<void> {
+  const { code, secret } = await openAt(url, id),
+    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
+    wall = await visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`),
+    student = await visit(`/?code=${code}`)
+  await student.getByRole('button', { name: 'Join the class' }).click()
+  await student.getByText('You are A.').waitFor()
+  for (let n = 1; n < 40; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
+  await done(host.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 3 }))
+  await done(host.command({ kind: 'stand-in', afterS: 0 }))
+  await done(host.command({ kind: 'brief' }))
+  await done(host.command({ kind: 'start', chaos: true }))
+  for (const cluster of host.lobby.clusters)
+    for (const seat of cluster.seats)
+      if (seat.name.startsWith('Student ')) await done(host.command({ kind: 'bot', student: seat.student, on: true }))
+  await student.locator('.dock').waitFor()
+  await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 12_000 }))
+  await student.locator('.asleep').waitFor()
+  await done(host.command({ kind: 'pause' }))
+  await look(`asleep-${id}`, student, true)
+  await done(host.command({ kind: 'speed', speed: 4 }))
+  await done(host.command({ kind: 'resume' }))
+  await student.locator('.bet .key').first().waitFor()
+  await done(host.command({ kind: 'pause' }))
+  await look(`bet-${id}`, student, true)
+  await student.keyboard.press('x')
+  await done(host.command({ kind: 'resume' }))
+  await wall.locator('.par-cluster').first().waitFor({ timeout: 180_000 })
+  await student.getByText(/^par \d/).waitFor()
+  await look(`reveal-class-${id}`, student, true)
+  await wall.keyboard.press('Space')
+  await look(`wall-reveal-${id}`, wall, true)
+  await done(host.command({ kind: 'close' }))
+  for (const page of [student, wall]) await page.close()
+}
