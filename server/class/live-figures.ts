@@ -1,5 +1,5 @@
-import { figureFolds, figureValues, foldFigures } from '../../shared/analysis/figures.ts'
-import type { FigureFold } from '../../shared/analysis/figures.ts'
+import { watchFigures } from '../../shared/analysis/recent-figures.ts'
+import type { FiguresWatch } from '../../shared/analysis/recent-figures.ts'
 import { seatOf } from '../../shared/classroom/seats.ts'
 import type { FiguresTold } from '../../shared/wire/messages.ts'
 import type { ClassContext } from './context.ts'
@@ -15,12 +15,12 @@ const TELL_WALL_MS = 400
 /** The mission's figures of one cluster, folded on from where they stood whenever somebody asks. */
 class ClusterFigures {
   readonly #cluster: Cluster
-  readonly #folds: readonly FigureFold[]
+  readonly #watch: FiguresWatch
   #next = 0
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
-    this.#folds = figureFolds(cluster.scenario, cluster.header)
+    this.#watch = watchFigures(cluster.scenario, cluster.header)
   }
 
   /** Whether nobody plays by hand here. Only then may a student know what these figures tell of other nodes. */
@@ -28,10 +28,10 @@ class ClusterFigures {
     return this.#cluster.sim.world.nodes.every(({ level }) => level === 'L3')
   }
 
-  values(): FiguresTold['values'] {
+  now(): FiguresTold {
     const { facts, nowMs } = this.#cluster
-    for (let fact = facts[this.#next]; fact !== undefined; fact = facts[++this.#next]) foldFigures(this.#folds, fact)
-    return figureValues(this.#folds, nowMs)
+    for (let fact = facts[this.#next]; fact !== undefined; fact = facts[++this.#next]) this.#watch.take(fact)
+    return this.#watch.at(nowMs)
   }
 }
 
@@ -80,7 +80,7 @@ export class LiveFigures {
 
   /** The figures of a cluster now; null where no round was played. */
   of(cluster: number): FiguresTold['values'] | null {
-    return this.#clusters[cluster]?.values() ?? null
+    return this.#clusters[cluster]?.now().values ?? null
   }
 
   /** A page of theirs is new: it is told all that it may know. */
@@ -101,7 +101,7 @@ export class LiveFigures {
     const at = seatOf(record, id),
       cluster = at === null ? undefined : this.#clusters[at.cluster]
     if (at === null || cluster === undefined || !this.#isTold(cluster)) return
-    const figures = known.get(at.cluster) ?? { values: cluster.values() },
+    const figures = known.get(at.cluster) ?? cluster.now(),
       text = JSON.stringify(figures)
     known.set(at.cluster, figures)
     if (this.#told.get(id) === text) return

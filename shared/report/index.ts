@@ -65,7 +65,8 @@ export function* reportSteps(
     const value = figure.value(state, endMs)
     return { id, title: figure.title, unit: figure.unit, value, objective: figure.objective, met: meets(figure, value) }
   })
-  const withoutMs = mission.find(({ id }) => id === scenario.leading?.timeWithout)?.value ?? null
+  const without = folds.find(({ id }) => id === scenario.leading?.timeWithout),
+    withoutMs = without?.figure.sums?.at(without.state, endMs)['withoutMs'] ?? null
   return {
     format: REPORT_FORMAT,
     scenario: header.scenario,

@@ -241,7 +241,10 @@ export const NOTICE_LENGTH_MAX = 160
 
 /** Values of a mission's figures, by their ids; null while there is nothing to say. */
 export interface FiguresTold {
+  /** Of the whole round so far. */
   values: { readonly [figure: string]: number | null }
+  /** Of its last `RECENT_MS`. */
+  recent: FiguresTold['values']
 }
 
 /**

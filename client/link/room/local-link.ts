@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { faults } from '../../../shared/faults/index.ts'
 import { RunningPlan } from '../../../shared/chaos/plan-runner.ts'
-import { figureFolds, figureValues, foldFigures } from '../../../shared/analysis/figures.ts'
+import { watchFigures } from '../../../shared/analysis/recent-figures.ts'
 import { watchLeaders } from '../../../shared/chaos/leaders.ts'
 import { runPlanned } from '../../../shared/chaos/run-plan.ts'
 import { Pace } from '../../../shared/classroom/sim-clock.ts'
@@ -82,15 +82,14 @@ export function localLink(
       sink: fact => {
         leaders.take(fact)
         view.take(fact)
-        foldFigures(folds, fact)
+        figures.take(fact)
         onFact(fact)
       },
     },
     seed,
     settings,
   )
-  /** At L3 the student watches the cluster's figures. */
-  const folds = settings.level === 'L3' ? figureFolds(scenario, sim.world) : []
+  const figures = watchFigures(scenario, sim.world)
   let figuresMs = -Infinity
   const view = new SeatView({ header: { round: 1, scenario: scenario.id }, scenario, sim }, seat)
   const page = {
@@ -165,9 +164,10 @@ export function localLink(
     if (closed) return
     run()
     view.flush(page)
-    if (folds.length > 0 && (now() - figuresMs >= FIGURES_MS || !pace.running)) {
+    // As in a class: at L3 the student watches them, at every level they come at the end.
+    if (sim.world.ended || (settings.level === 'L3' && (now() - figuresMs >= FIGURES_MS || !pace.running))) {
       figuresMs = now()
-      page.send('figures', { values: figureValues(folds, sim.world.nowMs) })
+      page.send('figures', figures.at(sim.world.nowMs))
     }
     clearTimeout(timer)
     if (sim.world.ended) {

@@ -1,11 +1,11 @@
 import { signal } from '@preact/signals'
-import { figureFolds, figureValues, foldFigures } from '../../../shared/analysis/figures.ts'
-import type { FigureFold } from '../../../shared/analysis/figures.ts'
+import { watchFigures } from '../../../shared/analysis/recent-figures.ts'
+import type { FiguresWatch } from '../../../shared/analysis/recent-figures.ts'
 import { SeatReplay } from '../../../shared/recording/seat-replay.ts'
 import type { TimedPage } from '../../../shared/recording/seat-replay.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../shared/sim/model/types.ts'
-import type { ToClient } from '../../../shared/wire/messages.ts'
+import type { FiguresTold, ToClient } from '../../../shared/wire/messages.ts'
 import type { Link, LobbyView } from '../../link/room/connection.ts'
 import { makeGame } from '../student/game.ts'
 import type { Game } from '../student/game.ts'
@@ -100,7 +100,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
           ...lobby.value,
           clusters: [{ ...own, seats: own.seats.map((seat, at) => ({ ...seat, playedBy: playedBy[at] ?? 'bot' })) }],
         }
-      if (figures !== null) hear.figures?.({ values: figures.at(ms) })
+      if (figures !== null) hear.figures?.(figures.at(ms))
     },
   }
 }
@@ -126,8 +126,8 @@ function deafLink(lobby: Link['lobby']): Link {
 /** The mission's figures of the cluster, which a student at L3 watched. */
 class FiguresAt {
   readonly #facts: readonly Fact[]
-  readonly #make: () => FigureFold[]
-  #folds: FigureFold[]
+  readonly #make: () => FiguresWatch
+  #watch: FiguresWatch
   #next = 0
   #atMs = 0
 
@@ -139,18 +139,18 @@ class FiguresAt {
     scenario,
   }: Round) {
     this.#facts = facts
-    this.#make = () => figureFolds(scenario, header)
-    this.#folds = this.#make()
+    this.#make = () => watchFigures(scenario, header)
+    this.#watch = this.#make()
   }
 
-  at(ms: SimMs): ReturnType<typeof figureValues> {
+  at(ms: SimMs): FiguresTold {
     if (ms < this.#atMs) {
-      this.#folds = this.#make()
+      this.#watch = this.#make()
       this.#next = 0
     }
     this.#atMs = ms
     for (let fact = this.#facts[this.#next]; fact !== undefined && fact.atMs <= ms; fact = this.#facts[++this.#next])
-      foldFigures(this.#folds, fact)
-    return figureValues(this.#folds, ms)
+      this.#watch.take(fact)
+    return this.#watch.at(ms)
   }
 }

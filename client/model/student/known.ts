@@ -58,8 +58,10 @@ export interface Student {
   readonly question: ReadonlySignal<AskedQuestion | null>
   /** The cluster's score, where it may be known. */
   readonly score: ReadonlySignal<Score | null>
-  /** The mission's figures of the own cluster: at L3, and after a round. */
+  /** The mission's figures of the own cluster over the whole round, for when it is over. */
   readonly figures: ReadonlySignal<FiguresTold['values'] | null>
+  /** The same of the last minutes, to watch at L3. */
+  readonly recentFigures: ReadonlySignal<FiguresTold['recent'] | null>
   /** How the own decisions were, after a round. */
   readonly quality: ReadonlySignal<QualityTold | null>
   readonly studentId: ReadonlySignal<string | null>

@@ -17,10 +17,11 @@ type Spec = ActionSpec<Shape, Shape['action']>
 type Integer = Extract<Field, { type: 'integer' }>
 const isNumber = (entry: [string, Field]): entry is [string, Integer] => entry[1].type === 'integer'
 
-/** Whether an action does nothing but set numbers of the node. */
-const setsNumbers = ({ fields }: Spec): boolean =>
-  Object.values(fields).some(({ type }) => type === 'integer') &&
-  Object.values(fields).every(({ type }) => type === 'integer' || type === 'peer')
+/** Whether an action does nothing but set numbers of the node, and can tell what they are. */
+const setsNumbers = (spec: Spec): boolean =>
+  spec.now !== undefined &&
+  Object.values(spec.fields).some(({ type }) => type === 'integer') &&
+  Object.values(spec.fields).every(({ type }) => type === 'integer' || type === 'peer')
 const asksPeer = ({ fields }: Spec): string | null =>
   Object.keys(fields).find(name => fields[name]?.type === 'peer') ?? null
 const settersOf = (scenario: Scenario): [string, Spec][] =>
@@ -45,13 +46,16 @@ function mostOf(spec: Spec, self: Self, action: Action, name: string, { least, m
   return value
 }
 
-/** The numbers that the student may set now. A number for one peer is there once that peer is picked (`target`). */
+/**
+ * The numbers that the student may set, in every role: at L3 roles change faster than a hand moves. A number for one
+ * peer is there once that peer is picked (`target`).
+ */
 export function dialsOf(scenario: Scenario, self: Self, target: NodeId | null): Dial[] {
   return settersOf(scenario)
     .flatMap(([kind, spec]): Dial[] => {
       const peer = asksPeer(spec),
         picked = target !== null && self.peers.includes(target) ? target : null
-      if ((peer !== null && picked === null) || !spec.offered(self, null)) return []
+      if (peer !== null && picked === null) return []
       const numbers = Object.entries(spec.fields).filter(isNumber),
         now = spec.now?.(self, picked) ?? {}
       const values = Object.fromEntries(numbers.map(([name, field]) => [name, now[name] ?? field.usual]))

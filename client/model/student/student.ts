@@ -42,6 +42,7 @@ export function makeStudent(
     question = signal<AskedQuestion | null>(null),
     score = signal<Score | null>(null)
   const figures = signal<FiguresTold['values'] | null>(null),
+    recentFigures = signal<FiguresTold['recent'] | null>(null),
     quality = signal<QualityTold | null>(null)
   const clock = nodeClock(),
     /** Runs from the moment at which the node's own clock stops. */
@@ -132,7 +133,7 @@ export function makeStudent(
     if (known === null || known.round !== snapshot.round || known.self.id !== snapshot.self.id) {
       clock.reset(0)
       recording.value = null
-      score.value = figures.value = quality.value = null
+      score.value = figures.value = recentFigures.value = quality.value = null
     }
     operations.clear()
     answered.clear()
@@ -208,9 +209,10 @@ export function makeStudent(
     quality: message => {
       quality.value = message
     },
-    // A screen that stands still shows nothing new, until the round is over.
     figures: message => {
-      if (!frozen.value || recording.value !== null) figures.value = message.values
+      figures.value = message.values
+      // A screen that stands still shows nothing new.
+      if (!frozen.value) recentFigures.value = message.recent
     },
   }
 
@@ -227,6 +229,7 @@ export function makeStudent(
     question,
     score,
     figures,
+    recentFigures,
     quality,
     studentId,
     hear,

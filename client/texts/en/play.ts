@@ -247,9 +247,8 @@ export const texts = {
   none: 'none yet',
   noneAtAll: 'none',
   // L3: numbers and figures
-  setNow: 'Set your numbers, and watch what comes of them.',
+  setNow: (minutes: number) => `Set your numbers. The figures show the last ${minutes} game minutes.`,
   nothingToSet: 'This mission has no number to set. Watch the figures.',
-  setLater: 'No number can be set as things are. Watch the figures.',
   pickPeer: 'Click a peer to set a number for it alone.',
   byRule: 'by its rule',
   handBack: 'hand back',

@@ -240,9 +240,8 @@ export const texts: Words<typeof english> = {
   none: 'aún nada',
   noneAtAll: 'nada',
   // L3: numbers and figures
-  setNow: 'Pon tus números, y mira qué resulta.',
+  setNow: minutes => `Pon tus números. Las cifras son de los últimos ${minutes} minutos de juego.`,
   nothingToSet: 'Esta misión no tiene números que poner. Mira las cifras.',
-  setLater: 'Ahora no se puede poner ningún número. Mira las cifras.',
   pickPeer: 'Haz clic en un compañero para ponerle un número solo a él.',
   byRule: 'por regla',
   handBack: 'devolver',

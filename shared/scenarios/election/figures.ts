@@ -2,6 +2,7 @@ import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Figure, Leading } from '../../sim/model/scenario.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import { summed } from '../summed.ts'
 import { foldLease, leasedUntilMs, watchLeases } from './claims/lease-watch.ts'
 import type { LeaseWatch } from './claims/lease-watch.ts'
 import { foldRole } from './claims/roles.ts'
@@ -22,13 +23,16 @@ interface Leaderless {
 const covered = (own: Leaderless, nowMs: SimMs): number =>
   own.coveredMs + Math.max(0, Math.min(nowMs, own.untilMs) - own.sinceMs)
 
+/** Every round begins without a leader: a share of less time than this, in ms, would blame the class for it. */
+const JUDGED_FROM_MS = 60_000
+
 /**
- * Time in which no leader held a lease. Well-playing bots need about 130 s of a five-minute round under the default
- * plan (30 s when nothing breaks); the objective leaves room for bad luck, not for endless split votes.
+ * Share of the time in which no leader held a lease. Under the default plan well-playing bots come to about 45% of a
+ * long round and 65% of three minutes; the objective leaves room for bad luck, not for endless split votes.
  */
 const leaderless: Figure = {
   title: english.figures.leaderless,
-  unit: 'ms',
+  unit: 'percent',
   init: (cluster): Leaderless => ({ leases: watchLeases(), cluster, coveredMs: 0, sinceMs: 0, untilMs: -1 }),
   fold(state, fact) {
     const own = state as Leaderless
@@ -37,8 +41,11 @@ const leaderless: Figure = {
     own.sinceMs = fact.atMs
     own.untilMs = leasedUntilMs(own.leases)
   },
-  value: (state, nowMs) => nowMs - covered(state as Leaderless, nowMs),
-  objective: { atMost: 210_000 },
+  ...summed(
+    (own: Leaderless, nowMs) => ({ withoutMs: nowMs - covered(own, nowMs), allMs: nowMs }),
+    ({ withoutMs, allMs }) => (allMs < JUDGED_FROM_MS ? null : Math.round((100 * withoutMs) / allMs)),
+  ),
+  objective: { atMost: 80 },
 }
 
 /** Who leads, from the first heartbeat on; of several the one of the highest term first. */
@@ -74,11 +81,13 @@ const splitVotes: Figure = {
     if (body.kind === 'ask-vote' && own.stood[body.term]?.includes(fact.node) !== true)
       (own.stood[body.term] ??= []).push(fact.node)
   },
-  value(state) {
-    const own = state as Splits
-    return Object.keys(own.stood).filter(term => (own.stood[term] ?? []).length > 1 && own.led[term] === undefined)
-      .length
-  },
+  ...summed(
+    ({ stood, led }: Splits) => ({
+      terms: Object.keys(stood).filter(term => (stood[term] ?? []).length > 1 && led[term] === undefined).length,
+    }),
+    // A term that was open when a stretch began may have found its leader since.
+    ({ terms }) => Math.max(0, terms),
+  ),
   objective: null,
 }
 
@@ -107,10 +116,10 @@ const believers: Figure = {
     const others = own.leads.filter(one => one !== role.node)
     change(own, fact.atMs, role.change === 'led' ? [...others, role.node] : others)
   },
-  value(state, nowMs) {
-    const own = state as Believers
-    return own.twoMs + (own.leads.length > 1 ? nowMs - own.since : 0)
-  },
+  ...summed(
+    (own: Believers, nowMs) => ({ twoMs: own.twoMs + (own.leads.length > 1 ? nowMs - own.since : 0) }),
+    ({ twoMs }) => twoMs,
+  ),
   objective: null,
 }
 

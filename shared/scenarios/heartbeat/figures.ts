@@ -2,6 +2,7 @@ import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Figure } from '../../sim/model/scenario.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import { summed } from '../summed.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './claims/watch.ts'
 import type { Change, Watch } from './claims/watch.ts'
 import type { ClaimId } from './claims/index.ts'
@@ -219,6 +220,11 @@ const detection: Figure = {
     const count = detected + tookMs.length
     return count === 0 ? null : Math.round(tookMs.reduce((sum, ms) => sum + ms, detectedMs) / count)
   },
+  // Of a stretch only crashes count that ended in it: until then a suspicion can be taken back.
+  sums: summed(
+    ({ detected, detectedMs }: State) => ({ detected, detectedMs }),
+    ({ detected, detectedMs }) => (detected === 0 ? null : Math.round(detectedMs / detected)),
+  ).sums,
   objective: { atMost: 24_000 },
 }
 
@@ -231,7 +237,10 @@ const mistakes: Figure = {
   unit: 'count',
   init,
   fold,
-  value: (raw, nowMs) => (nowMs < 60_000 ? null : Math.round(((raw as State).hasty * 600_000) / nowMs) / 10),
+  ...summed(
+    ({ hasty }: State, nowMs) => ({ hasty, allMs: nowMs }),
+    ({ hasty, allMs }) => (allMs < 60_000 ? null : Math.round((hasty * 600_000) / allMs) / 10),
+  ),
   objective: { atMost: 1 },
 }
 
@@ -240,10 +249,10 @@ const mistakeTime: Figure = {
   unit: 'ms',
   init,
   fold,
-  value(raw, nowMs) {
-    const state = raw as State
-    return state.mistakes === 0 ? null : Math.round((state.mistakeMs + openMs(state.mistaken, nowMs)) / state.mistakes)
-  },
+  ...summed(
+    (state: State, nowMs) => ({ count: state.mistakes, lastedMs: state.mistakeMs + openMs(state.mistaken, nowMs) }),
+    ({ count, lastedMs }) => (count === 0 ? null : Math.round(lastedMs / count)),
+  ),
   objective: null,
 }
 

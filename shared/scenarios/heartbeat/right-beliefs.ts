@@ -1,6 +1,7 @@
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Figure } from '../../sim/model/scenario.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import { summed } from '../summed.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './claims/watch.ts'
 import type { Watch } from './claims/watch.ts'
 import { english } from './words/en.ts'
@@ -77,7 +78,9 @@ function fold(state: State, fact: Fact): void {
   state.lastMs = fact.atMs
 }
 
-function rightPercent({ beliefs, lastMs }: State, nowMs: SimMs, only?: NodeId): number | null {
+type BeliefTimes = Pick<Beliefs, 'heldMs' | 'rightMs'>
+
+function beliefTimes({ beliefs, lastMs }: State, nowMs: SimMs, only?: NodeId): BeliefTimes {
   let heldMs = 0,
     rightMs = 0
   for (const own of beliefs) {
@@ -85,8 +88,11 @@ function rightPercent({ beliefs, lastMs }: State, nowMs: SimMs, only?: NodeId): 
     heldMs += own.heldMs + own.held * (nowMs - lastMs)
     rightMs += own.rightMs + own.right * (nowMs - lastMs)
   }
-  return heldMs === 0 ? null : Math.floor((100 * rightMs) / heldMs)
+  return { heldMs, rightMs }
 }
+
+const rightPercent = ({ heldMs, rightMs }: BeliefTimes): number | null =>
+  heldMs === 0 ? null : Math.floor((100 * rightMs) / heldMs)
 
 /**
  * What this mission pays with: of all times and pairs of nodes, how often "can this peer reach me?" would have been
@@ -106,7 +112,7 @@ export const rightBeliefs: Figure = {
     lastMs: 0,
   }),
   fold,
-  value: rightPercent,
-  valueAt: rightPercent,
+  ...summed(beliefTimes, rightPercent),
+  valueAt: (state: State, nowMs, node) => rightPercent(beliefTimes(state, nowMs, node)),
   objective: { atLeast: 80 },
 }

@@ -2,6 +2,7 @@ import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Figure } from '../../sim/model/scenario.ts'
 import type { SimMs } from '../../sim/model/types.ts'
+import { summed } from '../summed.ts'
 import { deliveries } from './claims/shown.ts'
 import type { Message, Reply } from './types.ts'
 import { english } from './words/en.ts'
@@ -95,10 +96,10 @@ const spreading: Figure = {
   unit: 'ms',
   init,
   fold,
-  value(raw) {
-    const { spread, spreadMs } = raw as State
-    return spread === 0 ? null : Math.round(spreadMs / spread)
-  },
+  ...summed(
+    ({ spread, spreadMs }: State) => ({ spread, spreadMs }),
+    ({ spread, spreadMs }) => (spread === 0 ? null : Math.round(spreadMs / spread)),
+  ),
   objective: { atMost: 60_000 },
 }
 
@@ -108,10 +109,10 @@ const messages: Figure = {
   unit: 'count',
   init,
   fold,
-  value(raw) {
-    const { sent, placed } = raw as State
-    return placed === 0 ? null : Math.round((sent * 10) / placed) / 10
-  },
+  ...summed(
+    ({ sent, placed }: State) => ({ sent, placed }),
+    ({ sent, placed }) => (placed === 0 ? null : Math.round((sent * 10) / placed) / 10),
+  ),
   objective: null,
 }
 
@@ -121,10 +122,10 @@ const concurrent: Figure = {
   unit: 'percent',
   init,
   fold,
-  value(raw) {
-    const state = raw as State
-    return state.relations === 0 ? null : Math.round((100 * state.concurrent) / state.relations)
-  },
+  ...summed(
+    (state: State) => ({ called: state.concurrent, asked: state.relations }),
+    ({ called, asked }) => (asked === 0 ? null : Math.round((100 * called) / asked)),
+  ),
   objective: null,
 }
 

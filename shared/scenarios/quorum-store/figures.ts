@@ -4,6 +4,7 @@ import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Figure } from '../../sim/model/scenario.ts'
 import type { SimMs } from '../../sim/model/types.ts'
+import { summed } from '../summed.ts'
 import type { Operation, Reply } from './types.ts'
 import { english } from './words/en.ts'
 
@@ -77,7 +78,10 @@ const time = (kind: Operation['kind'], title: string): Figure => ({
   init,
   fold,
   // The median, as in the runbook's table: one slow answer does not hide what most customers meet.
-  value: raw => percentileMs((raw as State).took[kind], 50),
+  ...summed(
+    ({ took }: State) => ({ ...took[kind].of, count: took[kind].count }),
+    ({ count, ...of }) => percentileMs({ count, of }, 50),
+  ),
   objective: { atMost: 25_000 },
 })
 
@@ -87,11 +91,10 @@ const messages: Figure = {
   unit: 'count',
   init,
   fold,
-  value(raw) {
-    const { queries, stores, took } = raw as State,
-      count = took.read.count + took.write.count
-    return count === 0 ? null : Math.round(((queries + stores) * 10) / count) / 10
-  },
+  ...summed(
+    ({ queries, stores, took }: State) => ({ sent: queries + stores, count: took.read.count + took.write.count }),
+    ({ sent, count }) => (count === 0 ? null : Math.round((sent * 10) / count) / 10),
+  ),
   objective: null,
 }
 

@@ -70,7 +70,7 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
     self: Self<S>,
     letterOrRequest: Letter<S['message']> | OpenRequest<S['operation']> | null,
   ): { readonly [field: string]: Json }
-  /** The values that its number fields have now, for a form to begin with; absent: the usual ones. */
+  /** The values that its number fields have now, for a form or a slider. Absent: the usual ones, and no slider. */
   now?(self: Self<S>, to: NodeId | null): { readonly [field: string]: number }
   /**
    * For numbers that a rule sets as well: what hands them back to it, nothing while it has them. What was set by hand
@@ -158,6 +158,9 @@ export interface Workload<S extends Shape> {
  */
 export type Outcome = 'served' | 'refused' | 'unknown'
 
+/** Counts and times, added up since a round began. */
+export type Sums = { readonly [name: string]: number }
+
 /** A number made from facts, with its objective. */
 export interface Figure {
   title: string
@@ -167,6 +170,11 @@ export interface Figure {
   fold(state: object, fact: Fact): void
   /** Null while there is nothing to say. */
   value(state: object, nowMs: number): number | null
+  /**
+   * What it adds up, and its value over a stretch in which the sums grew by so much. Absent where it tells of one
+   * event, such as the last heal.
+   */
+  sums?: { at(state: object, nowMs: number): Sums; value(grown: Sums): number | null }
   /** The same of one node alone, for a figure with which a mission pays. */
   valueAt?(state: object, nowMs: number, node: NodeId): number | null
   objective: { atMost?: number; atLeast?: number } | null
@@ -227,7 +235,7 @@ export interface Leading {
   /** All who lead. The first is the one whom "the leader" means: that of the highest term, where there are terms. */
   leaders(state: object): readonly NodeId[]
   /**
-   * The mission's own figure for the time without a leader: reports then tell this number, and no other beside it.
+   * The mission's own figure for the time without a leader: reports then tell its sum `withoutMs`, and no other.
    * Absent: they count the time in which nobody led that ran.
    */
   timeWithout?: string

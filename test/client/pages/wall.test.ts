@@ -45,12 +45,12 @@ test('[WALL-9] what is told of a round names each claim before one that broke ag
     said = wrongIn(
       {
         broken: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],
-        figures: { leaderless: 235_000, 'split-votes': 9 },
+        figures: { leaderless: 85, 'split-votes': 9 },
       },
       scenarios['election']!,
     )
   expect(said.map(({ kind }) => kind)).toEqual(['is-breach', 'is-breach', 'is-missed', 'is-breach'])
-  expect(said[2]?.text).toBe('Without a leader: 235 s, at most 180 s')
+  expect(said[2]?.text).toBe('Without a leader: 85%, at most 80%')
 })
 
 test('[REPORT-38] "Your report" opens at the own seat; any other link, and one of somebody without a seat, at the cluster', () => {

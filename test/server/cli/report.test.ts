@@ -38,7 +38,7 @@ describe('netsplit report', () => {
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
     expect(out).toMatch(new RegExp(`Requests asked +${figures.customers?.asked}\n`))
     expect(out).toMatch(/Time without a leader +110\.6 s\n/)
-    expect(out).toMatch(/Without a leader +110\.6 s +met +\(at most 180\.0 s\)\n/)
+    expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')
     expect(out).toMatch(new RegExp(`Letters received +${seats.map(({ letters }) => letters.received).join(' +')}\n`))
     expect(out).toContain(

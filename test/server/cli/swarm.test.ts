@@ -170,7 +170,7 @@ describe('what failed first', () => {
     const { status, out } = await swarm('--seeds', '1..20', '--rules', 'in-step', '--out', 'in-step.jsonl')
     expect(status).toBe(1)
     expect((await netsplit(['replay', 'in-step.jsonl'], folder)).out).toMatch(
-      /^No claim broke\.\nMissed: Without a leader \d+\.\d s, at most 180\.0 s\.$/m,
+      /^No claim broke\.\nMissed: Without a leader \d+%, at most 80%\.$/m,
     )
     expect(parsed(out).first).toMatchObject({ kind: 'figure', claim: 'leaderless' })
     expect(parsed(out).exposedSeeds).toBeGreaterThan(0)

@@ -131,7 +131,9 @@ describe.each(rounds)(
       )
       expect(told.figures.leaderless).toEqual(leading === undefined ? null : counted)
       // What the mission itself says of it stands in the same report: both are one number.
-      expect(figures.leaderless?.ms).toBe(report.mission.find(one => one.id === timeWithout)?.value)
+      expect(figures.leaderless === null ? undefined : Math.round(100 * figures.leaderless.share)).toBe(
+        report.mission.find(one => one.id === timeWithout)?.value,
+      )
     })
   },
 )

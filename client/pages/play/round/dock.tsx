@@ -40,7 +40,7 @@ export function Dock({
   }: { seen: string[]; spoken: string; verbs?: string[] } = asking !== null
     ? { seen: [asking], spoken: asking }
     : isPolicy
-      ? policyLine(seat, desk)
+      ? policyLine(seat)
       : nowLine(desk, clockMs)
   const [hinting, setHinting] = useState(false)
   const hints = hinting && !crashed ? hintsOf(seat.scenario, seat.level, { ...seat.self, clockMs }, desk) : []

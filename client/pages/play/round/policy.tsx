@@ -1,4 +1,5 @@
 import { meets } from '../../../../shared/analysis/figures.ts'
+import { RECENT_MS } from '../../../../shared/analysis/recent-figures.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { FiguresTold } from '../../../../shared/wire/messages.ts'
 import { OpenSlider } from '../../../components/controls.tsx'
@@ -11,9 +12,9 @@ import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
 
 /** What there is to do at L3, in a sentence or two. */
-export function policyLine({ scenario }: Seat, { dials }: Desk): { seen: string[]; spoken: string } {
+export function policyLine({ scenario }: Seat): { seen: string[]; spoken: string } {
   const can = settable(scenario),
-    seen = can === 'nothing' ? [texts.nothingToSet] : dials.length === 0 ? [texts.setLater] : [texts.setNow]
+    seen = can === 'nothing' ? [texts.nothingToSet] : [texts.setNow(RECENT_MS / 60_000)]
   if (can === 'peers too') seen.push(texts.pickPeer)
   return { seen, spoken: seen.join(' ') }
 }
@@ -63,7 +64,7 @@ export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Sea
           })}
         </div>
       )}
-      <MissionFigures scenario={seat.scenario} values={student.figures.value} before={dials.before.value} />
+      <MissionFigures scenario={seat.scenario} values={student.recentFigures.value} before={dials.before.value} />
     </div>
   )
 }
@@ -77,7 +78,7 @@ interface MissionFiguresProps {
 
 /**
  * The mission's figures of the own cluster: what each is, what it should be, and what it was when a number was last set
- * (`before`). `over`: what has not come will not come.
+ * (`before`). `over`: they are of the whole round, and what has not come will not come.
  */
 export function MissionFigures({ scenario, values, before = null, over = false }: MissionFiguresProps) {
   const none = over ? texts.noneAtAll : texts.none

@@ -77,7 +77,7 @@ test('a claim held only where something tried it', () => {
 test('a figure says its value, the worst cluster first, and no more names than fit', () => {
   const clusters = clustersOf(['good', 'in-step', 'good', 'good', 'good'])
   expect(say('leaderless', clusters)).toMatch(
-    new RegExp(`^Without a leader: 300000 in Cluster 1(, \\d+ in Cluster \\d){${NAMED_MOST - 1}}, 2 more\\.$`),
+    new RegExp(`^Without a leader: 100 in Cluster 1(, \\d+ in Cluster \\d){${NAMED_MOST - 1}}, 2 more\\.$`),
   )
 })
 

@@ -67,6 +67,13 @@ describe('numbers at L3', () => {
     ])
   })
 
+  test.each(['follower', 'candidate', 'leader'])('a %s has the slider of the timeout', role => {
+    const { dials } = deskAt('election', 1_000, 'L3', null, self => {
+      Object.assign(self.memory, { role })
+    })
+    expect(dials.map(({ id }) => id)).toEqual(['set-timeout timeoutMs'])
+  })
+
   test('a number for one peer is there once that peer is picked', () => {
     expect(deskAt('heartbeat', 5_000).dials.map(({ id }) => id)).toEqual([
       'set-all timeoutMs',

@@ -76,16 +76,16 @@ describe("what a student's page makes of what it hears", () => {
     expect(student.seat.value).toBe(before)
   })
 
-  test('figures are those of the round, and stand still with the screen', () => {
+  test('recent figures stand still with the screen; those for the end do not, as a round may end meanwhile', () => {
+    const known = () => [student.figures.value, student.recentFigures.value]
     student.hear.self(snapshot())
-    student.hear.figures({ values: { leaderless: 4_000 } })
+    student.hear.figures({ values: { leaderless: 40 }, recent: { leaderless: 10 } })
     student.hear.frozen({ frozen: true })
-    student.hear.figures({ values: { leaderless: 9_000 } })
-    expect(student.figures.value).toEqual({ leaderless: 4_000 })
+    student.hear.figures({ values: { leaderless: 45 }, recent: { leaderless: 90 } })
     student.hear.self(snapshot())
-    expect(student.figures.value).toEqual({ leaderless: 4_000 })
+    expect(known()).toEqual([{ leaderless: 45 }, { leaderless: 10 }])
     student.hear.self(snapshot({ round: 2 }))
-    expect(student.figures.value).toBeNull()
+    expect(known()).toEqual([null, null])
   })
 
   test('what came of the own clicks is told: done, refused, or nothing left to do; rules and history say nothing', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { meets } from '../../../../shared/analysis/figures.ts'
 import { playRound } from '../../../../shared/recording/play-headless.ts'
 import { figures } from '../../../../shared/scenarios/election/figures.ts'
 import { holdsLease } from '../../../../shared/scenarios/election/state.ts'
@@ -53,15 +54,35 @@ const acked = (node: string, from: string, term: number, n = 1): object => ({
 })
 
 describe('leaderless', () => {
+  const timeWithout: Figure = {
+    ...figures.leaderless,
+    value: (state, nowMs) => figures.leaderless.sums?.at(state, nowMs)['withoutMs'] ?? null,
+  }
+
+  test('is a share of the time, from the first minute on', () => {
+    expect([59_999, 60_000].map(nowMs => valueOf(figures.leaderless, [], nowMs))).toEqual([null, 100])
+  })
+
+  test.each([2, 5, 50])('tells good rules from endless split votes in a round of %i minutes', minutes => {
+    const figure = figures.leaderless,
+      durationMs = minutes * 60_000
+    const met = ['good', 'in-step'].map(rules => {
+      const state = figure.init(clusterOf(5))
+      playRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact => figure.fold(state, fact))
+      return meets(figure, figure.value(state, durationMs))
+    })
+    expect(met).toEqual([true, false])
+  })
+
   test('counts from the start, less 14 s from the sending of every heartbeat that a majority acknowledged', () => {
     const lease: [number, object][] = [
       [10_000, beat('A', 1)],
       [15_000, acked('A', 'B', 1)],
     ]
-    expect(valueOf(figures.leaderless, [], 30_000)).toBe(30_000)
-    expect(valueOf(figures.leaderless, lease, 20_000)).toBe(15_000)
-    expect(valueOf(figures.leaderless, lease, 24_000)).toBe(15_000)
-    expect(valueOf(figures.leaderless, lease, 30_000)).toBe(21_000)
+    expect(valueOf(timeWithout, [], 30_000)).toBe(30_000)
+    expect(valueOf(timeWithout, lease, 20_000)).toBe(15_000)
+    expect(valueOf(timeWithout, lease, 24_000)).toBe(15_000)
+    expect(valueOf(timeWithout, lease, 30_000)).toBe(21_000)
   })
 
   test('a lease ends when its holder crashes or steps down', () => {
@@ -73,7 +94,7 @@ describe('leaderless', () => {
       { kind: 'crashed', node: 'A' },
       { kind: 'acted', node: 'A', action: { kind: 'step-down' }, rule: null, message: null, request: null },
     ]) {
-      expect(valueOf(figures.leaderless, [...lease, [18_000, end]], 30_000)).toBe(27_000)
+      expect(valueOf(timeWithout, [...lease, [18_000, end]], 30_000)).toBe(27_000)
     }
   })
 
@@ -104,7 +125,7 @@ describe('leaderless', () => {
         )
         if (!leased) withoutMs += 100
       }
-      expect(Math.abs((figures.leaderless.value(state, 200_000) ?? 0) - withoutMs), `seed ${seed}`).toBeLessThan(500)
+      expect(Math.abs((timeWithout.value(state, 200_000) ?? 0) - withoutMs), `seed ${seed}`).toBeLessThan(500)
     }
   })
 })

@@ -1,0 +1,9 @@
+import type { Figure, Sums } from '../sim/model/scenario.ts'
+
+/** A figure that is reckoned from sums alone, in the same way for a whole round and for a stretch of it. */
+export function summed<State extends object, S extends Sums>(
+  at: (state: State, nowMs: number) => S,
+  value: (sums: S) => number | null,
+): Required<Pick<Figure, 'value' | 'sums'>> {
+  return { sums: { at, value }, value: (state: State, nowMs) => value(at(state, nowMs)) }
+}

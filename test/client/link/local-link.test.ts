@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest'
+import { localLink } from '../../../client/link/room/local-link.ts'
+import { settingsFor } from '../../../shared/recording/header.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import { LEVELS } from '../../../shared/sim/model/types.ts'
+
+test.each(LEVELS)('practice at %s tells the figures at its end, and before it only at L3', async level => {
+  const scenario = scenarios['election']!,
+    settings = settingsFor(scenario, 7, 3, 6_000_000, level, ['student', 'bot', 'bot']),
+    told: string[] = []
+  const link = localLink(
+    { scenario, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
+    {
+      figures: () => {
+        told.push(link.sim.world.ended ? 'at the end' : 'before')
+      },
+    },
+    () => undefined,
+  )
+  await Promise.resolve()
+  link.end()
+  link.close()
+  expect(told).toEqual(level === 'L3' ? ['before', 'at the end'] : ['at the end'])
+})

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest'
+import { RECENT_MS, watchFigures } from '../../../shared/analysis/recent-figures.ts'
+import { faults } from '../../../shared/faults/index.ts'
+import { settingsFor } from '../../../shared/recording/header.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import { start } from '../../../shared/sim/simulation.ts'
+
+const LATE_MS = 20 * 60_000
+
+/** Three students at L3, late in a round in which nothing broke. */
+function lateIn(id: string) {
+  const scenario = scenarios[id]!,
+    settings = settingsFor(scenario, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student']),
+    watch = watchFigures(scenario, { seed: 7, settings }),
+    sim = start({ scenario, faults, sink: fact => watch.take(fact) }, 7, settings)
+  const after = (ms: number) => {
+    sim.runUntil(LATE_MS + ms)
+    return watch.at(LATE_MS + ms)
+  }
+  return { sim, after }
+}
+
+test.each([
+  [
+    'heartbeat',
+    'mistakes',
+    [
+      { kind: 'set-interval', intervalMs: 12_000 },
+      { kind: 'set-all', timeoutMs: 10_000 },
+    ],
+  ],
+  ['logical-clocks', 'messages', [{ kind: 'set-repeat', repeatMs: 2_000 }]],
+  ['quorum-store', 'write-time', [{ kind: 'set-quorum', read: 1, write: 1 }]],
+])('%s: a slider that is moved late shows in the recent %s, and hardly in that of the round', (id, figure, actions) => {
+  const { sim, after } = lateIn(id),
+    before = after(0)
+  for (const seat of [0, 1, 2]) for (const action of actions) sim.submit({ kind: 'act', atMs: LATE_MS, seat, action })
+  const now = after(RECENT_MS),
+    moved = (of: keyof typeof now): number => Math.abs((now[of][figure] ?? NaN) - (before[of][figure] ?? NaN))
+  expect(moved('recent')).toBeGreaterThan(4 * moved('values'))
+})
+
+test('time without a leader fills the recent figure, and leaves it again', () => {
+  const { sim, after } = lateIn('election')
+  sim.submit({
+    kind: 'fault',
+    atMs: LATE_MS,
+    id: 'all',
+    type: 'loss',
+    params: { from: ['A', 'B', 'C'], to: ['A', 'B', 'C'], share: 100 },
+    durationMs: RECENT_MS,
+  })
+  expect(after(RECENT_MS).recent['leaderless']).toBeGreaterThan(85)
+  expect(after(RECENT_MS).values['leaderless']).toBeLessThan(20)
+  expect(after(3 * RECENT_MS).recent['leaderless']).toBeLessThan(5)
+})
