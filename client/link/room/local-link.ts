@@ -21,6 +21,7 @@ import { nodeIds } from '../../../shared/sim/create.ts'
 import type { ToClient } from '../../../shared/wire/messages.ts'
 import type { Link, LobbyView } from './connection.ts'
 import type { Answer, Asking, Bodies } from './requests.ts'
+import { sleptMs } from './wake-events.ts'
 
 /** A round that this page plays by itself: what the room is elsewhere. */
 export interface LocalRound {
@@ -100,6 +101,7 @@ export function localLink(
   const pace = new Pace(0, scenario.speed(settings.level)),
     plan = new RunningPlan(round.steps, { seed: null })
   let timer: ReturnType<typeof setTimeout> | undefined,
+    ranMs = now(),
     closed = false
 
   const lobby = signal<LobbyView>({
@@ -152,8 +154,20 @@ export function localLink(
     plan.took(input)
   }
 
+  /** A laptop may sleep without a word while its clock goes on. Nobody played meanwhile, so that time is left out. */
+  function skipSleep(): void {
+    const hasSlept = pace.running && now() - ranMs > sleptMs
+    ranMs = now()
+    if (!hasSlept) return
+    pace.set(sim.world.nowMs, ranMs)
+    // The page's clocks have run ahead.
+    view.tellAll(page)
+    tell()
+  }
+
   /** Runs the world to where it should be by now, with what is planned on the way. */
   function run(): void {
+    skipSleep()
     const target = Math.min(durationMs, Math.floor(pace.at(now())))
     runPlanned(sim, leaders, plan, Math.min(durationMs, target + 1), put)
     if (!sim.world.ended) sim.runUntil(Math.max(sim.world.nowMs, target))
@@ -253,7 +267,10 @@ export function localLink(
       if (stand) {
         run()
         pace.pause(now())
-      } else pace.run(now())
+      } else {
+        ranMs = now()
+        pace.run(ranMs)
+      }
       pump()
       tell()
     },

@@ -3,7 +3,7 @@ const tickMs = 1_000
  * A page that did nothing for so long has slept, or was held back in the background. Told by the wall clock: the page's
  * own may stand still meanwhile.
  */
-const sleptMs = 5_000
+export const sleptMs = 5_000
 
 /**
  * Calls `hear` whenever the line may be another one than before: the computer woke up, found a network, or changed it,

@@ -1,12 +1,16 @@
-import { describe, expect, test } from 'vitest'
+import type { Page } from 'playwright-core'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { needs } from '../../needs.ts'
-import { done } from '../../server/harness/classroom.ts'
+import { done, until } from '../../server/harness/classroom.ts'
 import { barriers } from '../../shots/axe.ts'
-import { fitsAt, laptop, low, site } from '../browser.ts'
-import { annAt } from './ann.ts'
+import { fitsAt, laptop, low, site, visit } from '../browser.ts'
+import { annAt, back, inRound, seatOf } from './ann.ts'
+
+/** Ten minutes pass in which no timer of the page runs, and no event tells it so. Its clock must be a faked one. */
+const sleep = (page: Page): Promise<void> => page.clock.fastForward('10:00')
 
 describe.skipIf(needs('chromium'))('a node that stands still', () => {
-  const at = site('asleep', () => ({ newSeed: () => 1 })),
+  const at = site('asleep', () => ({ newSeed: () => 1, dropMs: 1_000 })),
     ann = annAt(at)
 
   test('[ASLEEP-1] a key stays down through a lost network and a reload, and acts once on waking', async () => {
@@ -55,5 +59,58 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
     await page.reload()
     await page.getByRole('button', { name: 'Go on' }).waitFor()
     await role.waitFor()
+  })
+
+  test('[ASLEEP-3] a key stays down while the laptop sleeps and a bot has the seat, and acts once', async () => {
+    const { page, air, host } = await ann(),
+      facts = () => host.all('facts').flatMap(told => told.facts)
+    await page.clock.install()
+    await page.reload()
+    await inRound(page)
+    await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 15_000 }))
+    await page.locator('.asleep').waitFor()
+    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await page.keyboard.press('5')
+    await page.getByText('You pressed').waitFor()
+    air.leaveRange()
+    await until('the bot', () => seatOf(host) === 'Ann A away bot')
+    await sleep(page)
+    air.comeBack()
+    await back(host)
+    await page.getByText(/^Your network is (?:fine|slow)$/).waitFor()
+    await page.locator('.dock .key-pressed', { hasText: 'for term 1' }).waitFor()
+    await page.keyboard.press('5')
+    await done(host.command({ kind: 'speed', speed: 4 }))
+    const { atMs } = await until('the end of the pause', () => facts().find(({ kind }) => kind === 'resumed'))
+    await page.locator('.asleep').waitFor({ state: 'detached' })
+    expect(facts().filter(fact => fact.kind === 'acted' && fact.rule === null)).toMatchObject([
+      { action: { kind: 'stand' }, atMs },
+    ])
+  })
+
+  test('[ASLEEP-4] a practice round waits while the laptop sleeps, and the key acts once', async () => {
+    // A faked clock stays with its laptop, so this one is not used again.
+    const page = await visit(at.browser, 'about:blank'),
+      words = page.locator('.asleep'),
+      beats = page.locator('.plate > div', { hasText: 'Beats sent' }).locator('dd b')
+    onTestFinished(() => page.context().close())
+    const hurryUntil = async (isAsleep: boolean): Promise<void> => {
+      while ((await words.isVisible()) !== isAsleep) await page.clock.fastForward(3_000)
+    }
+    await page.clock.install()
+    // With this seed the mission's plan pauses A. At L0 only the key sends a heartbeat.
+    await page.goto(`${at.served.url}/solo?mission=heartbeat&level=L0&minutes=10&seed=1&chaos=yes`)
+    await page.locator('button[type=submit]').click()
+    await beats.waitFor()
+    await hurryUntil(true)
+    await page.keyboard.press('6')
+    await words.getByText('You pressed').waitFor()
+    await sleep(page)
+    await page.keyboard.press('6')
+    expect(await words.getByText('You pressed').count()).toBe(1)
+    await expect.poll(() => words.locator('.asleep-time b').innerText()).toMatch(/^[12]?\d\ss$/)
+    expect(await beats.innerText()).toBe('0')
+    await hurryUntil(false)
+    expect(await beats.innerText()).toBe('1')
   })
 })
