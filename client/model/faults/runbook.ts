@@ -42,9 +42,12 @@ export function already(
   const same = faults.filter(fault => fault.type === entry.does && fault.startedMs <= nowMs),
     near = coming.filter(({ step, atMs }) => step.do === 'fault' && step.type === entry.does && isThen(atMs)),
     planned = near.find(({ atMs }) => atMs >= entry.atMs) ?? near.at(-1)
-  // A plan may have several faults of a sort: the entry is about the first from its time on, however long that waited.
+  // A plan may have several faults of a sort: the entry is about the first from its time on, however long that waited,
+  // until another entry asks for the same.
+  const againMs = runbook.find(({ atMs, does }) => atMs > entry.atMs && does === entry.does)?.atMs ?? Infinity
   const ran =
-    same.find(fault => (byHand(fault) ? isThen(fault.startedMs) : fault.startedMs >= entry.atMs)) ??
+    same.find(fault => !byHand(fault) && fault.startedMs >= entry.atMs && fault.startedMs < againMs) ??
+    same.find(fault => byHand(fault) && isThen(fault.startedMs)) ??
     (planned === undefined ? same.findLast(fault => isThen(fault.startedMs)) : undefined)
   if (ran !== undefined)
     return { how: !byHand(ran) && (ran.endedMs === null || ran.endedMs > nowMs) ? 'now' : 'done', atMs: ran.startedMs }

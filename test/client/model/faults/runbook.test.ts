@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { figureOf } from '../../../../client/model/student/digit-key.ts'
 import { already, dueIn, firstSentence } from '../../../../client/model/faults/runbook.ts'
+import type { Due, RunbookEntry } from '../../../../client/model/faults/runbook.ts'
 import { familiesOf } from '../../../../client/components/stage/packet-legend.tsx'
+import { missionSteps } from '../../../../shared/chaos/mission-plan.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { PlanStep } from '../../../../shared/sim/model/plan.ts'
@@ -9,7 +11,7 @@ import type { PlanStep } from '../../../../shared/sim/model/plan.ts'
 const heartbeat = scenarios['heartbeat'] as Scenario,
   { runbook } = heartbeat.lesson
 const entryAt = (atMs: number) => runbook.find(one => one.atMs === atMs)!
-const crash = entryAt(70_000),
+const crash = runbook.find(({ does }) => does === 'crash')!,
   planned = (steps: readonly PlanStep[]) => steps.map(step => ({ step, atMs: step.atMs }))
 const ran = (type: string, startedMs: number, endedMs: number | null, id = 'plan2') => ({
   id,
@@ -40,7 +42,7 @@ describe('the runbook beside a plan', () => {
 
   test("[RUNBOOK-2] it comes, it acts now, it was done; by hand it is done at once; halted, it is the instructor's again", () => {
     const plan = planned(heartbeat.chaos)
-    expect(already(runbook, crash, [], plan, 60_000)).toEqual({ how: 'comes', atMs: 70_000 })
+    expect(already(runbook, crash, [], plan, 60_000)).toEqual({ how: 'comes', atMs: crash.atMs })
     expect(already(runbook, crash, [ran('crash', 70_000, null)], [], 71_000)).toEqual({ how: 'now', atMs: 70_000 })
     expect(already(runbook, crash, [ran('crash', 70_000, 100_000)], [], 99_000)?.how).toBe('now')
     expect(already(runbook, crash, [ran('crash', 70_000, 100_000)], [], 101_000)).toEqual({ how: 'done', atMs: 70_000 })
@@ -72,16 +74,18 @@ describe('the runbook beside a plan', () => {
     const { lesson, chaos } = scenarios['election'] as Scenario,
       times = (...given: [Parameters<typeof already>[2], Parameters<typeof already>[3], number]) =>
         dueIn(lesson.runbook, 300_000, ...given).map(({ atMs }) => atMs)
-    expect(times([], planned(chaos), 0)).toEqual([0, 60_000, 105_000, 130_000, 190_000, 240_000])
+    expect(times([], planned(chaos), 0)).toEqual([0, 40_000, 80_000, 100_000, 146_000, 195_000, 230_000])
     // Nobody leads at 1:30: neither the cut nor its end is talked about.
     expect(times([], planned(chaos), 90_000).slice(0, 3)).toEqual([0, null, null])
     expect(already(lesson.runbook, lesson.runbook[1]!, [], planned(chaos), 90_000)).toMatchObject({
       how: 'waits',
       when: { kind: 'leader' },
     })
-    const late = [ran('partition', 112_000, 157_000, 'plan0')]
-    expect(times(late, planned(chaos.slice(1)), 113_000)).toEqual([0, 112_000, 157_000, 157_000, 190_000, 240_000])
-    expect(already(lesson.runbook, lesson.runbook[1]!, late, planned(chaos.slice(1)), 113_000)?.how).toBe('now')
+    const late = [ran('partition', 92_000, 132_000, 'plan0')]
+    expect(times(late, planned(chaos.slice(1)), 93_000)).toEqual([
+      0, 92_000, 132_000, 132_000, 146_000, 195_000, 230_000,
+    ])
+    expect(already(lesson.runbook, lesson.runbook[1]!, late, planned(chaos.slice(1)), 93_000)?.how).toBe('now')
   })
 
   test('[RUNBOOK-6] in a round of three minutes nothing is asked for after its end', () => {
@@ -100,6 +104,65 @@ describe('the runbook beside a plan', () => {
       }
     expect(firstSentence('It takes 2.5 s. Then it stops.')).toBe('It takes 2.5 s.')
     expect(firstSentence('No end')).toBe('No end')
+  })
+})
+
+describe('the runbook beside a plan with drawn times and several faults of a sort', () => {
+  const book: RunbookEntry[] = [
+    { atMs: 40_000, say: 'Cut.', does: 'partition' },
+    { atMs: 80_000, say: 'Heal.' },
+    { atMs: 195_000, say: 'Cut again.', does: 'partition' },
+    { atMs: 230_000, say: 'Heal again.' },
+  ]
+  const cuts = (...times: number[]) =>
+    planned(times.map(atMs => ({ do: 'fault', atMs, type: 'partition', params: {}, durationMs: 20_000 })))
+  const cut = (atMs: number, id?: string) => ran('partition', atMs, atMs + 20_000, id)
+  const timesOf = (due: readonly Due[]) => due.map(({ atMs }) => atMs)
+
+  test('[RUNBOOK-7] an entry is about the first fault from its time on, not one just before it or a later one', () => {
+    expect(already(book, book[0]!, [], cuts(15_000, 44_000, 70_000), 0)).toEqual({ how: 'comes', atMs: 44_000 })
+    expect(already(book, book[0]!, [cut(15_000)], cuts(44_000), 20_000)).toEqual({ how: 'comes', atMs: 44_000 })
+    expect(already(book, book[0]!, [cut(15_000), cut(44_000), cut(120_000)], [], 121_000)).toEqual({
+      how: 'done',
+      atMs: 44_000,
+    })
+    // Where the plan has no other, the early one is meant.
+    expect(already(book, book[0]!, [cut(15_000)], [], 20_000)).toEqual({ how: 'now', atMs: 15_000 })
+  })
+
+  test('[RUNBOOK-8] with the first cut taken off the plan, the second does not bring the first entry back', () => {
+    expect(timesOf(dueIn(book, 300_000, [cut(200_000)], [], 201_000))).toEqual([40_000, 80_000, 200_000, 235_000])
+  })
+
+  test("[RUNBOOK-9] a cut by hand before the plan's does not have the plan's healed too early", () => {
+    const due = dueIn(book, 300_000, [cut(20_000, 'h3'), cut(50_000)], cuts(195_000), 51_000)
+    expect(timesOf(due)).toEqual([50_000, 90_000, 195_000, 230_000])
+  })
+
+  test.each(Object.entries(scenarios))(
+    '[RUNBOOK-10] %s: all through a round an entry is due at the time that its fault drew',
+    (_, mission) => {
+      const entries = mission.lesson.runbook
+      for (let seed = 1; seed <= 20; seed++) {
+        const steps = missionSteps(mission, seed, 300_000).filter(step => step.do === 'fault')
+        const drawn = entries
+          .filter(({ does }) => does !== undefined)
+          .map(entry => steps[mission.chaos.findIndex(({ atMs }) => atMs === entry.atMs)]?.atMs)
+        for (let nowMs = 0; nowMs < 300_000; nowMs += 5_000) {
+          const faults = steps.filter(({ atMs }) => atMs <= nowMs).map(({ type, atMs }) => ran(type, atMs, null)),
+            due = dueIn(entries, 300_000, faults, planned(steps.filter(({ atMs }) => atMs > nowMs)), nowMs)
+          expect(due).toHaveLength(entries.length)
+          expect(timesOf(due.filter(({ entry }) => entry.does !== undefined)), `seed ${seed}, ${nowMs} ms`).toEqual(
+            drawn,
+          )
+        }
+      }
+    },
+  )
+
+  test('[RUNBOOK-11] a short round does not ask for a fault that the plan leaves out for lack of time', () => {
+    expect(timesOf(dueIn(book, 214_000, [], cuts(40_000), 0))).toEqual([40_000, 80_000])
+    expect(timesOf(dueIn(book, 215_000, [], cuts(40_000, 205_000), 0))).toEqual([40_000, 80_000, 205_000])
   })
 })
 
