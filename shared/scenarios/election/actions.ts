@@ -8,6 +8,9 @@ import { BEATS_KEPT } from './types.ts'
 import type { Election, Message, Self } from './types.ts'
 import type { ElectionWords } from './words/en.ts'
 
+/** The least that can be set. The first timeout of a round may be shorter. */
+const TIMEOUT_MS_MIN = 10_000
+
 type On = Letter<Message> | OpenRequest<Election['operation']> | null
 
 const letterOf = (self: Self, n: number): Letter<Message> => {
@@ -98,10 +101,10 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
   },
   'set-timeout': {
     key: 6,
-    fields: { timeoutMs: integer(say.waitForLeader, 'ms', 10_000, 80_000, 18_000, 1_000) },
+    fields: { timeoutMs: integer(say.waitForLeader, 'ms', TIMEOUT_MS_MIN, 80_000, 18_000, 1_000) },
     label: () => say.changeTimeout,
     consequence: self => say.now(Math.round(timeoutOf(self) / 1_000)),
-    now: self => ({ timeoutMs: timeoutOf(self) }),
+    now: self => ({ timeoutMs: Math.max(TIMEOUT_MS_MIN, timeoutOf(self)) }),
     handBack: self => (self.disk.waitsMs === null ? [] : [{ kind: 'draw-timeout', timeoutMs: self.memory.timeoutMs }]),
     offered: self => self.memory.role !== 'leader',
     perform(self, action, out) {
@@ -110,7 +113,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     },
   },
   'draw-timeout': {
-    fields: { timeoutMs: integer(say.waitForLeader, 'ms', 10_000, 80_000, 18_000, 1_000) },
+    fields: { timeoutMs: integer(say.waitForLeader, 'ms', TIMEOUT_MS_MIN, 80_000, 18_000, 1_000) },
     label: () => say.drawTimeout,
     consequence: self => say.now(Math.round(timeoutOf(self) / 1_000)),
     // The rule's own verb. By hand it only gives back what was taken, and a slider has a button for that.
