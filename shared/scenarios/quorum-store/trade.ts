@@ -4,9 +4,9 @@
  * `test/shared/scenarios/quorum-store/latency.test.ts` plays those rounds again.
  */
 export const TRADE: readonly (readonly [quorums: string, ...seconds: string[]])[] = [
-  ['1, 5', '7', '10', '7', '11'],
+  ['1, 5', '7', '11', '7', '10'],
   ['2, 4', '10', '13', '10', '13'],
-  ['3, 3', '5', '11', '10', '13'],
-  ['4, 2', '6', '11', '10', '13'],
+  ['3, 3', '5', '12', '10', '13'],
+  ['4, 2', '6', '12', '10', '13'],
   ['5, 1', '7', '10', '7', '10'],
 ]
