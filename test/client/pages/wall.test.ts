@@ -50,7 +50,7 @@ test('[WALL-9] what is told of a round names each claim before one that broke ag
       scenarios['election']!,
     )
   expect(said.map(({ kind }) => kind)).toEqual(['is-breach', 'is-breach', 'is-missed', 'is-breach'])
-  expect(said[2]?.text).toBe('Without a leader: 235 s, at most 180 s')
+  expect(said[2]?.text).toBe('Without a leader: 235 s, at most 210 s')
 })
 
 test('[REPORT-38] "Your report" opens at the own seat; any other link, and one of somebody without a seat, at the cluster', () => {

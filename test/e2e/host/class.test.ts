@@ -63,6 +63,11 @@ describe.skipIf(needs('chromium'))('a class plays', () => {
       .locator('.stage-label')
       .nth(clusterSize - 1)
       .waitFor()
+    // Nor may rules stand in for the three who do nothing: they would elect a second leader.
+    await host.getByRole('button', { name: `${studentCount} here` }).click()
+    await host.getByRole('radio', { name: 'never' }).click()
+    await host.keyboard.press('Escape')
+    await host.getByRole('dialog').waitFor({ state: 'detached' })
 
     await drawCut(host)
     const words = (await host.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()) ?? ''

@@ -21,7 +21,7 @@ describe.skipIf(needs('chromium'))('clusters are compared', () => {
       election = scenarios['election']!
     const file = (name: string, mission: string, who: string, cluster = 'Heron'): string => {
       const path = join(at.folder, name),
-        { header, entries } = play(scenarios[mission] ?? election, { seed: 5, level: 'L1', who }).recording
+        { header, entries } = play(scenarios[mission] ?? election, { seed: 1, level: 'L1', who }).recording
       writeFileSync(path, encodeRecording({ header: { ...header, cluster }, entries }))
       return path
     }

@@ -6,8 +6,12 @@ import { recordRound } from '../../../shared/recording/play-headless.ts'
 import { encodeRecording } from '../../../shared/recording/format.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import { needs } from '../../needs.ts'
+import { plan } from '../../server/harness/chaos.ts'
 import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
+
+/** A leads and is paused; meanwhile B leads without a majority. */
+const chaos = plan([{ do: 'fault', atMs: 40_000, type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 }])
 
 /** The replay on a projector: large, bright, by keyboard alone. */
 describe.skipIf(needs('chromium'))('the replay on the wall', () => {
@@ -21,9 +25,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     const path = join(at.folder, 'broken.jsonl')
     writeFileSync(
       path,
-      encodeRecording(
-        recordRound(election, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' }),
-      ),
+      encodeRecording(recordRound(election, { seed: 25, nodes: 5, durationMs: 300_000, rules: 'eager', chaos })),
     )
     const page = await at.visit('/replay?wall')
     await page.locator('input[type="file"]').first().setInputFiles(path)
@@ -41,9 +43,9 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('light')
     const fact = page.locator('.wall-caption p')
     await keyboard.press('b')
-    await expect.poll(() => fact.textContent()).toContain('B led term 3 with 2 of 5 votes')
+    await expect.poll(() => fact.textContent()).toContain('B led term 2 with 2 of 5 votes')
     await keyboard.press('ArrowLeft')
-    await expect.poll(() => fact.textContent()).toContain('B tells A that it leads term 3')
+    await expect.poll(() => fact.textContent()).toContain('B tells A that it leads term 2')
     for (const size of [laptop, low, wide]) {
       await fitsAt(page, [size])
       expect(
@@ -78,7 +80,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
       fact = page.locator('.wall-caption p'),
       field = page.locator('.diagram-search input')
     await keyboard.press('b')
-    await expect.poll(() => fact.textContent()).toContain('B led term 3 with 2 of 5 votes')
+    await expect.poll(() => fact.textContent()).toContain('B led term 2 with 2 of 5 votes')
     const steps = await page.locator('.walk-steps ol li span').allInnerTexts()
     expect(steps.length).toBeGreaterThan(2)
     for (const words of [...steps, steps[0] ?? '']) {
@@ -98,13 +100,13 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     // Each of these letters would do something to the page.
     await keyboard.type('vwpbo')
     expect(await field.inputValue()).toBe('vwpbo')
-    await field.fill('leads term 3')
+    await field.fill('leads term 2')
     await expect
       .poll(async () => Number(await page.locator('.diagram-search output').getAttribute('data-matches')))
       .toBeGreaterThan(0)
     await fits(page)
     await keyboard.press('Enter')
-    await expect.poll(() => fact.textContent()).toContain('leads term 3')
+    await expect.poll(() => fact.textContent()).toContain('leads term 2')
     await keyboard.press('Escape')
     await field.waitFor({ state: 'hidden' })
     expect(await page.locator('.replay.is-wall .diagram').count()).toBe(1)
@@ -118,7 +120,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     await keyboard.press('v')
     await keyboard.press('v')
     await page.locator('.eyes-screen').waitFor()
-    expect(await page.locator('.wall-caption p').textContent()).toContain('B led term 3 with 2 of 5 votes')
+    expect(await page.locator('.wall-caption p').textContent()).toContain('B led term 2 with 2 of 5 votes')
     await fits(page)
     await keyboard.press('w')
     await page.locator('.what-if').waitFor()

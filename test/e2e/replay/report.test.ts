@@ -56,7 +56,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(await page.locator('.report-glance').innerText()).toMatch(
       new RegExp(`Earned\\s+${total}\\s+par \\d+, by luck \\d+ to \\d+`),
     )
-    await page.getByText(`Earned: ${right} customers served right, less 20 for each of ${wrong}`).waitFor()
+    await page.getByText(`Earned: ${right} customers served right, less 30 for each of ${wrong}`).waitFor()
     expect(await line('99 of 100 within')).toBe(
       valueText({ value: heron.figures.customers?.latencyMs['99'] ?? null, unit: 'ms' }),
     )

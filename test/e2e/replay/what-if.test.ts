@@ -20,7 +20,7 @@ const election = scenarios['election']!
  * end.
  */
 const voted = (minutes: number) =>
-  replay(play(election, { seed: 23, minutes, level: 'L1', who: 'double-voter' }).recording)
+  replay(play(election, { seed: 68, minutes, level: 'L1', who: 'double-voter' }).recording)
 const played = voted(1),
   breach = played.breaches[0]!
 
@@ -69,16 +69,16 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
   })
 
   test('[FORKPAGE-7] by keyboard alone a fault and a wrong idea are put together, weighed, shown, and saved as a recording that replays', async () => {
-    // Three faults are still to come at 00:50.
+    // All faults are still to come at 00:30.
     const page = await opened(voted(3.5)),
       { keyboard } = page
     await keyboard.press('w')
     await page.locator('.what-if').waitFor()
     await page.getByRole('slider').first().focus()
-    for (let n = 0; n < 5; n++) await keyboard.press('PageUp')
+    for (let n = 0; n < 3; n++) await keyboard.press('PageUp')
     await page.getByRole('button', { name: 'Another change' }).focus()
     await keyboard.press('Enter')
-    const sheet = page.getByRole('dialog', { name: /^What if, from 00:50/ })
+    const sheet = page.getByRole('dialog', { name: /^What if, from 00:30/ })
     await sheet.waitFor()
     expect(await barriers(page)).toEqual([])
     await sheet.getByRole('combobox', { name: /^Fault/ }).focus()
@@ -131,7 +131,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await other.locator('.replay-digest').waitFor()
     await expect.poll(() => other.locator('.replay-digest').getAttribute('data-digest-ok')).toBe('true')
     await expect.poll(() => other.locator('.replay-digest').textContent()).toContain('replayed to the same digest')
-    await expect.poll(() => other.locator('.replay-name').textContent()).toContain('What if, from 00:50.0: Also: Pause')
+    await expect.poll(() => other.locator('.replay-name').textContent()).toContain('What if, from 00:30.0: Also: Pause')
   })
 
   test('[FORKPAGE-8] by keyboard alone: the curve is stopped and goes on, and the claim that is asked about is chosen, each with its share', async () => {

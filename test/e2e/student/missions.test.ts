@@ -72,7 +72,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
       .toContain('nobody')
     const replay = await end(host, ada)
     // Nobody asks this cluster for anything: what the round came to is in the mission's own figures.
-    await ada.locator('.debrief .policy-figures tr', { hasText: 'Mistakes a minute' }).waitFor()
+    await ada.locator('.debrief .policy-figures tr', { hasText: 'False alarms a minute' }).waitFor()
     await replay
       .getByText(/suspected .* after it had heard its heartbeat/)
       .first()

@@ -47,7 +47,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     page.locator('.plate > div', { has: page.locator('dt', { hasText: label }) }).locator('dd b')
   /** Moves the dial of the open form up by one second from where it stands, and sets it. */
   const anotherTimeout = async (page: Page): Promise<void> => {
-    const seconds = Number.parseInt((await plate(page, 'Timeout').textContent()) ?? '', 10)
+    const seconds = Number(await page.getByLabel('Wait for a leader').inputValue()) / 1_000
     await page.getByLabel('Wait for a leader').press('ArrowRight')
     await page.keyboard.press('Enter')
     await plate(page, 'Timeout')
@@ -127,7 +127,9 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await done(host.command({ kind: 'pause' }))
     await page.getByRole('button', { name: 'Change timeout' }).waitFor()
     await page.keyboard.press('6')
-    await page.getByLabel('Wait for a leader').waitFor()
+    // It begins at the timeout that holds; the first of a round may be less than can be set.
+    const seconds = Number.parseInt((await plate(page, 'Timeout').textContent()) ?? '', 10)
+    expect(Number(await page.getByLabel('Wait for a leader').inputValue())).toBe(Math.max(10, seconds) * 1_000)
     await page.keyboard.press('Escape')
     await page.getByLabel('Wait for a leader').waitFor({ state: 'detached' })
     await done(host.command({ kind: 'resume' }))

@@ -118,7 +118,7 @@ describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
     const least = (await wait.getAttribute('aria-valuetext')) ?? ''
     await plate(ada, 'Timeouts').getByText(least, { exact: true }).waitFor()
     // Bo beats more seldom than Ada waits: she doubts him again and again, whatever the network does.
-    const mistakes = now(ada, 'Mistakes a minute'),
+    const mistakes = now(ada, 'False alarms a minute'),
       before = await mistakes.textContent()
     await bo.getByRole('slider', { name: 'Beat every' }).focus()
     await bo.keyboard.press('End')

@@ -4,13 +4,13 @@ import type { OwnPlan } from '../../../server/round/cluster/cluster-plans.ts'
 import { ownPlanOf } from '../../../server/class/commands/plan-commands.ts'
 import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
 import type { Entry } from '../../../shared/recording/format.ts'
-import { election } from '../../../shared/scenarios/election/index.ts'
+import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import { drawBetween } from '../../../shared/sim/engine/random.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Input } from '../../../shared/sim/model/inputs.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { PlanStep } from '../../../shared/sim/model/plan.ts'
+import type { MissionStep, PlanStep } from '../../../shared/sim/model/plan.ts'
 
 /**
  * One cluster under the mission's plan, with a clock and a disk of the test's own: it can be late, so that arrivals are
@@ -89,12 +89,48 @@ class Life {
 const faultsOf = (facts: readonly Fact[]): string[] =>
   facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))
 
+/** When the faults of a round begin that nobody disturbs. */
+function plannedOf(seed: number): number[] {
+  const life = new Life(seed, [])
+  while (!life.cluster.ended) {
+    life.sync()
+    life.pass(400)
+  }
+  return startsOf(life.shown)
+}
+const startsOf = (facts: readonly Fact[]): number[] =>
+  facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.atMs] : []))
+
+test('a cluster that is taken up again begins its faults at the times that it drew before', () => {
+  const chaos = [10_000, 40_000, 70_000].map((atMs): MissionStep => ({
+    do: 'fault',
+    atMs,
+    lateMs: 20_000,
+    type: 'pause',
+    params: { nodes: ['any'] },
+    durationMs: 2_000,
+  }))
+  for (const seed of [1, 2, 3]) {
+    const live = (log: readonly Entry[], untilMs: number): Life => {
+      const life = new Life(seed, log, { steps: chaos, name: '', seed: null })
+      while (life.cluster.nowMs < untilMs) {
+        life.sync()
+        life.pass(400)
+      }
+      return life
+    }
+    const drawn = missionSteps({ chaos }, seed, 300_000).map(({ atMs }) => atMs)
+    expect(startsOf(live([], 100_000).shown)).toEqual(drawn)
+    expect(startsOf(live(live([], 35_000).log, 100_000).shown)).toEqual(drawn)
+  }
+})
+
 test("a cluster that is killed anywhere in the mission's plan takes back nothing that was shown, and plays the rest of the plan, each fault once", () => {
   for (let seed = 1; seed <= 60; seed++) {
     const draw = (what: string, n: number, least: number, most: number): number =>
       drawBetween(seed, what, n, 0, least, most)
     // About one life ends within a few ms of a planned fault, with the disk late.
-    const planned = election.chaos[seed % election.chaos.length]?.atMs ?? 0
+    const planned = plannedOf(seed)[(seed >> 1) % mission.chaos.length] ?? 0
     const killedMs = seed % 2 === 0 ? planned + draw('near', 0, -40, 40) : draw('kill', 0, 1_000, 290_000)
     const before = new Life(seed, [])
     for (let n = 0; before.wallMs < killedMs; n++) {
@@ -108,7 +144,7 @@ test("a cluster that is killed anywhere in the mission's plan takes back nothing
       after.sync()
       after.pass(400)
     }
-    expect(faultsOf(after.shown)).toEqual(['plan0', 'plan1', 'plan2'])
+    expect(faultsOf(after.shown), `seed ${seed}`).toEqual(['plan0', 'plan1', 'plan2', 'plan3'])
   }
 })
 
@@ -133,7 +169,18 @@ test("in a round of twelve minutes the mission's plan begins again, and goes on 
     const after = new Life(3, before.log, own, durationMs)
     expect(after.shown.slice(0, before.shown.length)).toEqual(before.shown)
     live(after, Infinity)
-    expect(faultsOf(after.shown)).toEqual(['plan0', 'plan1', 'plan2', 'plan0-2', 'plan1-2', 'plan2-2', 'plan0-3'])
+    expect(faultsOf(after.shown)).toEqual([
+      'plan0',
+      'plan1',
+      'plan2',
+      'plan3',
+      'plan0-2',
+      'plan1-2',
+      'plan2-2',
+      'plan3-2',
+      'plan0-3',
+      'plan1-3',
+    ])
   }
 })
 
@@ -218,9 +265,10 @@ test('a cluster that is killed anywhere in two plans with conditions takes back 
 })
 
 test('what halts all chaos calls the plan off in the same step: no fault that falls due while the halt is written down begins after it', () => {
+  const [firstMs = 0] = plannedOf(1)
   for (const lateMs of [0, 1, 5, 30, 90]) {
     const life = new Life(1, [])
-    while (life.wallMs < 59_900) {
+    while (life.wallMs < firstMs - 100) {
       life.sync()
       life.pass(50)
     }

@@ -212,6 +212,22 @@ describe('a plan that is changed', () => {
   })
 })
 
+describe("the mission's plan", () => {
+  test.each([
+    [false, 2],
+    [true, 1],
+  ])('with same luck %s, two clusters have %i sets of times', async (sameLuck, sets) => {
+    const { host } = await classOf(served.url, 6)
+    // Nine drawn times: two seeds agree in all of them once in thirty million rounds.
+    await startRound(host, 3, true, { scenario: 'heartbeat', level: 'L2', sameLuck })
+    const { clusters } = await host.first('cockpit'),
+      times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
+    expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.chaos.length))
+    expect(new Set(times.map(String)).size).toBe(sets)
+    await done(host.command({ kind: 'end' }))
+  })
+})
+
 describe('many plans', () => {
   test('[ROOM-76] a cluster runs so many plans at a time and no more; those that are done, or called off, make room', async () => {
     const { host } = await classOf(served.url, 1)
@@ -280,7 +296,8 @@ describe('clocks', () => {
         kind: 'fault',
         cluster: 0,
         type: 'clock-bump',
-        params: { nodes: ['A'], byMs: 30_000 },
+        // Less than any first timeout, which would ring.
+        params: { nodes: ['A'], byMs: 5_000 },
         durationMs: null,
       }),
     )
@@ -289,13 +306,13 @@ describe('clocks', () => {
     await done(host.command({ kind: 'set-clocks', cluster: 0 }))
     await until('the second step', () => ada!.all('step').length === 2)
     expect(bent().map(({ node, byMs }) => [node, byMs])).toEqual([
-      ['A', 30_000],
-      ['A', -30_000],
+      ['A', 5_000],
+      ['A', -5_000],
     ])
     // The world stands still, so only the bends tell the two apart.
     expect(ada!.all('step').map(step => [step.clockMs - ahead, step.seen])).toEqual([
       [0, []],
-      [-30_000, []],
+      [-5_000, []],
     ])
     expect(students[1]!.heard.filter(one => one.type !== 'pong')).toEqual([])
     await done(host.command({ kind: 'end' }))

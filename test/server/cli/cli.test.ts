@@ -66,7 +66,7 @@ describe('netsplit sim', () => {
     const round = ['sim', '--seed', '4', '--chaos', 'monkey', '--no-out', '--rules']
     const { status, out } = await netsplit([...round, 'in-step'])
     expect(out).toContain(
-      'No claim broke.\nWithout a leader: good rules keep it at most 180.0 s at this seed, these do not.',
+      'No claim broke.\nWithout a leader: good rules keep it at most 210.0 s at this seed, these do not.',
     )
     expect([status, (await netsplit([...round, 'good'])).status]).toEqual([1, 0])
   })

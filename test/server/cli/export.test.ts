@@ -54,7 +54,7 @@ describe('netsplit export', () => {
   })
 
   test('jepsen and shiviz pass what their readers check', async () => {
-    expect(historyComplaints((await exported('round.jsonl', '--format', 'jepsen')).out, 2)).toEqual([])
+    expect(historyComplaints((await exported('round.jsonl', '--format', 'jepsen')).out, 3)).toEqual([])
     const events = readLog((await exported('round.jsonl', '--format', 'shiviz')).out)
     expect(events.length).toBeGreaterThan(1_000)
     expect(logComplaints(events)).toEqual([])

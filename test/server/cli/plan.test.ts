@@ -87,7 +87,7 @@ describe('netsplit plan', () => {
     const { out } = await netsplit([
       'sim',
       '--seeds',
-      '1..2',
+      '1..12',
       '--chaos',
       file,
       '--rules',

@@ -37,18 +37,18 @@ describe('netsplit report', () => {
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
     expect(out).toMatch(new RegExp(`Requests asked +${figures.customers?.asked}\n`))
-    expect(out).toMatch(/Time without a leader +110\.6 s\n/)
-    expect(out).toMatch(/Without a leader +110\.6 s +met +\(at most 180\.0 s\)\n/)
+    expect(out).toMatch(/Time without a leader +181\.8 s\n/)
+    expect(out).toMatch(/Without a leader +181\.8 s +met +\(at most 210\.0 s\)\n/)
     expect(out).toContain('- (no student played)')
     expect(out).toMatch(new RegExp(`Letters received +${seats.map(({ letters }) => letters.received).join(' +')}\n`))
     expect(out).toContain(
-      `02:34.6  quorum-to-lead (severe)\n  ${breaches[0]?.sentence}\n  Prevented by: ${breaches[0]?.prevention}\n`,
+      `04:20.2  quorum-to-lead (severe)\n  ${breaches[0]?.sentence}\n  Prevented by: ${breaches[0]?.prevention}\n`,
     )
     expect(
       Math.max(
         ...out
           .split('\n')
-          .slice(0, -5)
+          .filter(line => !line.startsWith('  Prevented by: '))
           .map(line => line.length),
       ),
     ).toBeLessThan(110)
@@ -71,7 +71,9 @@ describe('netsplit report', () => {
       'C',
       'D',
       'E',
-      '02:34.6',
+      '04:20.2',
+      '02:14.2',
+      '00:14.5',
     ])
   })
 
@@ -82,7 +84,7 @@ describe('netsplit report', () => {
       ['--output', 'json'],
     ] as const) {
       const { status, out } = await reported('round.jsonl', '--format', form, option, `report.${form}`)
-      expect([status, out]).toEqual([0, `Report on 5 nodes and 1 breach, as ${form}, to report.${form}\n`])
+      expect([status, out]).toEqual([0, `Report on 5 nodes and 3 breaches, as ${form}, to report.${form}\n`])
       expect(readFileSync(join(folder, `report.${form}`), 'utf8')).toBe(
         (await reported('round.jsonl', '--format', form)).out,
       )

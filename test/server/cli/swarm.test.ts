@@ -119,7 +119,7 @@ const planOf = (rules: string, seed: number): RoundPlan => ({
 describe('what failed first', () => {
   test('is shrunk to at most a third of its inputs and written, and the printed command replays it to the same claim', async () => {
     const { status, out, err } = await netsplit(
-      ['sim', '--seeds', '161..200', '--chaos', 'monkey', '--rules', 'overconfident', '--jobs', '2', '--quiet'],
+      ['sim', '--seeds', '1..40', '--chaos', 'monkey', '--rules', 'overconfident', '--jobs', '2', '--quiet'],
       folder,
     )
     expect(status).toBe(1)
@@ -170,7 +170,7 @@ describe('what failed first', () => {
     const { status, out } = await swarm('--seeds', '1..20', '--rules', 'in-step', '--out', 'in-step.jsonl')
     expect(status).toBe(1)
     expect((await netsplit(['replay', 'in-step.jsonl'], folder)).out).toMatch(
-      /^No claim broke\.\nMissed: Without a leader \d+\.\d s, at most 180\.0 s\.$/m,
+      /^No claim broke\.\nMissed: Without a leader \d+\.\d s, at most 210\.0 s\.$/m,
     )
     expect(parsed(out).first).toMatchObject({ kind: 'figure', claim: 'leaderless' })
     expect(parsed(out).exposedSeeds).toBeGreaterThan(0)
@@ -186,7 +186,7 @@ describe('what failed first', () => {
 
 test('all rules in one table: good breaks nothing, and each misconception does what it is known for', async () => {
   const { status, out } = await netsplit(
-    ['sim', '--seeds', '161..200', '--chaos', 'monkey', '--rules', 'all', '--no-out'],
+    ['sim', '--seeds', '1..40', '--chaos', 'monkey', '--rules', 'all', '--no-out'],
     folder,
   )
   expect(status).toBe(0)

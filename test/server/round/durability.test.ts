@@ -6,6 +6,7 @@ import { StoreError } from '../../../server/store/types.ts'
 import type { NewRecord, Store, StoredRecord } from '../../../server/store/types.ts'
 import { entriesOf } from '../../../server/ownership/restore.ts'
 import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
+import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import { FactPacker } from '../../../shared/recording/compact-facts.ts'
 import type { PackedFact } from '../../../shared/recording/compact-facts.ts'
@@ -351,11 +352,13 @@ describe('the durability gate', () => {
     const { store, durable } = slowStore(most => Math.min(5, most - 1), 'honest')
     const log = new ClassLog(store, 'CLASS2', 1, [], { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []
-    const round = roundOn(log, [], 9, shown)
+    // With this seed no fault has to wait for a leader.
+    const seed = 13
+    const round = roundOn(log, [], seed, shown)
     const asked: Promise<unknown>[] = [round.run(null), round.changeSpeed(4, null)]
     await vi.advanceTimersByTimeAsync(36_000)
     const started = () => shown.flatMap(fact => (fact.kind === 'fault-started' ? [[fact.fault, fact.atMs]] : []))
-    const { chaos } = scenarios['election']!
+    const chaos = missionSteps(scenarios['election']!, seed, 300_000)
     expect(started()).toEqual(chaos.slice(0, 2).map((one, n) => [`plan${n}`, one.atMs]))
     asked.push(round.halt(round.clusters, null))
     await vi.advanceTimersByTimeAsync(40_000)

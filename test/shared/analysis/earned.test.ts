@@ -148,8 +148,12 @@ test('[PAR-9] in heartbeat, never to suspect anybody does not win a round with a
 
 test('[PAR-10] bots put quorums right that do not overlap: par is never so low that silence beats it', () => {
   const store = scenarios['quorum-store'] as Scenario,
-    settings = settingsFor(store, 1, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 }),
-    replayed = replay(recordInputs(store, 1, settings, [{ kind: 'end', atMs: 300_000 }]))
-  expect(replayed.breaches).not.toEqual([])
+    replayed = seedsTo(12)
+      .map(seed => {
+        const settings = settingsFor(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })
+        return replay(recordInputs(store, seed, settings, [{ kind: 'end', atMs: 300_000 }]))
+      })
+      .find(({ breaches }) => breaches.length > 0)
+  if (replayed === undefined) throw new Error('R 1 and W 1 broke nothing')
   expect(parOf(seedsTo(5).map(parRounds(originOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
 })

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
 import { chosenSteps, LAP_MS, lapsOf, monkeyLap } from '../../../shared/chaos/repeat-plan.ts'
 import { idOf } from '../../../shared/chaos/plan-runner.ts'
 import { playRound } from '../../../shared/recording/play-headless.ts'
@@ -29,7 +30,7 @@ describe.each(Object.entries(scenarios))('the plan of %s', (_id, mission: Scenar
     expect(new Set(long.map(idOf)).size).toBe(long.length)
   })
 
-  test('[LAPS-2] breaks something in every minute of which it did at first, and chooses others where it leaves a choice', () => {
+  test('[LAPS-2] breaks the same things in every lap, at the times that it drew, and chooses others where it leaves a choice', () => {
     const started: FactOf<'fault-started'>[] = []
     playRound(mission, { seed: 3, nodes: 5, durationMs: 8 * LAP_MS, rules: 'good', chaos: 'default' }, (fact: Fact) => {
       if (fact.kind === 'fault-started') started.push(fact)
@@ -37,14 +38,12 @@ describe.each(Object.entries(scenarios))('the plan of %s', (_id, mission: Scenar
     const laps = Array.from({ length: 8 }, (_, lap) => started.filter(({ atMs }) => Math.floor(atMs / LAP_MS) === lap))
     // A step that waits for a leader comes some seconds later now and then.
     const waits = mission.chaos.some(step => step.do === 'fault' && step.when !== undefined),
-      whenIn = (lap: number, atMs: number): number => {
-        const ms = atMs - lap * LAP_MS
-        return waits ? Math.floor(ms / 60_000) : ms
-      }
-    for (const [lap, faults] of laps.entries())
-      expect(faults.map(({ type, atMs }) => [type, whenIn(lap, atMs)])).toEqual(
-        laps[0]?.map(({ type, atMs }) => [type, whenIn(0, atMs)]),
-      )
+      when = (atMs: number): number => (waits ? Math.floor(atMs / 60_000) : atMs),
+      drawn = missionSteps(mission, 3, 8 * LAP_MS).toSorted((a, b) => a.atMs - b.atMs)
+    expect(started.map(({ type, atMs }) => [type, when(atMs)])).toEqual(
+      drawn.map(step => [step.do === 'fault' && step.type, when(step.atMs)]),
+    )
+    for (const faults of laps) expect(faults.map(({ type }) => type)).toEqual(laps[0]?.map(({ type }) => type))
     expect(
       new Set(laps.map(faults => JSON.stringify(faults.map(({ nodes, links }) => [nodes, links])))).size,
     ).toBeGreaterThan(2)

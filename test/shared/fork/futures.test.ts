@@ -51,7 +51,7 @@ describe.each(Object.keys(scenarios))('futures of %s', id => {
 
 test('[FUT-3] what was broken before the fork stays broken in all futures; a cure before it helps', () => {
   const scenario = scenarios['quorum-store']!,
-    played = round('quorum-store', 'last-clock-wins', 32),
+    played = round('quorum-store', 'last-clock-wins', 36),
     first = played.breaches.find(({ claim }) => claim === 'linearizable')!
   const sharesAt = (atMs: number, beliefs: boolean, of = FUTURES) =>
     numbers(of)

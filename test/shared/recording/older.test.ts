@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadId } from '../../../client/pages/replay/load.ts'
 import type { Loading } from '../../../client/pages/replay/load.ts'
 import { runReplay } from '../../../server/cli/commands/replay.ts'
@@ -11,6 +11,8 @@ import { fromCache, readFacts } from '../../../shared/recording/cached-facts.ts'
 import { isVouched, missionOf, readRecording, replay } from '../../../shared/recording/replay.ts'
 import type { Replayed } from '../../../shared/recording/replay.ts'
 import type { Recording } from '../../../shared/recording/format.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { inSpanish } from '../scenarios/in-spanish.ts'
 import { eager, keptInSpanish, refusedInSpanish } from './simulation-5/index.ts'
 
@@ -30,7 +32,29 @@ const refusalsIn = ({ facts, recording: { header } }: Pick<Replayed, 'facts' | '
     .filter(({ kind }) => kind === 'refused' || kind === 'fault-refused')
     .map(fact => [factWords(fact, missionOf(header)), enEspanol(fact, inSpanish[header.scenario]!)])
 
-afterEach(() => vi.unstubAllGlobals())
+/** The mission as it played then, so that only the simulation differs: other customers, and no short first timeout. */
+const election = scenarios['election'] as Scenario
+const electionThen: Scenario = {
+  ...election,
+  workload: { ...election.workload, customers: nodes => nodes >> 1, stickyPercent: 50 },
+  state(...given) {
+    const { disk, memory } = election.state(...given)
+    return { disk, memory: { ...memory, firstTimeoutMs: null } }
+  },
+}
+
+beforeEach(() => {
+  Object.assign(scenarios, { election: electionThen })
+})
+afterEach(() => {
+  Object.assign(scenarios, { election })
+  vi.unstubAllGlobals()
+})
+
+test('[OLDER-5] one whose mission plays otherwise today is not vouched for', () => {
+  Object.assign(scenarios, { election })
+  expect(isVouched(replay(opened(eager)))).toBe(false)
+})
 
 test('[OLDER-1] one without refusals replays to its very digest', () => {
   const replayed = replay(opened(eager))

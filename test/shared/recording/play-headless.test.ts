@@ -70,10 +70,11 @@ describe('a round', () => {
     const facts: Fact[] = []
     const { inputs } = playRound(election, plan(), fact => facts.push(fact))
     expect(facts.at(-1)).toMatchObject({ kind: 'ended', atMs: 240_000 })
-    expect(inputs.map(input => input.kind)).toEqual(['fault', 'fault', 'fault', 'end'])
+    expect(inputs.map(input => input.kind)).toEqual([...election.chaos.map(() => 'fault'), 'end'])
     const cut = facts.find(fact => fact.kind === 'fault-started')
-    const beats = facts.filter(fact => fact.kind === 'sent' && fact.body.kind === 'beat' && fact.atMs < 60_000)
-    expect(cut).toMatchObject({ type: 'partition', params: { side: [beats.at(-1)?.node] } })
+    const beats = facts.filter(fact => fact.kind === 'sent' && fact.body.kind === 'beat' && fact.n < cut!.n)
+    expect(cut).toHaveProperty('params.side.length', 2)
+    expect(cut).toMatchObject({ type: 'partition', params: { side: expect.arrayContaining([beats.at(-1)?.node]) } })
   })
 
   test('is recorded with the digest after every thousand facts, which sums up all facts so far', () => {

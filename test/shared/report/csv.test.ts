@@ -50,11 +50,11 @@ describe('a report as a table', () => {
     expect(cluster[clusterHead.indexOf('Time without a leader [ms]')]).toBe(String(report.figures.leaderless?.ms))
     expect(parts[2]?.[2]?.slice(0, 6)).toEqual([
       'Headless',
-      '02:34.6',
+      '04:20.2',
       String(report.breaches[0]?.atMs),
       'quorum-to-lead',
       'severe',
-      'B led term 3 with 2 of 5 votes: B and D. It takes 3.',
+      'B led term 7 with 2 of 5 votes: B and E. It takes 3.',
     ])
     expect(csv([{ report, about: null }]).startsWith('\ufeff')).toBe(true)
   })

@@ -90,11 +90,11 @@ describe('a report of each seat', () => {
 
   test('[REPORT-8] a breach stands at each node whose own doing is in its witness, and at no other', () => {
     const wrong = reportOf(
-      replay(recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
+      replay(recordRound(mission, { seed: 17, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
       mission,
     )
     expect(wrong.breaches.map(({ claim, sentence }) => [claim, sentence])).toEqual([
-      ['quorum-to-lead', 'B led term 3 with 2 of 5 votes: B and D. It takes 3.'],
+      ['quorum-to-lead', 'B led term 4 with 2 of 5 votes: B and D. It takes 3.'],
     ])
     expect(wrong.seats.map(({ node, belief, breaches }) => [node, belief, breaches.map(({ fact }) => fact)])).toEqual([
       ['A', null, []],

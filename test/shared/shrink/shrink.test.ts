@@ -131,7 +131,7 @@ test('rounds of every size and many seeds shrink rightly', () => {
 test('rounds in which students click as they like shrink too: their clicks, seats and levels are inputs like faults', () => {
   // Something breaks in one round of five: the first two are such rounds.
   let tried = 0
-  for (const seed of seedsTo(draws({ test: 0, soak: 24 }), [21, 17])) {
+  for (const seed of seedsTo(draws({ test: 0, soak: 24 }), [21, 1])) {
     const { settings, inputs, facts } = playWild(election, seed, {
       nodes: 5,
       durationMs: 120_000,

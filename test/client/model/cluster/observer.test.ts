@@ -140,16 +140,16 @@ describe('a scene from above', () => {
     seen.add(facts)
     const started = facts.find(fact => fact.kind === 'fault-started')
     const side = started?.kind === 'fault-started' ? (started.params as { side: string[] }).side : []
-    expect(seen.sceneAt(59_999, badges, look).cuts).toEqual([])
-    const open = seen.sceneAt(61_000, badges, look).cuts[0]
+    expect(seen.sceneAt(46_999, badges, look).cuts).toEqual([])
+    const open = seen.sceneAt(48_000, badges, look).cuts[0]
     expect(open?.sides.map(ids => ids.join()).toSorted()).toEqual(
       [side.join(), ids.filter(id => !side.includes(id)).join()].toSorted(),
     )
-    expect(open).toMatchObject({ oneWay: false, progress: 1, label: 'cut since 01:00', sublabel: 'heals in 0:44' })
-    expect(seen.sceneAt(60_090, badges, look).cuts[0]?.progress).toBeCloseTo(0.25)
-    expect(seen.sceneAt(60_000, badges, { still: true }).cuts[0]?.progress).toBe(1)
-    expect(seen.sceneAt(105_090, badges, look).cuts[0]?.progress).toBeCloseTo(0.75)
-    expect(seen.sceneAt(105_360, badges, look).cuts).toEqual([])
+    expect(open).toMatchObject({ oneWay: false, progress: 1, label: 'cut since 00:47', sublabel: 'heals in 0:39' })
+    expect(seen.sceneAt(47_090, badges, look).cuts[0]?.progress).toBeCloseTo(0.25)
+    expect(seen.sceneAt(47_000, badges, { still: true }).cuts[0]?.progress).toBe(1)
+    expect(seen.sceneAt(87_090, badges, look).cuts[0]?.progress).toBeCloseTo(0.75)
+    expect(seen.sceneAt(87_360, badges, look).cuts).toEqual([])
   })
 
   test('names, bots, notes and what a crash leaves are on the labels', () => {

@@ -9,6 +9,7 @@ import {
   without,
 } from '../../../../client/model/faults/plan-edit.ts'
 import { PLAN_LINK_MAX, planFragment, planInFragment } from '../../../../client/link/storage/plan-link.ts'
+import { drawnSteps } from '../../../../shared/chaos/mission-plan.ts'
 import { lapsOf, monkeyLap } from '../../../../shared/chaos/repeat-plan.ts'
 import { readPlan } from '../../../../shared/chaos/validate-plan.ts'
 import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
@@ -67,7 +68,10 @@ describe('what is to come is changed', () => {
   test("[PLAN-14] however long the round, what is shown of its plan can be changed and sent: it fits into one plan, a monkey's too", () => {
     for (const mission of Object.values(scenarios)) {
       const nodes = mission.nodes.max
-      for (const steps of [mission.chaos, ...[1, 2, 3, 4, 5].map(seed => monkeyLap(mission, seed, nodes))]) {
+      for (const steps of [
+        drawnSteps(mission.chaos, 1),
+        ...[1, 2, 3, 4, 5].map(seed => monkeyLap(mission, seed, nodes)),
+      ]) {
         const all = [begun(lapsOf(ROUND_MS_MAX, () => steps))]
         for (const nowMs of [0, 100_000, 1_000_000]) {
           const shown = comingOf(all, [], nowMs, ROUND_MS_MAX),

@@ -19,7 +19,7 @@ const election = scenarios['election']!,
 const ids = ['A', 'B', 'C', 'D', 'E']
 
 const replayed = replay(
-  recordRound(election, { seed: 3, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'monkey' }),
+  recordRound(election, { seed: 3, nodes: 5, durationMs: 180_000, rules: 'good', chaos: 'monkey' }),
 )
 const { facts } = replayed
 

@@ -19,7 +19,7 @@ import { play } from '../../../shared/analysis/decisions.ts'
 const election = scenarios['election']!
 const roundOf = (recording: Recording, cluster: string): Round =>
   runThrough(roundSteps(replay({ ...recording, header: { ...recording.header, cluster } })))
-const heron = roundOf(play(election, { seed: 5, level: 'L1', who: 'good' }).recording, 'Heron')
+const heron = roundOf(play(election, { seed: 7, level: 'L1', who: 'good' }).recording, 'Heron')
 const beside = (other: Round) => {
   const found = compared(heron, other)
   if (!found.ok) throw new Error(found.error)
@@ -28,7 +28,7 @@ const beside = (other: Round) => {
 
 describe('another cluster beside the round', () => {
   test('[COMPARE-1] with the same luck both are the same until students decide otherwise: the first fact and the first decision that differ', () => {
-    const other = roundOf(play(election, { seed: 5, level: 'L1', who: 'double-voter' }).recording, 'Otter'),
+    const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter'),
       { firstDifference, decision, title, fork } = beside(other)
     expect([title, fork]).toEqual(['Otter, with the same luck', null])
     const ours = heron.replayed.facts,
@@ -65,7 +65,7 @@ describe('another cluster beside the round', () => {
   })
 
   test('[COMPARE-3] the main figures of both stand side by side as their own reports have them, and each claim once, with its first breach', () => {
-    const other = roundOf(play(election, { seed: 5, level: 'L1', who: 'double-voter' }).recording, 'Otter'),
+    const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter'),
       rows = runThrough(figuresBeside(heron, other)),
       rowOf = (key: string) => rows.find(row => row.key === key)?.values
     const [ours, theirs] = [heron, other].map(round => reportOf(round.replayed, election)) as [Report, Report]

@@ -197,10 +197,12 @@ describe("a student's screen in the replay", () => {
 
   test('[EYES-2] the comparison finds a packet too many, a clock that is off, and an answer that was forgotten', () => {
     const scenario = scenarios['logical-clocks']!,
-      { recording } = play(scenario, { seed: 8, level: 'L1', who: 'good', minutes: 3, more: DOWN }),
+      { recording } = play(scenario, { seed: 8, level: 'L2', who: 'good', minutes: 3, more: DOWN }),
       replayed = replay(recording),
-      atMs = [...timesOf(8, replayed.endMs), 42_000]
+      // Backwards, so that each is found anew, and often enough to meet every answer.
+      atMs = [...Array.from({ length: 17 }, (_, n) => 170_000 - 10_000 * n), ...timesOf(8, replayed.endMs), 42_000]
     const was = live(recording, scenario, 0, atMs, replayed.facts)
+    expect(again(replayed, scenario, 0, atMs)).toEqual(was)
     const bugs: Record<string, (watched: Watched) => void> = {
       'steps that are told late': ({ page }) => {
         const { at } = page
@@ -227,6 +229,9 @@ describe("a student's screen in the replay", () => {
       },
     }
     for (const [name, plant] of Object.entries(bugs))
-      expect({ name, shown: again(replayed, scenario, 0, atMs, plant) }).not.toEqual({ name, shown: was })
+      expect({ name, shown: again(replayed, scenario, 0, atMs, plant) }, `${name} is found`).not.toEqual({
+        name,
+        shown: was,
+      })
   })
 })

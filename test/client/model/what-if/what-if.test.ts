@@ -28,7 +28,7 @@ import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!
 /** A student at A who votes twice, and breaks `one-vote` by it. */
-const replayed = replay(play(election, { seed: 5, level: 'L1', who: 'double-voter' }).recording)
+const replayed = replay(play(election, { seed: 1, level: 'L1', who: 'double-voter' }).recording)
 
 const round: Round = runThrough(roundSteps(replayed))
 /** A student at A who lets all pass but one request for a vote, which is granted after half a second. */

@@ -140,21 +140,38 @@ test('detection: in whole rounds no crash that was noticed too late leaves the o
   expect(new Set(told)).toEqual(new Set([false]))
 })
 
-test('mistakes: suspicions of the living, a minute; those of the dead are none', () => {
-  expect(valueOf(figures.mistakes, [[10_000, suspects('A', 'B')]], 59_000)).toBeNull()
-  expect(
-    valueOf(
-      figures.mistakes,
-      [
-        [10_000, suspects('A', 'B')],
-        [20_000, suspects('A', 'C')],
-        [25_000, crashes('C')],
-        [30_000, suspects('B', 'C')],
-      ],
-      120_000,
-    ),
-  ).toBe(1)
-  expect(valueOf(figures.mistakes, [[10_000, suspects('A', 'B')]], 120_000)).toBe(0.5)
+const hasty: [number, object][] = [
+  [10_000, hears('A', 'B', 1)],
+  [24_000, suspects('A', 'B')],
+]
+
+test('mistakes: suspicions a minute that the longest usual timeout, 22 s, would have spared', () => {
+  expect(valueOf(figures.mistakes, [...hasty, [32_000, hears('A', 'B', 2)]], 59_000)).toBeNull()
+  expect(valueOf(figures.mistakes, [...hasty, [32_000, hears('A', 'B', 2)]], 120_000)).toBe(0.5)
+  expect(valueOf(figures.mistakes, [...hasty, [32_001, hears('A', 'B', 2)]], 120_000)).toBe(0)
+  expect(valueOf(figures.mistakes, hasty, 120_000)).toBe(0)
+})
+
+test('mistakes: a suspicion counts once, however many beats come before it is taken back', () => {
+  const once: [number, object][] = [...hasty, [26_000, hears('A', 'B', 2)], [30_000, hears('A', 'B', 3)]]
+  expect(valueOf(figures.mistakes, once, 60_000)).toBe(1)
+  const again: [number, object][] = [
+    [31_000, trusts('A', 3)],
+    [44_000, suspects('A', 'B')],
+    [46_000, hears('A', 'B', 4)],
+  ]
+  expect(valueOf(figures.mistakes, [...once, ...again], 60_000)).toBe(2)
+})
+
+test('mistakes: to suspect the dead is none, though they are back soon', () => {
+  const facts: [number, object][] = [
+    [10_000, hears('A', 'B', 1)],
+    [11_000, crashes('B')],
+    [24_000, suspects('A', 'B')],
+    [25_000, restarts('B')],
+    [26_000, hears('A', 'B', 2)],
+  ]
+  expect(valueOf(figures.mistakes, facts, 60_000)).toBe(0)
 })
 
 test('mistake time: until it is taken back, or comes true', () => {

@@ -28,12 +28,12 @@ const withGaps = (self: Self, gapsMs: number[]): Self => {
   return made
 }
 
-test('a timeout is a quarter and 2 s above the longest gap, never below 13 s nor above 26 s, and waits for three gaps', () => {
+test('a timeout is a quarter and 2 s above the longest gap, never below 13 s nor above 22 s, and waits for three gaps', () => {
   const { self } = calm(30_000)
   expect(tunedMs(withGaps(self, [6_000, 6_000]), 'B')).toBeNull()
   expect(tunedMs(withGaps(self, [6_000, 12_000, 7_000]), 'B')).toBe(17_000)
   expect(tunedMs(withGaps(self, [3_000, 3_000, 3_000]), 'B')).toBe(13_000)
-  expect(tunedMs(withGaps(self, [6_000, 40_000, 3_000]), 'B')).toBe(26_000)
+  expect(tunedMs(withGaps(self, [6_000, 40_000, 3_000]), 'B')).toBe(22_000)
 })
 
 test('in a calm cluster nobody is suspected, and the timeouts come down to the pace of the links', () => {

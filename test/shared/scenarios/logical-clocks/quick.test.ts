@@ -8,7 +8,9 @@ import { actionOf } from '../../../../shared/seat/action.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import { start } from '../../../../shared/sim/simulation.ts'
 
-const scenario = scenarios['logical-clocks']!,
+const mission = scenarios['logical-clocks']!
+/** With more customers than L1 has, so that several keys wait at once. */
+const scenario = { ...mission, workload: { ...mission.workload, customers: () => 4 } },
   nothing = { letter: null, request: null, taken: null, last: null }
 
 test.each([0, 4_000])(

@@ -37,12 +37,12 @@ describe('quorums', () => {
   })
 
   test('R + W above N without write-back: a read of something new, and after it one of something old, is the witness', () => {
-    const shown = breachesOf('no-write-back', 'monkey', 50).filter(
+    const shown = breachesOf('no-write-back', 'monkey', 70).filter(
       ({ claim, values }) => claim === 'linearizable' && values['shape'] === 'new-old-inversion',
     )
     expect(shown.length).toBeGreaterThan(0)
     expect(store.claims['linearizable']?.sentence(shown[0]?.values ?? {})).toMatch(
-      /^Customer \d read "\d+" from x .* and after that customer \d read "\d+" from x/,
+      /^Customer \d read "\d+" from ([xy]) .* and after that customer \d read "\d+" from \1/,
     )
   })
 

@@ -60,9 +60,19 @@ function written(acks: number): { round: Round; request: string } {
           request = ids[n] ?? ''
         if ((operation as QuorumStore['operation']).kind !== 'write') continue
         if (one === undefined) click(round, { kind: 'query', request, durable: true })
-        else if (one.phase === 'query' && Object.keys(one.answers).length >= BEFORE)
+        else if (one.phase === 'query' && Object.keys(one.answers).length >= BEFORE) {
+          // Or a third disk might have it, with its word still on the way.
+          if (acks < BEFORE)
+            sim.submit({
+              kind: 'fault',
+              atMs,
+              id: 'third',
+              type: 'partition',
+              params: { side: ['C'] },
+              durationMs: null,
+            })
           click(round, { kind: 'store', request, durable: true })
-        else if (one.phase === 'store' && one.acks.length === acks) return { round, request }
+        } else if (one.phase === 'store' && one.acks.length === acks) return { round, request }
       }
     }
   }
