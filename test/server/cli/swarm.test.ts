@@ -119,7 +119,7 @@ const planOf = (rules: string, seed: number): RoundPlan => ({
 describe('what failed first', () => {
   test('is shrunk to at most a third of its inputs and written, and the printed command replays it to the same claim', async () => {
     const { status, out, err } = await netsplit(
-      ['sim', '--seeds', '161..200', '--chaos', 'monkey', '--rules', 'overconfident', '--jobs', '2', '--quiet'],
+      ['sim', '--seeds', '1..40', '--chaos', 'monkey', '--rules', 'overconfident', '--jobs', '2', '--quiet'],
       folder,
     )
     expect(status).toBe(1)
@@ -186,7 +186,7 @@ describe('what failed first', () => {
 
 test('all rules in one table: good breaks nothing, and each misconception does what it is known for', async () => {
   const { status, out } = await netsplit(
-    ['sim', '--seeds', '161..200', '--chaos', 'monkey', '--rules', 'all', '--no-out'],
+    ['sim', '--seeds', '1..40', '--chaos', 'monkey', '--rules', 'all', '--no-out'],
     folder,
   )
   expect(status).toBe(0)
