@@ -13,7 +13,8 @@ import { isClosed } from '../../shared/reveal/truth.ts'
 /** What was believed, and what was. */
 export function headlineOf({ error, peers }: Sight): readonly string[] {
   const say = texts.headline
-  if (error === null) return [peers.length === 0 ? say.stopped : say.none]
+  if (error === null)
+    return [peers.length === 0 ? say.stopped : peers.some(({ differs }) => differs) ? say.nearly : say.none]
   switch (error.kind) {
     case 'mission':
       return error.headline
@@ -41,7 +42,14 @@ export function peerWords(
 ): [believed: string, was: string] {
   const say = texts.sight,
     state = sight.nodes.find(node => node.id === id)?.state ?? 'ok',
-    how = state !== 'ok' ? state : isClosed(sight, id, own) ? 'cutOff' : isClosed(sight, own, id) ? 'deaf' : 'ok'
+    how =
+      state !== 'ok' || sight.error?.kind === 'alone'
+        ? state
+        : isClosed(sight, id, own)
+          ? 'cutOff'
+          : isClosed(sight, own, id)
+            ? 'deaf'
+            : 'ok'
   return [
     silentMs === null
       ? say.never(id)
@@ -67,6 +75,8 @@ export function momentWords(moment: Moment, scenario: Scenario): [what: string, 
         say.left(moment.command),
         moment.key !== null ? say.key(moment.key) : moment.hold === null ? say.paused : say.knew(moment.hold),
       ]
+    case 'slump':
+      return [say.slump(clockText(moment.untilMs, 'm:ss'), moment.points), say.unserved(moment.unserved, moment.here)]
     case 'breach':
       return [breachSentence(moment.breach, scenario), broke]
   }

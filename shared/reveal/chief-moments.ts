@@ -13,16 +13,19 @@ function weightOf(moment: Moment): number {
       return moment.cost > 0 ? 500 : 50
     case 'left':
       return moment.key === null ? 8 : 200
+    case 'slump':
+      return 450
     case 'passed':
       return 80
   }
 }
 
 /** Moments of one sort teach the same. */
-const sortOf = (moment: Moment): string =>
-  moment.verdict === 'unknowable'
-    ? moment.verdict
-    : `${moment.kind === 'decision' ? moment.action : moment.kind === 'breach' ? moment.breach.claim : moment.key} ${moment.verdict}`
+function sortOf(moment: Moment): string {
+  if (moment.kind === 'decision')
+    return moment.verdict === 'unknowable' ? moment.verdict : `${moment.action} ${moment.verdict}`
+  return moment.kind === 'breach' ? moment.breach.claim : 'key' in moment ? `key ${moment.key}` : moment.kind
+}
 
 /** The three moments that counted most, in the order of time. One like a chosen one, or near it, counts less. */
 export function chiefMoments(moments: readonly Moment[]): Moment[] {

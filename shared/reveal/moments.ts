@@ -33,6 +33,8 @@ export type Moment = {
   | { kind: 'passed'; what: string; key: string }
   /** A customer left this node. `hold`: what the ticket said last; null where the node stood still. */
   | { kind: 'left'; command: string; hold: string | null; key: string | null }
+  /** The cluster lost `points` against par, while so many customers left, and so many of them `here`. */
+  | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; here: number }
   | { kind: 'breach'; breach: FactOf<'breached'> }
 )
 

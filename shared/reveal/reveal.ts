@@ -27,6 +27,8 @@ export interface Reveal {
   earned: Earned & { course: readonly number[] }
   /** Messages that were sent to the node, and how many of them were lost. */
   post: { sent: number; lost: number }
+  /** Customers of the cluster who left without an answer, and where they had waited. */
+  unserved: readonly Pick<Fact, 'atMs' | 'node'>[]
   /** The faults of the round as they were, as a plan with which it can be played once more. */
   faults: readonly PlannedFault[]
 }
@@ -41,9 +43,11 @@ export function* revealSteps(scenario: Scenario, recording: Recording, seat: num
     bets = watchSettled(scenario, inputsOf(recording), seat),
     course = watchCourse(scenario, header, endMs),
     post = { sent: 0, lost: 0 },
+    unserved: Fact[] = [],
     faults: PlannedFault[] = []
   const take = (fact: Fact): void => {
     course.take(fact)
+    if (fact.kind === 'expired' || fact.kind === 'unreached') unserved.push(fact)
     if (fact.kind === 'sent' && fact.to === node) post.sent++
     if (fact.kind === 'lost' && fact.to === node && fact.copy === 0) post.lost++
     if (fact.kind === 'fault-started') {
@@ -69,6 +73,7 @@ export function* revealSteps(scenario: Scenario, recording: Recording, seat: num
     bets: bets.result(),
     earned: course.result(),
     post,
+    unserved,
     faults,
   }
 }

@@ -34,7 +34,7 @@ export function watchSettled(
       answer: bet.answers[input.answer] ?? '',
       outcome: null,
     }
-    return [{ input, bet, told, dueMs: Math.max(0, askedMs + (bet.offsetMs ?? 0)) }]
+    return [{ input, bet, told, dueMs: Math.max(0, askedMs + (bet.offsetMs?.(input.values) ?? 0)) }]
   })
   return {
     alsoAtMs: placed.map(({ dueMs }) => dueMs),

@@ -56,6 +56,9 @@ function errorOf(scenario: Scenario, self: Self, truth: Truth, cutForMs: number)
   return all.toSorted((a, b) => b.weight - a.weight)[0] ?? null
 }
 
+/** Of two errors that are about as great, the one whose cut can be drawn is the better picture. */
+const worthOf = ({ error, cut }: Pick<Sight, 'error' | 'cut'>): number => (error?.weight ?? 0) + (cut === null ? 0 : 10)
+
 function peersOf(scenario: Scenario, self: Self, truth: Truth): PeerSight[] {
   const { peers } = scenario.view(self)
   return truth.nodes.flatMap(({ self: peer, state }) => {
@@ -89,6 +92,7 @@ export function watchSight(
   return {
     take(fact, sim) {
       const id = sim.ids[seat] ?? ''
+      if (fact.kind === 'seat-changed' && fact.node === id && fact.reason === 'latecomer') worst = null
       if (fact.kind === 'lost' && fact.reason === 'cut' && cut !== null && (fact.from === id || fact.to === id))
         cut = { ...cut, lost: cut.lost + 1 }
       if (
@@ -111,7 +115,7 @@ export function watchSight(
       )
       cut = isCut ? (cut ?? { sinceMs: nowMs, lost: 0 }) : null
       const error = runs ? errorOf(scenario, self, truth, nowMs - (cut?.sinceMs ?? nowMs)) : null,
-        isWorst = error !== null && error.weight >= (worst?.error?.weight ?? 0)
+        isWorst = error !== null && worthOf({ error, cut }) >= (worst === null ? 0 : worthOf(worst))
       if (!isWorst && nowMs < endMs) return
       last = { ...mapOf(scenario, sim), peers: runs ? peersOf(scenario, self, truth) : [], error, cut }
       if (isWorst) worst = last

@@ -16,8 +16,8 @@ export const inReach = <S extends Shape>(truth: Truth<S>, of: NodeId): NodeId[] 
       id === of || (state === 'ok' && truth.link(of, id) === 'open' && truth.link(id, of) === 'open'),
   )
 
-/** Settles a bet whose answers are yes and no. */
-export const yesIf = (holds: boolean, was: string): { right: number; was: string } => ({ right: holds ? 0 : 1, was })
+/** Settles a bet whose answers are no and yes: in this order yes has the key Y. */
+export const yesIf = (holds: boolean, was: string): { right: number; was: string } => ({ right: holds ? 1 : 0, was })
 
 /** The node at a seat that a bet names. */
 export const nameAt = (seat = 0): NodeId => NODE_IDS[seat] ?? '?'

@@ -5,6 +5,9 @@ import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { sit } from '../shared/reveal/students.ts'
 import { takeUp } from '../e2e/student/played-so-far.ts'
 
+/** Keys that break a promise, so that the wall has a breach to show. */
+const SLIPS: { readonly [mission: string]: string } = { election: '5577', heartbeat: '22' }
+
 /** For each mission: a bet, a sleeping node, and the end of a round, on a laptop and on the wall. */
 export async function reveal(walk: Walk): Promise<void> {
   for (const mission of Object.values(scenarios)) {
@@ -15,14 +18,26 @@ export async function reveal(walk: Walk): Promise<void> {
 
 /** A whole round, with some slips. */
 async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<void> {
-  const page = await visit('/solo')
-  await takeUp(page, mission, sit(mission, { seed: 10, seats: [0], slips: 2 }).recording, 300_000)
+  const {
+      recording,
+      things: [things = []],
+    } = sit(mission, { seed: 10, seats: [0], slips: 2 }),
+    quiet = things.find(({ what, atMs }, at) => what === 'bet' && (things[at + 1]?.atMs ?? 0) - atMs > 7_000),
+    calm = await visit('/solo'),
+    page = await visit('/solo')
+  await takeUp(calm, mission, recording, (quiet?.atMs ?? 10_000) - 10_000)
+  await calm.getByRole('button', { name: 'Go on' }).click()
+  await calm.locator('.bet .key').first().waitFor({ timeout: 120_000 })
+  await calm.getByRole('button', { name: 'Pause' }).click()
+  await look(`bet-${mission.id}`, calm, true)
+  await calm.close()
+  await takeUp(page, mission, recording, 300_000)
   await page.getByText(/^par \d/).waitFor()
   await look(`reveal-${mission.id}`, page, true)
   await page.close()
 }
 
-/** Eight clusters at four times the speed. One student has a page, and decides nothing; bots play the rest. */
+/** Eight clusters at four times the speed. One student has a page, and hardly plays; bots play the rest. */
 async function inClass({ url, visit, look }: Walk, { id }: Scenario): Promise<void> {
   const { code, secret } = await openAt(url, id),
     host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
@@ -31,7 +46,7 @@ async function inClass({ url, visit, look }: Walk, { id }: Scenario): Promise<vo
   await student.getByRole('button', { name: 'Join the class' }).click()
   await student.getByText('You are A.').waitFor()
   for (let n = 1; n < 40; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
-  await done(host.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 3 }))
+  await done(host.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 2 }))
   await done(host.command({ kind: 'stand-in', afterS: 0 }))
   await done(host.command({ kind: 'brief' }))
   await done(host.command({ kind: 'start', chaos: true }))
@@ -45,11 +60,11 @@ async function inClass({ url, visit, look }: Walk, { id }: Scenario): Promise<vo
   await look(`asleep-${id}`, student, true)
   await done(host.command({ kind: 'speed', speed: 4 }))
   await done(host.command({ kind: 'resume' }))
-  await student.locator('.bet .key').first().waitFor()
-  await done(host.command({ kind: 'pause' }))
-  await look(`bet-${id}`, student, true)
-  await student.keyboard.press('x')
-  await done(host.command({ kind: 'resume' }))
+  await student.locator('.asleep').waitFor({ state: 'detached' })
+  for (const key of SLIPS[id] ?? '') {
+    await student.waitForTimeout(700)
+    await student.keyboard.press(key)
+  }
   await wall.locator('.par-cluster').first().waitFor({ timeout: 180_000 })
   await student.getByText(/^par \d/).waitFor()
   await look(`reveal-class-${id}`, student, true)

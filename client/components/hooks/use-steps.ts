@@ -8,7 +8,7 @@ import { inSlices } from '../../model/what-if/in-slices.ts'
 export function useSteps<R>(
   stepsOf: () => Generator<unknown, R, void> | null,
   inputs: readonly unknown[],
-  sliceMs?: number,
+  { sliceMs, onFailed }: { sliceMs?: number; onFailed?: () => void } = {},
 ): R | null {
   const steps = useMemo(stepsOf, inputs),
     [done, setDone] = useState<{ steps: unknown; result: R } | null>(null)
@@ -18,7 +18,9 @@ export function useSteps<R>(
     inSlices(steps, mine.signal, () => undefined, sliceMs).then(
       result => setDone({ steps, result }),
       (error: unknown) => {
-        if (!mine.signal.aborted) console.error(error)
+        if (mine.signal.aborted) return
+        console.error(error)
+        onFailed?.()
       },
     )
     return () => mine.abort()

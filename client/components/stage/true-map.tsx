@@ -97,7 +97,7 @@ export function TrueMapPicture({
       if (a === undefined || b === undefined || from === to || (own !== undefined && from !== own && to !== own))
         return null
       if (!isClosed(map, from, to)) return <line class="true-link" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
-      const { x, y } = between(a, b, 0.16)
+      const { x, y } = between(a, b, Math.min(0.3, (a.r * 0.5) / (Math.hypot(b.x - a.x, b.y - a.y) - a.r - b.r || 1)))
       return (
         <>
           <line class="true-lost" x1={a.x} y1={a.y} x2={x} y2={y} />
@@ -127,7 +127,7 @@ export function TrueMapPicture({
                 letter={id}
                 fill={fill}
                 pennant={pennant}
-                tab={tab.length > 4 ? null : tab}
+                tab={tab.length > 4 || id === own ? null : tab}
                 state={state}
                 shape={isBot && id !== own ? 'square' : 'circle'}
                 own={id === own}

@@ -13,6 +13,8 @@ const BUSY_COUNT = 6,
   BUSY_QUIET_MS = 25_000
 /** After a crash or a pause there is so long to look around. */
 const WAKING_MS = 6_000
+/** A bet that has stood for so long gives way to the next decision. */
+const STALE_MS = 8_000
 
 export interface AskedBet {
   bet: string
@@ -23,13 +25,14 @@ export interface AskedBet {
 export interface BetWatch {
   /** Looks at the node, a few times a second; `self` null while it does not run. Returns what is new on its screen. */
   see(level: Level, self: Self | null, nowMs: SimMs): 'decision' | 'bet' | null
-  /** The last question. It has no deadline, and stays until the next one, or until the node stops. */
+  /** The last question. It has no deadline, and stays until something else is asked, or until the node stops. */
   asked(): AskedBet | null
 }
 
 /** Watches one seat from `fromMs` on. */
 export function watchBets(scenario: Scenario, fromMs: SimMs): BetWatch {
   let asked: AskedBet | null = null,
+    lastBet = '',
     open: readonly string[] = [],
     thingsMs: SimMs[] = [],
     stoppedMs = -Infinity
@@ -39,7 +42,7 @@ export function watchBets(scenario: Scenario, fromMs: SimMs): BetWatch {
       const values = spec.values(self)
       return values === null ? [] : [{ bet, values, askedMs }]
     })
-    return possible.find(({ bet }) => bet !== asked?.bet) ?? possible[0] ?? null
+    return possible.find(({ bet }) => bet !== lastBet) ?? possible[0] ?? null
   }
   return {
     asked: () => asked,
@@ -58,7 +61,8 @@ export function watchBets(scenario: Scenario, fromMs: SimMs): BetWatch {
       const bet = !isNew && isQuiet && nowMs - stoppedMs >= WAKING_MS ? nextBet(self, nowMs) : null
       if (!isNew && bet === null) return null
       thingsMs = [...recentMs, nowMs]
-      asked = bet ?? asked
+      asked = bet ?? (asked !== null && nowMs - asked.askedMs < STALE_MS ? asked : null)
+      lastBet = bet?.bet ?? lastBet
       return isNew ? 'decision' : 'bet'
     },
   }

@@ -43,6 +43,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
   }
   return (
     <section class="bet" aria-label={texts.bet.title}>
+      <p>{texts.bet.when(secondsText(agoMs, 'whole'))}</p>
       <h3>{bet.question(asked.values)}</h3>
       <div class="bet-keys">
         {bet.answers.map((answer, at) => (
@@ -56,7 +57,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
           />
         ))}
       </div>
-      <p>{texts.bet.note(secondsText(agoMs, 'whole'))}</p>
+      <p>{texts.bet.note}</p>
     </section>
   )
 }

@@ -33,10 +33,13 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
     parts = revealParts(),
     isAsking = game.student.question.value !== null
   const [rematch, setRematch] = useState<SoloChoice | null>(null),
-    [isShown, setShown] = useState(false),
-    isRevealed = parts !== null && seat?.round === lobby.round && !isAsking,
+    [picture, setPicture] = useState<'coming' | 'shown' | 'failed'>('coming'),
+    isRevealed = parts !== null && seat?.round === lobby.round && !isAsking && picture !== 'failed',
     // Par takes a core for seconds: the picture comes first.
-    par = usePars(recording === null || (isRevealed && !isShown) ? [] : [recording.id]).get(recording?.id ?? '') ?? null
+    par =
+      usePars(recording === null || (isRevealed && picture === 'coming') ? [] : [recording.id]).get(
+        recording?.id ?? '',
+      ) ?? null
   useEffect(() => setRematch(null), [isAsking])
   if (isRevealed && rematch !== null) return <parts.Rematch choice={rematch} onBack={() => setRematch(null)} />
   return (
@@ -53,7 +56,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
             seat={seat}
             par={par}
             figures={game.student.figures.value}
-            onShown={() => setShown(true)}
+            onDone={setPicture}
             onAgain={setRematch}
           />
         )}

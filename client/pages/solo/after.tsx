@@ -48,10 +48,11 @@ export function After({ solo, onAgain, ways }: AfterProps) {
     text = useMemo(() => encodeRecording(recording), [recording])
   const quality = useMemo(() => solo.quality(), [solo]),
     seat = solo.game.student.seat.value
-  const reveal = useReveal(mission, recording, solo.seat),
+  const [hasFailed, setFailed] = useState(false),
+    reveal = useReveal(mission, recording, solo.seat, () => setFailed(true)),
     figures = solo.game.student.figures.value,
     par = useSteps(() => (reveal === null ? null : parOfRound(mission, recording)), [reveal]),
-    [isGuessed, setGuessed] = useState(false)
+    [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
   const [said, setSaid] = useState<string | null>(null)
   const watch = async (hash: string): Promise<void> => {
     if (!handOver(text)) return setSaid(texts.tooLarge)
@@ -93,22 +94,24 @@ export function After({ solo, onAgain, ways }: AfterProps) {
       <main class="after-round">
         {hidden !== null && !isGuessed ? (
           <Hunt solo={solo} hidden={hidden} onDone={() => setGuessed(true)} />
-        ) : reveal === null ? (
+        ) : reveal === null && !hasFailed ? (
           <StillFog />
         ) : (
           <>
-            <FogLifts
-              scenario={mission}
-              recording={recording}
-              reveal={reveal}
-              par={par}
-              figures={figures}
-              before={solo.choice.before}
-              onAgain={() => onAgain({ ...solo.choice, before: reveal.earned.total })}
-              onReplay={hash => {
-                void watch(hash)
-              }}
-            />
+            {reveal !== null && (
+              <FogLifts
+                scenario={mission}
+                recording={recording}
+                reveal={reveal}
+                par={par}
+                figures={figures}
+                before={solo.choice.before}
+                onAgain={() => onAgain({ ...solo.choice, before: reveal.earned.total })}
+                onReplay={hash => {
+                  void watch(hash)
+                }}
+              />
+            )}
             <div class="solo-after">
               <section>
                 <h2>{texts.broke}</h2>

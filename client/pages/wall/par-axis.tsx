@@ -9,8 +9,8 @@ export function ParAxis({ count, results }: { count: number; results: readonly {
   const over = results.map(({ earned, par }) => earned - par.total).toSorted((a, b) => a - b),
     meanOf = (edge: 'low' | 'high'): number =>
       results.reduce((sum, { par }) => sum + (par[edge] - par.total) / results.length, 0),
-    luck = { low: meanOf('low'), high: meanOf('high') },
-    unit = Math.max(1, luck.high - luck.low)
+    luck = { low: Math.floor(meanOf('low')) - 0.5, high: Math.ceil(meanOf('high')) + 0.5 },
+    unit = Math.max(5, luck.high - luck.low)
   // One wrong answer may cost more than a round earns: far from par the axis shrinks.
   const scaled = (points: number): number => Math.asinh(points / unit),
     least = scaled(Math.min(-unit, ...over)),

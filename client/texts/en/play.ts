@@ -224,7 +224,8 @@ export const texts = {
   par: 'Par',
   bet: {
     title: 'A bet',
-    note: (ago: string): string => `A bet, asked ${ago} ago. It changes nothing. You see the truth after the round.`,
+    when: (ago: string): string => `A bet, from ${ago} ago`,
+    note: 'No points. You see the truth after the round.',
     placed: (answer: string): string => `Your bet: “${answer}”. You see the truth after the round.`,
   },
   againstPar: {

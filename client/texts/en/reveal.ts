@@ -4,6 +4,7 @@ import { and } from '../../../shared/i18n/format.ts'
 export const texts = {
   lifting: 'The fog lifts.',
   headline: {
+    nearly: 'It was nearly as you thought.',
     alone: ['They were not gone.', 'You were.'],
     unheard: ['They could reach you.', 'You reached nobody.'],
     hidden: (nodes: readonly string[]): string => `${and(nodes)} ${nodes.length > 1 ? 'were' : 'was'} alive.`,
@@ -23,7 +24,7 @@ export const texts = {
     post: (sent: number, lost: number): string => `Messages to you in this round: ${sent}. Lost: ${lost}.`,
     showEnd: 'Show the end',
     showAt: (time: string): string => `Show ${time}`,
-    never: (node: string): string => `You had not heard ${node}.`,
+    never: (node: string): string => `Nothing from ${node} since your last start.`,
     heard: (node: string, time: string): string => `You heard ${node} ${time} before.`,
     suspected: (node: string, time: string): string => `You suspected ${node}: silent for ${time}.`,
     ok: (node: string): string => `${node} was alive.`,
@@ -39,6 +40,8 @@ export const texts = {
     mistake: 'A mistake.',
   },
   moment: {
+    slump: (until: string, points: number): string => `From here to ${until} your cluster lost ${points} against par.`,
+    unserved: (count: number, here: number): string => `Customers who left: ${count}. At your node: ${here}.`,
     title: 'The moments that counted most',
     none: 'You made no decision in this round.',
     passed: (what: string): string => `You let this wait for 10 s: “${what}”`,

@@ -217,7 +217,8 @@ export const texts: Words<typeof english> = {
   par: 'El par',
   bet: {
     title: 'Una apuesta',
-    note: ago => `Una apuesta, de hace ${ago}. No cambia nada. Verás la verdad tras la ronda.`,
+    when: ago => `Una apuesta, de hace ${ago}`,
+    note: 'Sin puntos. Verás la verdad tras la ronda.',
     placed: answer => `Tu apuesta: «${answer}». Verás la verdad tras la ronda.`,
   },
   againstPar: {

@@ -5,6 +5,7 @@ import { and } from '../../../shared/i18n/format.ts'
 export const texts: Words<typeof english> = {
   lifting: 'La niebla se levanta.',
   headline: {
+    nearly: 'Era casi como pensabas.',
     alone: ['No se habían ido ellos.', 'Eras tú.'],
     unheard: ['Ellos te alcanzaban.', 'Tú no alcanzabas a nadie.'],
     hidden: nodes => `${and(nodes, 'y')} vivía${nodes.length > 1 ? 'n' : ''}.`,
@@ -24,7 +25,7 @@ export const texts: Words<typeof english> = {
     post: (sent, lost) => `Mensajes para ti en esta ronda: ${sent}. Perdidos: ${lost}.`,
     showEnd: 'Ver el final',
     showAt: time => `Ver ${time}`,
-    never: node => `No habías oído a ${node}.`,
+    never: node => `Nada de ${node} desde tu último arranque.`,
     heard: (node, time) => `Oíste a ${node} ${time} antes.`,
     suspected: (node, time) => `Sospechabas de ${node}: ${time} callado.`,
     ok: node => `${node} vivía.`,
@@ -40,6 +41,8 @@ export const texts: Words<typeof english> = {
     mistake: 'Un error.',
   },
   moment: {
+    slump: (until, points) => `De aquí a ${until} tu clúster perdió ${points} frente al par.`,
+    unserved: (count, here) => `Clientes que se fueron: ${count}. En tu nodo: ${here}.`,
     title: 'Los momentos que más contaron',
     none: 'No tomaste ninguna decisión en esta ronda.',
     passed: what => `Dejaste esperar esto 10 s: «${what}»`,

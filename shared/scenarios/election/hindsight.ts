@@ -16,7 +16,7 @@ export const leaderOf = ({ nodes }: Truth<Election>, but?: NodeId): Self | undef
     .toSorted((a, b) => b.disk.term - a.disk.term)[0]
 
 /** Whether a leader runs, and reaches a majority. */
-const governs = (truth: Truth<Election>, leader: Self | undefined): boolean =>
+export const governs = (truth: Truth<Election>, leader: Self | undefined): boolean =>
   truth.nodes.some(
     ({ self, state }) => self === leader && state === 'ok' && inReach(truth, self.id).length >= majority(self),
   )
@@ -41,6 +41,8 @@ function reviewVote(
     ruling = leaderOf(truth),
     bar = before !== null ? was.voted(before) : term < self.disk.term ? was.over(self.disk.term) : null,
     isDeserved = bar === null && (ruling?.id === letter.from || !governs(truth, ruling))
+  if (kind === 'deny' && bar === null && mustWait(self))
+    return { did: did.deny(letter.from, term), was: was.lease, fitted: true, weight: 5 }
   return {
     did:
       kind === 'grant' && bar === null && leader !== null && mustWait(self)
@@ -66,7 +68,12 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<E
           : memory.role === 'leader'
             ? did.stampUnleased
             : did.stampFollower
-        return { did: how, was: rivalWas, fitted: isUnrivalled, weight: 4 }
+        return {
+          did: how,
+          was: rivalWas,
+          fitted: isUnrivalled && (holdsLease(self) || !governs(truth, rival)),
+          weight: 4,
+        }
       }
       case 'redirect': {
         const leader = leaderOf(truth)
@@ -106,7 +113,9 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<E
       { role, leader } = self.memory
     if (rival === undefined) return null
     if (role === 'leader')
-      return { headline: [believed.led, was.soDid(rival.id)], weight: rival.disk.term >= self.disk.term ? 100 : 70 }
+      return rival.disk.term >= self.disk.term
+        ? { headline: [believed.led, was.soDid(rival.id)], weight: 100 }
+        : { headline: [believed.elected, was.stale(rival.id)], weight: 70 }
     if (leader === null || !knowsLeader(self) || rival.id === leader.id || rival.disk.term <= leader.term) return null
     return { headline: [believed.followed(leader.id), was.replaced(rival.id)], weight: 75 }
   },

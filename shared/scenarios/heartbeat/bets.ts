@@ -16,8 +16,8 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
     },
     question: ([seat, seconds = 0]) => bets.silence(nameAt(seat), seconds),
     answers: bets.causes,
-    // The heartbeat that is missed now would have left some seconds ago.
-    offsetMs: -4_000,
+    // The middle of the silence: its cause may be over, with the next heartbeat still on its way.
+    offsetMs: ([, seconds = 0]) => -500 * seconds,
     settle(truth, { id }, [seat]) {
       const cause = causeOf(truth, nameAt(seat), id)
       return { right: cause === 'crashed' ? 0 : cause === 'cut' ? 2 : 1, was: was[cause](nameAt(seat)) }
@@ -26,7 +26,7 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
   suspected: {
     values: () => [],
     question: () => bets.suspected,
-    answers: bets.yesNo,
+    answers: bets.noYes,
     settle(truth, { id }) {
       const peers = suspecting(truth, id)
       return yesIf(peers.length > 0, was.suspectedBy(peers))
@@ -35,7 +35,7 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
   agreed: {
     values: () => [],
     question: () => bets.agreed,
-    answers: bets.yesNo,
+    answers: bets.noYes,
     settle(truth, { id }) {
       const lists = truth.nodes.map(({ self }) => suspecting(truth, self.id)),
         others = nodesWhere(

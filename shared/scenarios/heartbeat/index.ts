@@ -7,7 +7,19 @@ import { claims } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, rules, senderOf } from './rules.ts'
-import { arrive, doubtAtMs, doubtName, knownOf, silentSinceMs, state, timing, timings, usualGapMs } from './state.ts'
+import {
+  arrive,
+  doubtAtMs,
+  doubtName,
+  knownOf,
+  silentMs,
+  silentSinceMs,
+  state,
+  timing,
+  timings,
+  usualGapMs,
+  waitMs,
+} from './state.ts'
 import { tellingIn } from './view.ts'
 import type { Action, Heartbeat, Self } from './types.ts'
 import { english } from './words/en.ts'
@@ -90,11 +102,12 @@ function allows(self: Self, event: Parameters<Scenario<Heartbeat>['allows']>[1],
   if (kind === 'set-timeout' || kind === 'set-all' || kind === 'set-interval' || kind === 'tune' || kind === 'beat')
     return true
   // Who is believed alive, and was not heard for longer than usual gaps, may be suspected: the timeout could have been
-  // as short.
+  // as short. To go by the timeout that the mission itself has set is never held against anybody.
   if (action !== 'nothing' && action.kind === 'suspect')
     return (
       knownOf(self, action.peer)?.belief === 'alive' &&
-      self.clockMs - silentSinceMs(self, action.peer) >= usualGapMs(self, action.peer)
+      silentMs(self, action.peer) >=
+        Math.min(usualGapMs(self, action.peer), Math.max(timing(self, 'timeoutUsualMs'), waitMs(self, action.peer)))
     )
   switch (event.on) {
     case 'message': {

@@ -19,8 +19,8 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
       return entry === undefined ? null : [seatOf(entry.node), entry.nth]
     },
     question: ([seat]) => bets.held(nameAt(seat)),
-    answers: bets.yesNo,
-    offsetMs: 10_000,
+    answers: bets.noYes,
+    offsetMs: () => 10_000,
     settle(_truth, self, [seat, nth]) {
       const isThere = has(self, nameAt(seat), nth)
       return yesIf(isThere, isThere ? was.there : was.notThere)
@@ -32,7 +32,7 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
       return last !== undefined && last.nth === applied(self)[seatOf(self.id)] ? [last.nth] : null
     },
     question: () => bets.spread,
-    answers: bets.yesNo,
+    answers: bets.noYes,
     settle({ nodes }, { id }, [nth]) {
       const count = nodes.filter(({ self }) => has(self, id, nth)).length
       return yesIf(count === nodes.length, was.books(count, nodes.length))
@@ -41,7 +41,7 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
   more: {
     values: self => [self.disk.log.length],
     question: ([count = 0]) => bets.more(count),
-    answers: bets.yesNo,
+    answers: bets.noYes,
     settle({ nodes }, _self, [count = 0]) {
       const longest = Math.max(...nodes.map(({ self }) => self.disk.log.length))
       return yesIf(longest > count, was.longest(longest))

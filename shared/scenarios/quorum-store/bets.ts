@@ -21,7 +21,7 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
       return first === undefined ? null : [first.request.operation[first.one.phase === 'query' ? 'read' : 'write']]
     },
     question: ([needed = 0]) => bets.reach(needed),
-    answers: bets.yesNo,
+    answers: bets.noYes,
     settle(truth, { id }, [needed = 0]) {
       const count = inReach(truth, id).length
       return yesIf(count >= needed, was.reach(count, truth.nodes.length))
@@ -30,7 +30,7 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
   newer: {
     values: ownCopy,
     question: ([epoch, version = 0]) => bets.newer(busyKey(epoch), version),
-    answers: bets.yesNo,
+    answers: bets.noYes,
     settle({ nodes }, _self, [epoch, version = 0]) {
       const highest = Math.max(...nodes.map(({ self }) => counterOf(self, busyKey(epoch))))
       return yesIf(highest > version, was.highest(highest))

@@ -160,7 +160,7 @@ export interface Bet<S extends Shape = Shape> {
   /** Two or three. */
   answers: readonly string[]
   /** The moment that settles it, in ms from the question; absent: the moment of the question. */
-  offsetMs?: number
+  offsetMs?(values: readonly number[]): number
   /** The place of the right answer, and what was the case. `self` may have crashed by then. */
   settle(truth: Truth<S>, self: Self<S>, values: readonly number[]): { right: number; was: string }
 }

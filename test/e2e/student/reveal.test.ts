@@ -24,7 +24,7 @@ describe.skipIf(needs('chromium'))('the fog lifts', () => {
     await done(host.command({ kind: 'pause' }))
     await page.waitForTimeout(STEADY_MS)
     const question = await page.locator('.bet h3').innerText()
-    await page.keyboard.press('x')
+    await page.keyboard.press('y')
     await page.getByText('Your bet: “Yes”.').waitFor()
     await page.reload()
     await done(host.command({ kind: 'end' }))

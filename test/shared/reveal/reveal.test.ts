@@ -22,6 +22,7 @@ import { revealSteps } from '../../../shared/reveal/reveal.ts'
 import { runThrough } from '../../../shared/recording/run-steps.ts'
 import { settingsFor } from '../../../shared/recording/header.ts'
 import { watchDiaries } from '../../../shared/reveal/diaries.ts'
+import { slumps } from '../../../shared/reveal/slump.ts'
 
 const heartbeat = scenarios['heartbeat']!,
   election = scenarios['election']!
@@ -129,6 +130,13 @@ describe('what was believed, and what was', () => {
     expect(revealed(heartbeat, 30_000, cutA, { kind: 'heal', atMs: 17_000, id: 'partition' }).faults).toMatchObject([
       { atMs: 10_000, durationMs: 7_000, params: { side: ['A'] } },
     ])
+  })
+
+  test('[REVEAL-9] a cluster below par is shown where it fell behind; one within luck is not', () => {
+    const reveal = revealed(election, 300_000),
+      course = reveal.earned.course.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
+    expect(slumps(reveal, { low: Infinity, course })).toMatchObject([{ atMs: 120_000, untilMs: 180_000, points: 12 }])
+    expect(slumps(reveal, { low: 0, course })).toEqual([])
   })
 
   test('[REVEAL-6] the wall shows a breach of any cluster; else the time without a leader; else the blindest node', () => {

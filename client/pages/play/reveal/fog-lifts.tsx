@@ -23,6 +23,7 @@ import { originOf } from '../../../../shared/fork/run.ts'
 import { revealSteps } from '../../../../shared/reveal/reveal.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { isDoubtful } from '../../../../shared/reveal/moments.ts'
+import { slumps } from '../../../../shared/reveal/slump.ts'
 
 /** So long the fog lifts, in ms. A key ends that and does nothing else: it may have been meant for the round. */
 const LIFTING_MS = 2_400
@@ -42,12 +43,16 @@ function* brokenFutures(scenario: Scenario, recording: Recording, atMs: SimMs): 
 }
 
 /** The reveal of a seat; null until it is reckoned. */
-export const useReveal = (scenario: Scenario, recording: Recording | null, seat: number): Reveal | null =>
-  useSteps(
-    () => (recording === null ? null : revealSteps(scenario, recording, seat)),
-    [recording, seat],
-    REVEAL_SLICE_MS,
-  )
+export const useReveal = (
+  scenario: Scenario,
+  recording: Recording | null,
+  seat: number,
+  onFailed: () => void,
+): Reveal | null =>
+  useSteps(() => (recording === null ? null : revealSteps(scenario, recording, seat)), [recording, seat], {
+    sliceMs: REVEAL_SLICE_MS,
+    onFailed,
+  })
 
 /** The room of the picture, while it is reckoned. */
 export const StillFog = () => (
@@ -78,10 +83,11 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
     const timer = setTimeout(() => setLifting(false), LIFTING_MS)
     return () => clearTimeout(timer)
   }, [])
-  const moments = useMemo(() => chiefMoments(reveal.moments), [reveal]),
+  const own = useMemo(() => chiefMoments(reveal.moments), [reveal]),
+    moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(reveal, par)])), [own, par]),
     say = texts.keys,
-    doubtful = moments.find(isDoubtful),
-    forkMs = justBefore((doubtful ?? moments[0])?.atMs ?? 0),
+    doubtful = own.find(isDoubtful),
+    forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0),
     // Par comes first. After good play no future breaks anything.
     isCounted = par !== null && doubtful !== undefined,
     broken = useSteps(() => (isCounted ? brokenFutures(scenario, recording, forkMs) : null), [reveal, isCounted]),

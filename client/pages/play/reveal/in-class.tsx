@@ -14,30 +14,30 @@ import { useRecordings } from '../../../components/hooks/use-recordings.ts'
 
 /** What a class's page loads while its round runs, so that the fog lifts at once. */
 
-/** The reveal of a seat in a class, from the recording with this id; nothing where that cannot be played here. */
+/** The reveal of a seat in a class, from the recording with this id; it fails where that cannot be played here. */
 export function ClassReveal({
   id,
   seat: { scenario, self },
   par,
   figures,
-  onShown,
+  onDone,
   onAgain,
 }: {
   id: string | null
   seat: Seat
   par: Par | null
   figures: FiguresTold['values'] | null
-  onShown: () => void
+  onDone: (how: 'shown' | 'failed') => void
   onAgain: (choice: SoloChoice) => void
 }) {
   const recordings = useRecordings(id === null ? [] : [id]),
     recording = recordings?.[0] ?? null,
     seat = NODE_IDS.indexOf(self.id),
-    reveal = useReveal(scenario, recording, seat)
+    reveal = useReveal(scenario, recording, seat, () => onDone('failed'))
   useEffect(() => {
-    if (reveal !== null) onShown()
-  }, [reveal])
-  if (id !== null && recordings?.length === 0) return null
+    if (reveal !== null) onDone('shown')
+    else if (id !== null && recordings?.length === 0) onDone('failed')
+  }, [reveal, recordings])
   if (recording === null || reveal === null) return <StillFog />
   const { seed, settings } = recording.header
   const again = (): void =>

@@ -3,8 +3,8 @@ import type { Words } from '../../../i18n/catalogue.ts'
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
 export const hindsight = {
   bets: {
-    yesNo: ['Yes', 'No'],
-    follows: (leader: string): string => `You follow ${leader}. Who leads in 30 s?`,
+    noYes: ['No', 'Yes'],
+    follows: (leader: string): string => `You follow ${leader}. Who leads a majority in 30 s?`,
     who: ['The same node', 'Another node', 'Nobody'],
     leaderless: 'You hear no leader. Does any node believe that it leads?',
     stands: 'You are a candidate. Will you lead in 15 s?',
@@ -25,10 +25,13 @@ export const hindsight = {
     deny: (node: string, term: number): string => `You denied ${node} your vote in term ${term}.`,
   },
   believed: {
+    elected: 'You were elected.',
     led: 'You believed that you led.',
     followed: (node: string): string => `You followed ${node}.`,
   },
   was: {
+    lease: 'For all you knew, a lease could still run.',
+    stale: (node: string): string => `${node} still believed that it led.`,
     led: (node: string, term: number): string => `${node} led term ${term}.`,
     ledInVain: (node: string): string => `${node} still led, but reached no majority.`,
     nobody: 'Nobody led.',

@@ -2,8 +2,8 @@ import type { HindsightWords } from './hindsight-en.ts'
 
 export const hindsight: HindsightWords = {
   bets: {
-    yesNo: ['Sí', 'No'],
-    follows: leader => `Sigues a ${leader}. ¿Quién manda dentro de 30 s?`,
+    noYes: ['No', 'Sí'],
+    follows: leader => `Sigues a ${leader}. ¿Quién manda sobre una mayoría dentro de 30 s?`,
     who: ['El mismo nodo', 'Otro nodo', 'Nadie'],
     leaderless: 'No oyes a ningún líder. ¿Cree algún nodo que manda?',
     stands: 'Te presentas. ¿Mandarás dentro de 15 s?',
@@ -23,10 +23,13 @@ export const hindsight: HindsightWords = {
     deny: (node, term) => `Negaste tu voto a ${node} en el mandato ${term}.`,
   },
   believed: {
+    elected: 'Te eligieron.',
     led: 'Creías que mandabas.',
     followed: node => `Seguías a ${node}.`,
   },
   was: {
+    lease: 'Por lo que sabías, aún podía correr un permiso.',
+    stale: node => `${node} aún creía que mandaba.`,
     led: (node, term) => `${node} mandaba en ${term}.`,
     ledInVain: node => `${node} aún mandaba, pero sin alcanzar una mayoría.`,
     nobody: 'No mandaba nadie.',

@@ -70,7 +70,7 @@ const lesson: Lesson = {
   questions: [
     {
       ask: 'Which silence was a crash and which was not? Could anybody have known at the time?',
-      facts: 'mistakes',
+      facts: 'mistake-time',
       answers: ['Yes', 'Only some nodes', 'Nobody'],
     },
     {

@@ -63,7 +63,7 @@ export const spanish: HeartbeatWords = {
     questions: [
       {
         ask: '¿Qué silencio fue una caída y cuál no? ¿Pudo saberlo alguien en ese momento?',
-        facts: 'mistakes',
+        facts: 'mistake-time',
         answers: ['Sí', 'Solo algunos nodos', 'Nadie'],
       },
       {

@@ -4,7 +4,7 @@ import { and } from '../../../i18n/format.ts'
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
 export const hindsight = {
   bets: {
-    yesNo: ['Yes', 'No'],
+    noYes: ['No', 'Yes'],
     silence: (peer: string, seconds: number): string =>
       `${peer} has been silent for ${seconds} s. Dead, slow, or cut off?`,
     causes: ['Dead', 'Slow', 'Cut off'],

@@ -3,7 +3,7 @@ import { and } from '../../../i18n/format.ts'
 
 export const hindsight: HindsightWords = {
   bets: {
-    yesNo: ['Sí', 'No'],
+    noYes: ['No', 'Sí'],
     silence: (peer, seconds) => `${peer} lleva ${seconds} s callado. ¿Muerto, lento o aislado?`,
     causes: ['Muerto', 'Lento', 'Aislado'],
     suspected: '¿Sospecha de ti algún compañero?',

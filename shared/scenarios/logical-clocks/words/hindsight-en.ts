@@ -3,7 +3,7 @@ import type { Words } from '../../../i18n/catalogue.ts'
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
 export const hindsight = {
   bets: {
-    yesNo: ['Yes', 'No'],
+    noYes: ['No', 'Yes'],
     held: (node: string): string => `You hold back an operation of ${node}. Will it be in your book in 10 s?`,
     more: (count: number): string => `Operations in your book: ${count}. Does any book have more?`,
     spread: 'Not all peers have confirmed your last operation. Is it in every book?',

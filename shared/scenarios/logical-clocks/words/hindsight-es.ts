@@ -2,7 +2,7 @@ import type { HindsightWords } from './hindsight-en.ts'
 
 export const hindsight: HindsightWords = {
   bets: {
-    yesNo: ['Sí', 'No'],
+    noYes: ['No', 'Sí'],
     held: node => `Retienes una operación de ${node}. ¿Estará en tu libro dentro de 10 s?`,
     more: count => `Operaciones en tu libro: ${count}. ¿Tiene más algún libro?`,
     spread: 'No todos han confirmado tu última operación. ¿Está en todos los libros?',

@@ -3,7 +3,7 @@ import type { Words } from '../../../i18n/catalogue.ts'
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
 export const hindsight = {
   bets: {
-    yesNo: ['Yes', 'No'],
+    noYes: ['No', 'Yes'],
     reach: (needed: number): string => `You need ${needed} copies. Can you reach so many, with your own?`,
     newer: (key: string, version: number): string =>
       `Your copy of ${key} has version ${version}. Does any node have a higher one?`,

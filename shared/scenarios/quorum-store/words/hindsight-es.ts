@@ -2,7 +2,7 @@ import type { HindsightWords } from './hindsight-en.ts'
 
 export const hindsight: HindsightWords = {
   bets: {
-    yesNo: ['Sí', 'No'],
+    noYes: ['No', 'Sí'],
     reach: needed => `Necesitas ${needed} copias. ¿Alcanzas tantas, con la tuya?`,
     newer: (key, version) => `Tu copia de ${key} tiene la versión ${version}. ¿Tiene algún nodo una mayor?`,
     disks: (key, version) => `¿Cuántos discos tienen la versión ${version} de ${key}, o una mayor?`,
