@@ -1,5 +1,4 @@
 import { encodeRecording, inputsOf } from '../../shared/recording/format.ts'
-import { headerOf } from '../../shared/recording/header.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { keepInTab, keptInTab } from '../link/storage/tab.ts'
 import { choiceIn, searchOf } from './choice-address.ts'
@@ -12,11 +11,8 @@ import { playableIn } from '../../shared/recording/replay.ts'
  * earned, then its recording.
  */
 
-export function keepRound({ choice, link: { sim, inputs } }: Solo): void {
-  const recording = encodeRecording({
-    header: headerOf(choice.mission, choice.seed, sim.world.settings, 'Practice', 1),
-    entries: inputs.map(input => ({ t: 'input', input })),
-  })
+export function keepRound({ choice, soFar, link: { sim } }: Solo): void {
+  const recording = encodeRecording(soFar())
   keepInTab('practice', [searchOf(choice), `${sim.world.nowMs} ${choice.before ?? ''}`.trim(), recording].join('\n'))
 }
 

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { settingsFor } from '../../shared/recording/header.ts'
+import { headerOf, settingsFor } from '../../shared/recording/header.ts'
 import { recordInputs } from '../../shared/recording/play-headless.ts'
 import { toldAt, watchQuality } from '../../shared/analysis/decision-quality.ts'
 import type { Recording } from '../../shared/recording/format.ts'
@@ -50,6 +50,8 @@ export interface Solo extends Readonly<LocalGame> {
   readonly breaches: readonly FactOf<'breached'>[]
   /** How the own decisions were. */
   quality(): QualityTold | null
+  /** The round so far, without digests: nothing has to be played again for it. */
+  soFar(): Recording
   recording(): Recording
 }
 
@@ -126,6 +128,10 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
     breaches,
     score: () => publicScoreOf(score, earned.result(own.link.sim.world.nowMs), trials.isSafetyTried()),
     quality: () => toldAt(watch, seat),
+    soFar: () => ({
+      header: headerOf(mission, seed, settings, 'Practice', 1),
+      entries: own.link.inputs.map(input => ({ t: 'input', input })),
+    }),
     recording: () => recordInputs(mission, seed, settings, own.link.inputs, texts.cluster),
   }
 }

@@ -46,7 +46,7 @@ type Decided = Extract<Moment, { kind: 'decision' }>
 /** What follows a decision so soon at its node belongs to it: the write, the answer. In ms. */
 const FOLLOWS_MS = 200
 /** A key that came later than this before a customer left could not be pressed in time. In ms. */
-const REACTION_MS = 4_000
+const REACTION_MS = 6_000
 
 const verdictOf = (isSound: boolean, { fitted }: Review): Verdict =>
   isSound ? (fitted ? 'good' : 'unknowable') : fitted ? 'luck' : 'mistake'

@@ -44,8 +44,8 @@ export interface AfterProps {
 export function After({ solo, onAgain, ways }: AfterProps) {
   const { mission, nodes } = solo.choice,
     { hidden } = solo
-  const recording = useMemo(() => solo.recording(), [solo]),
-    text = useMemo(() => encodeRecording(recording), [recording])
+  const recording = useMemo(() => solo.soFar(), [solo]),
+    text = (): string => encodeRecording(solo.recording())
   const quality = useMemo(() => solo.quality(), [solo]),
     seat = solo.game.student.seat.value
   const [hasFailed, setFailed] = useState(false),
@@ -55,7 +55,7 @@ export function After({ solo, onAgain, ways }: AfterProps) {
     [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
   const [said, setSaid] = useState<string | null>(null)
   const watch = async (hash: string): Promise<void> => {
-    if (!handOver(text)) return setSaid(texts.tooLarge)
+    if (!handOver(text())) return setSaid(texts.tooLarge)
     // A tab of its own, which takes along what was handed over: this one keeps the result. It is opened before anything
     // is waited for, or the browser takes it for one that nobody asked for.
     const tab = window.open('about:blank')
@@ -76,7 +76,7 @@ export function After({ solo, onAgain, ways }: AfterProps) {
     if (tab === null) location.assign(address)
     else tab.location.replace(address)
   }
-  const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text], 'application/jsonl')
+  const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text()], 'application/jsonl')
   const broke = worstFirst(solo.breaches),
     claims = [...new Set(broke.map(({ claim }) => claim))]
   return (

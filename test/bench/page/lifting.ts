@@ -8,7 +8,9 @@ import { sit } from '../../shared/reveal/students.ts'
 import { takeUp } from '../../e2e/student/played-so-far.ts'
 
 const ROUND_MS = 300_000,
-  SLOWDOWN = 4
+  SLOWDOWN = 4,
+  /** By then a page in a round has loaded the reveal. */
+  LOADED_MS = 17_000
 
 /** Ms from `end` until the reveal has been drawn, on a slowed processor, and until par is there. */
 async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ revealMs: number; parMs: number }> {
@@ -60,13 +62,19 @@ export async function liftingTimes(missions: readonly Scenario[]): Promise<strin
         await done(host.command({ kind: 'brief' }))
         await done(host.command({ kind: 'start', chaos: true }))
         await done(host.command({ kind: 'speed', speed: 4 }))
+        // One laptop at a time: the pages of the other classes would take its processor.
+        const seat = page.url()
+        await page.goto('about:blank')
         await page.waitForTimeout(ROUND_MS / 4)
         await done(host.command({ kind: 'pause' }))
-        return { id, host, page }
+        return { id, host, page, seat }
       }),
     )
-    for (const { id, host, page } of classes)
+    for (const { id, host, page, seat } of classes) {
+      await page.goto(seat)
+      await page.waitForTimeout(LOADED_MS)
       note(`${id} in a class`, await timeLifting(page, () => done(host.command({ kind: 'end' }))))
+    }
     for (const mission of missions) {
       const page = await visit('/solo')
       await takeUp(page, mission, sit(mission, { seed: 1, seats: [0] }).recording, ROUND_MS - 1_000)
