@@ -122,7 +122,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     const wall = await at.visit(`/wall#${code}.${wallKey}`),
       student = await at.visit(addressOfSeat(code, { name: 'Ann', token })),
       host = await at.visit(`/host#${code}.${secret}`)
-    await wall.getByText('The fog has lifted').waitFor()
+    await wall.locator('.wall-reveal').waitFor()
     await student.getByText('The round is over.').waitFor()
     await host.getByRole('heading', { name: /^Round 1/ }).waitFor()
     expect(
@@ -143,7 +143,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
         wall: wallKey,
       } = await playedClass(at.served.url, 1),
       wall = await at.visit(`/wall#${code}.${wallKey}`)
-    await wall.getByText('The fog has lifted').waitFor()
+    await wall.locator('.wall-reveal').waitFor()
     await done(host.command({ kind: 'close' }))
     await wall.getByText('Replays stay where they are.').waitFor()
     await ask(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })

@@ -62,8 +62,11 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
     await page.keyboard.press('9')
     await told.waitFor({ state: 'detached' })
     await done(host.command({ kind: 'end' }))
-    await page.getByText('Your cluster is at par.').waitFor()
+    await page.getByText('Your cluster is near par.').waitFor()
     await page.goto(`${own.served.url}/wall#${opened.code}.${(await host.first('hostWelcome')).links?.wall}`)
+    await page.locator('.par-cluster').first().waitFor()
+    await page.getByRole('button', { name: 'The answer' }).click()
+    await page.keyboard.press('ArrowRight')
     await page.getByText('earned, par 0').waitFor()
   })
 

@@ -26,7 +26,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
     } = await begin('heartbeat', 'L1')
     if (ada === undefined || bo === undefined) throw new Error('two students')
     await host.getByRole('radio', { name: '4x' }).click()
-    await expect.poll(() => ada.locator('.view-panel tbody tr').count()).toBe(4)
+    await expect.poll(() => ada.locator('.waits li').count()).toBe(4)
     expect(await ada.getByText('Customers ask you').count()).toBe(0)
     await ada.locator('.slip', { hasText: 'beats' }).first().waitFor()
     // She picks C: left to itself the key aims at another peer with each heartbeat, and warns anew.
