@@ -58,16 +58,16 @@ export function peerWords(
   ]
 }
 
+const verdictOf = ({ verdict, isByRule }: Extract<Moment, { kind: 'decision' }>): string =>
+  verdict !== null ? texts.verdict[verdict] : isByRule ? texts.moment.byRule : ''
+
 /** What happened at a moment, and why it counted. */
 export function momentWords(moment: Moment, scenario: Scenario): [what: string, why: string] {
   const say = texts.moment,
     broke = moment.cost > 0 ? `${say.broke} ${say.cost(moment.cost)}` : say.broke
   switch (moment.kind) {
     case 'decision':
-      return [
-        moment.review.did,
-        `${moment.review.was} ${moment.broke === null ? texts.verdict[moment.verdict ?? 'good'] : broke}`,
-      ]
+      return [moment.review.did, `${moment.review.was} ${moment.broke === null ? verdictOf(moment) : broke}`.trim()]
     case 'passed':
       return [say.passed(moment.what), say.key(moment.key)]
     case 'left':

@@ -7,6 +7,7 @@ const CHIEF_COUNT = 3
 function weightOf(moment: Moment): number {
   switch (moment.kind) {
     case 'decision':
+      if (moment.isByRule) return moment.review.weight / 4
       if (moment.broke !== null) return 1_000 + moment.cost
       return moment.review.weight + { good: 0, unknowable: 5, luck: 100, mistake: 120 }[moment.verdict ?? 'good']
     case 'breach':
@@ -24,7 +25,7 @@ function weightOf(moment: Moment): number {
 function sortOf(moment: Moment): string {
   if (moment.kind === 'decision')
     return moment.verdict === 'unknowable' ? moment.verdict : `${moment.action} ${moment.verdict}`
-  return moment.kind === 'breach' ? moment.breach.claim : 'key' in moment ? `key ${moment.key}` : moment.kind
+  return 'key' in moment ? `key ${moment.key}` : moment.kind
 }
 
 /** The three moments that counted most, in the order of time. One like a chosen one, or near it, counts less. */
@@ -33,7 +34,9 @@ export function chiefMoments(moments: readonly Moment[]): Moment[] {
   const worth = (moment: Moment): number =>
     chosen.reduce(
       (weight, one) =>
-        weight / (sortOf(one) === sortOf(moment) ? 12 : 1) / (Math.abs(one.atMs - moment.atMs) < 15_000 ? 2 : 1),
+        weight /
+        (sortOf(one) === sortOf(moment) ? (moment.kind === 'breach' ? 200 : 12) : 1) /
+        (Math.abs(one.atMs - moment.atMs) < 15_000 ? 2 : 1),
       weightOf(moment),
     )
   while (chosen.length < Math.min(CHIEF_COUNT, moments.length))

@@ -25,14 +25,12 @@ export interface Arrow {
 }
 const ARROWS_MAX = 6
 
-export type Highlight = { map: TrueMap } &
-  /** `marked`: the nodes of its witness. */
-  (
-    | { why: 'breach'; breach: FactOf<'breached'>; arrows: readonly Arrow[]; marked: readonly NodeId[] }
-    | { why: 'leaderless'; fromMs: SimMs; forMs: number; sent: number; unserved: number }
-    /** Nothing broke, and nobody leads: the node whose picture was furthest from the truth. */
-    | { why: 'blind'; node: NodeId; sight: Sight }
-  )
+export type Highlight = { map: TrueMap } & (
+  | { why: 'breach'; breach: FactOf<'breached'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
+  | { why: 'leaderless'; fromMs: SimMs; forMs: number; sent: number; unserved: number }
+  /** Nothing broke, and nobody leads: the node whose picture was furthest from the truth. */
+  | { why: 'blind'; node: NodeId; sight: Sight }
+)
 
 function* mapAt(scenario: Scenario, recording: Recording, atMs: SimMs): Generator<void, TrueMap, void> {
   const maps: TrueMap[] = []
@@ -117,7 +115,7 @@ export function* highlightSteps(
     why: 'breach',
     breach,
     arrows: arrowsOf(witness, facts),
-    marked: witness.flatMap(({ node }) => node ?? []),
+    witness,
     map: yield* mapAt(scenario, recording, breach.atMs),
   }
 }

@@ -28,7 +28,7 @@ export type Moment = {
   /** What the cluster paid for it, in points. */
   cost: number
 } & (
-  | { kind: 'decision'; action: string; review: Review; broke: string | null }
+  | { kind: 'decision'; action: string; review: Review; broke: string | null; isByRule: boolean }
   /** Something waited for ten seconds. `key`: what a good rule would have pressed. */
   | { kind: 'passed'; what: string; key: string }
   /** A customer left this node. `hold`: what the ticket said last; null where the node stood still. */
@@ -138,7 +138,12 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
         decided.set(fact.n, {
           kind: 'decision',
           atMs: fact.atMs,
-          verdict: verdictOf(true, review),
+          // A number that was set is judged by the figures.
+          verdict:
+            fact.rule === null && scenario.actions[fact.action.kind]?.now === undefined
+              ? verdictOf(true, review)
+              : null,
+          isByRule: fact.rule !== null,
           cost: 0,
           action: fact.action.kind,
           review,

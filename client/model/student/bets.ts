@@ -20,6 +20,18 @@ export interface AskedBet {
   bet: string
   values: readonly number[]
   askedMs: SimMs
+  /** The moment that it is about: now, for as long as the question fits the screen; then it `isPast`. */
+  aboutMs: SimMs
+  isPast: boolean
+}
+
+/** A question with the numbers of this moment, so that it never contradicts the screen beside it. */
+function followed({ bets }: Scenario, asked: AskedBet, self: Self, nowMs: SimMs): AskedBet {
+  const spec = bets?.[asked.bet],
+    values = asked.isPast ? null : (spec?.values(self) ?? null)
+  return values === null || (spec?.isAboutPeer === true && values[0] !== asked.values[0])
+    ? { ...asked, isPast: true }
+    : { ...asked, values, aboutMs: nowMs }
 }
 
 export interface BetWatch {
@@ -40,7 +52,7 @@ export function watchBets(scenario: Scenario, fromMs: SimMs): BetWatch {
   const nextBet = (self: Self, askedMs: SimMs): AskedBet | null => {
     const possible = Object.entries(scenario.bets ?? {}).flatMap(([bet, spec]) => {
       const values = spec.values(self)
-      return values === null ? [] : [{ bet, values, askedMs }]
+      return values === null ? [] : [{ bet, values, askedMs, aboutMs: askedMs, isPast: false }]
     })
     return possible.find(({ bet }) => bet !== lastBet) ?? possible[0] ?? null
   }
@@ -52,6 +64,7 @@ export function watchBets(scenario: Scenario, fromMs: SimMs): BetWatch {
         stoppedMs = nowMs
         return null
       }
+      asked &&= followed(scenario, asked, self, nowMs)
       const questions = openQuestions(scenario, level, self).filter(({ isHandWork }) => !isHandWork),
         isNew = questions.some(({ key }) => !open.includes(key)),
         recentMs = thingsMs.filter(ms => nowMs - ms < 60_000),

@@ -74,7 +74,7 @@ function usualOf(field: Asked['field'], self: Self): Json {
   }
 }
 
-/** An action in words with its values, e.g. `Wait for all (18 s)`. */
+/** An action in words with its values, e.g. `All timeouts (18 s)`. */
 export function saidOf({ label, asks }: OpenAction, values: Values): string {
   const said = asks.flatMap(({ name, field }) => (values[name] === undefined ? [] : [valueOf(field, values[name])]))
   return said.length === 0 ? label : `${label} (${said.join(', ')})`

@@ -2,7 +2,6 @@ import { useMemo, useState } from 'preact/hooks'
 import { texts } from '../../texts/play.ts'
 import type { Seat } from '../../model/student/known.ts'
 import { refusalWords } from '../../localized/refusals.ts'
-import type { AskedBet } from '../../model/student/bets.ts'
 import { GUESS_LETTERS } from './asleep.tsx'
 import type { Game } from '../../model/student/game.ts'
 import { Icon } from '../../components/icon.tsx'
@@ -12,30 +11,31 @@ import { STEADY_MS } from '../../model/student/selection.ts'
 import { elapsedAt } from '../../link/room/lobby-view.ts'
 import { secondsText } from '../../../shared/i18n/format.ts'
 import { watchBets } from '../../model/student/bets.ts'
+import type { SimMs } from '../../../shared/sim/model/types.ts'
 
 /** A question for a quiet minute. Its keys are letters, since the node's keys keep their numbers. */
 export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; seat: Seat }) {
   const { student } = game,
     nowMs = Math.round(elapsedAt(lobby, game.now())),
     watch = useMemo(() => watchBets(seat.scenario, nowMs), [game, seat.round, seat.self.id]),
-    [placed, setPlaced] = useState<{ on: AskedBet; answer: string } | null>(null)
+    [placed, setPlaced] = useState<{ askedMs: SimMs; answer: string } | null>(null)
   const runs = student.crash.value === null && !student.frozen.value && game.link.state.value === 'live'
   watch.see(seat.level, runs ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
   const asked = watch.asked(),
-    shownMs = useMemo(() => game.now(), [asked]),
+    shownMs = useMemo(() => game.now(), [asked?.askedMs]),
     bet = seat.scenario.bets?.[asked?.bet ?? '']
   if (asked === null || bet === undefined) return null
-  if (placed?.on === asked)
+  if (placed?.askedMs === asked.askedMs)
     return (
       <p class="bet bet-placed" role="status">
         <Icon name="lock" sizePx={16} /> {texts.bet.placed(placed.answer)}
       </p>
     )
-  const agoMs = Math.max(0, nowMs - asked.askedMs)
+  const agoMs = Math.max(0, nowMs - asked.aboutMs)
   const place = async (answer: number): Promise<void> => {
     // The finger was on its way to the question before.
     if (game.now() - shownMs < STEADY_MS) return
-    setPlaced({ on: asked, answer: bet.answers[answer] ?? '' })
+    setPlaced({ askedMs: asked.askedMs, answer: bet.answers[answer] ?? '' })
     const given = await game.link.request('bet', { bet: asked.bet, values: asked.values, answer, agoMs })
     if (given.ok) return
     setPlaced(null)
@@ -43,7 +43,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
   }
   return (
     <section class="bet" aria-label={texts.bet.title}>
-      <p>{texts.bet.when(secondsText(agoMs, 'whole'))}</p>
+      <p>{asked.isPast ? <b>{texts.bet.when(secondsText(agoMs, 'whole'))}</b> : texts.bet.title}</p>
       <h3>{bet.question(asked.values)}</h3>
       <div class="bet-keys">
         {bet.answers.map((answer, at) => (

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks'
 import { texts } from '../../texts/reveal.ts'
-import { breachSentence } from '../../localized/fact-words.ts'
+import { breachSentence, factWords } from '../../localized/fact-words.ts'
 import type { Highlight } from '../../../shared/reveal/highlight.ts'
 import { between, TrueMapPicture } from '../../components/stage/true-map.tsx'
 import type { NodeId } from '../../../shared/sim/model/types.ts'
@@ -45,7 +45,7 @@ export function highlightWords(
 /** Two rows, in which nodes that reach each other stand together: a partition is then one tear. */
 function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Spot> {
   const ids = map.nodes.map(({ id }) => id),
-    r = Math.min(height / 7.2, width / ids.length / 3),
+    r = Math.min(height / 7.6, width / ids.length / 3),
     sideOf = (id: NodeId): number => ids.findIndex(other => !isClosed(map, id, other) && !isClosed(map, other, id))
   return Object.fromEntries(
     ids
@@ -54,7 +54,7 @@ function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Sp
         const across = (at + 0.7) / (ids.length + 0.4),
           bow = r * 4 * (across - 0.5) ** 2
         // The rows are bowed, so that no link runs through a third node.
-        return [id, { x: width * across, y: at % 2 === 0 ? r * 1.8 + bow : height - r * 2.3 - bow / 2, r }]
+        return [id, { x: width * across, y: at % 2 === 0 ? r * 1.8 + bow : height - r * 2.7 - bow / 2, r }]
       }),
   )
 }
@@ -65,7 +65,8 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
     { width, height } = useSize(place),
     { map } = highlight,
     spots = spotsOf(map, width, height),
-    marked = highlight.why === 'breach' ? highlight.marked : highlight.why === 'blind' ? [highlight.node] : []
+    witness = highlight.why === 'breach' ? highlight.witness : [],
+    marked = highlight.why === 'blind' ? [highlight.node] : witness.flatMap(({ node }) => node ?? [])
   return (
     <div class="highlight" ref={place}>
       <TrueMapPicture map={map} spots={spots} width={width} height={height} marked={marked}>
@@ -101,10 +102,13 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
           })}
       </TrueMapPicture>
       {map.nodes.map(({ id, words, state }) => {
-        const { x = 0, y = 0, r = 0 } = spots[id] ?? {}
+        const { x = 0, y = 0, r = 0 } = spots[id] ?? {},
+          deed = witness.findLast(({ node, kind }) => node === id && (kind === 'acted' || kind === 'replied'))
         return (
           <b key={id} style={{ left: `${x}px`, top: `${y + r * 1.62}px` }}>
-            {state === 'ok' ? (
+            {deed !== undefined ? (
+              factWords(deed, mission)
+            ) : state === 'ok' ? (
               <>
                 <span class="sr-only">{id}: </span>
                 {words}

@@ -42,7 +42,7 @@ export const texts = {
   name: 'That is my answer',
   choose: 'Choose a peer and an idea.',
   right: (node: string) => `Yes. ${node} believed it:`,
-  rightPeer: (node: string) => `The peer is right. What ${node} believed was another thing:`,
+  rightPeer: (node: string) => `Yes, it was ${node}. But its idea was another one:`,
   wrong: (node: string) => `No. It was ${node}, who believed:`,
   broke: 'What broke',
   nothingBroke: 'No promise was broken.',

@@ -164,7 +164,13 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     fields: { letter: letter('vote') },
     label: () => say.count,
     consequence: (self, on) => (isLetter(on) ? say.soFar(on.from, self.memory.votes.length) : ''),
-    offered: (_self, on) => asks(on, 'vote') && isLetter(on) && on.message.kind === 'vote' && on.message.granted,
+    offered: (self, on) =>
+      asks(on, 'vote') &&
+      isLetter(on) &&
+      on.message.kind === 'vote' &&
+      on.message.granted &&
+      self.memory.role !== 'leader' &&
+      !self.memory.votes.includes(on.from),
     perform(self, action) {
       const { from } = letterOf(self, action.letter)
       if (!self.memory.votes.includes(from)) self.memory.votes.push(from)

@@ -10,6 +10,7 @@ import { nameAt, yesIf } from '../from-above.ts'
 /** What a student may bet on while nothing waits. */
 export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<Election> } => ({
   follows: {
+    isAboutPeer: true,
     values: self => (knowsLeader(self) ? [NODE_IDS.indexOf(self.memory.leader?.id ?? '')] : null),
     question: ([seat]) => bets.follows(nameAt(seat)),
     answers: bets.who,

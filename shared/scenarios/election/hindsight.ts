@@ -2,8 +2,8 @@ import type { HindsightWords } from './words/hindsight-en.ts'
 import type { Action, Election, Self } from './types.ts'
 import type { Hindsight, Review, Truth } from '../../sim/model/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import { holdsLease, leaseEndsAtMs, majority, mustWait, otherVote } from './state.ts'
-import { inReach } from '../from-above.ts'
+import { holdsLease, leaseEndsAtMs, majority, mustWait, otherVote, timeoutOf } from './state.ts'
+import { inReach, nodesWhere } from '../from-above.ts'
 import { knowsLeader } from './rules.ts'
 import { letterOf } from './actions.ts'
 import { secondsText } from '../../i18n/format.ts'
@@ -78,8 +78,8 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<E
       case 'redirect': {
         const leader = leaderOf(truth)
         return {
-          did: did.redirect(action.to),
-          was: whoLed(was, truth),
+          did: did[memory.role === 'leader' || memory.leader === null ? 'redirectBlind' : 'redirect'](action.to),
+          was: rivalWas,
           fitted: leader?.id === action.to && governs(truth, leader),
           weight: 1,
         }
@@ -101,6 +101,18 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<E
           fitted: isUnrivalled,
           weight: 9,
         }
+      case 'set-timeout': {
+        const sooner = nodesWhere(
+          truth,
+          peer => peer.state === 'ok' && peer.self.id !== id && timeoutOf(peer.self) < action.timeoutMs,
+        )
+        return {
+          did: did.timeout(secondsText(action.timeoutMs, 'whole')),
+          was: was.sooner(sooner.length),
+          fitted: true,
+          weight: 9,
+        }
+      }
       case 'grant':
       case 'deny':
         return reviewVote({ did, was }, self, action, truth)

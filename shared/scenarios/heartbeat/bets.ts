@@ -9,6 +9,7 @@ import { silentMs, timing } from './state.ts'
 /** What a student may bet on while nothing waits. */
 export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<Heartbeat> } => ({
   silence: {
+    isAboutPeer: true,
     values(self) {
       const [peer = ''] = self.peers.toSorted((a, b) => silentMs(self, b) - silentMs(self, a)),
         forMs = silentMs(self, peer)

@@ -89,7 +89,7 @@ function view(self: Self, say: Say): StudentView {
 function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
   const known = knownOf(self, letter.from)
   return {
-    text: say.beats(letter.from, letter.message.beat),
+    text: clears(self, letter) ? say.beatsAgain(letter.from) : say.beats(letter.from, letter.message.beat),
     why: clears(self, letter) ? say.youSuspect(letter.from) : null,
     stale: known !== undefined && letter.message.beat < known.beat && known.belief === 'alive',
   }

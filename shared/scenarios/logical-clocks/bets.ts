@@ -12,6 +12,7 @@ const has = ({ disk }: Self, maker: NodeId, nth = 0): boolean =>
 /** What a student may bet on while nothing waits. */
 export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<LogicalClocks> } => ({
   held: {
+    isAboutPeer: true,
     values(self) {
       const entry = self.inbox
         .flatMap(letter => opIn(letter) ?? [])

@@ -70,7 +70,15 @@ export const isKnown = (self: Self, brought: Brought | null): boolean =>
 /** By clock; of equal clocks the maker's name decides. */
 export const compareEntries = (a: Entry, b: Entry): number =>
   a.stamp[0] - b.stamp[0] || seatOf(a.node) - seatOf(b.node) || a.nth - b.nth
+/** The number of the first waiting request that asks which operation came first. */
+const askingOf = ({ requests }: Self): number | undefined =>
+  requests.find(({ operation }) => operation.kind === 'compare')?.n
+
 export function insert(self: Self, entry: Entry): void {
+  // A question must not change while the student thinks about it.
+  const request = askingOf(self),
+    pair = request === undefined ? null : pairOf(self)
+  if (request !== undefined && pair !== null) self.memory.asked = { request, names: pair.map(({ name }) => name) }
   const at = self.disk.log.findIndex(one => compareEntries(entry, one) < 0)
   self.disk.log.splice(at < 0 ? self.disk.log.length : at, 0, entry)
 }
@@ -104,11 +112,15 @@ export const relationOf = (first: Stamp, second: Stamp): Relation =>
 
 /**
  * The two operations that a customer's question is about: the newest of the log, and the newest that another node made
- * before it.
+ * before it, when the question came.
  */
 export function pairOf(self: Self): [Entry, Entry] | null {
-  const second = self.disk.log.at(-1),
-    first = self.disk.log.findLast(one => one.node !== second?.node)
+  const { asked } = self.memory,
+    { log } = self.disk,
+    [first, second] =
+      asked !== undefined && asked.request === askingOf(self)
+        ? asked.names.map(name => entryOf(self, name))
+        : [log.findLast(one => one.node !== log.at(-1)?.node), log.at(-1)]
   return first === undefined || second === undefined ? null : [first, second]
 }
 

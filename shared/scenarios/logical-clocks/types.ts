@@ -38,7 +38,12 @@ export interface LogicalClocks {
     /** After so long what some peer has not acknowledged is sent again. */
     repeatMs: number
   }
-  memory: { sentAtMs: ClockMs; heardAtMs: LastHeard }
+  memory: {
+    sentAtMs: ClockMs
+    heardAtMs: LastHeard
+    /** The operations about which a waiting customer asks, once the book has grown since. */
+    asked?: { request: number; names: string[] }
+  }
   message: Message
   action: Action
   operation: Operation

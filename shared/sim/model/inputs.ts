@@ -64,7 +64,7 @@ export type RecordedAction = {
   [field: string]: Json | undefined
 }
 
-/** A student's answer to one of the mission's `bets`, by its place. `agoMs`: how long before it the question came. */
+/** A student's answer to one of the mission's `bets`, by its place. `agoMs`: how long ago the question last fitted. */
 export interface PlacedBet {
   bet: string
   values: readonly number[]

@@ -156,6 +156,8 @@ export interface Truth<S extends Shape = Shape> {
 export interface Bet<S extends Shape = Shape> {
   /** The numbers of which the question is made now, three at most; null while there is nothing to ask. */
   values(self: Self<S>): readonly number[] | null
+  /** The first number is the seat of a peer: with another peer it is another question. */
+  isAboutPeer?: true
   question(values: readonly number[]): string
   /** Two or three. */
   answers: readonly string[]

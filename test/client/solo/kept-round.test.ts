@@ -87,6 +87,6 @@ test('[KEPT-3] nothing is taken up at another address, of another version, or fr
   expect(resumeRound(searchOf({ ...choice, seed: 2 }), scenarios)).toBeNull()
   kept = kept.slice(0, -20)
   expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
-  keepRound({ ...solo, choice: { ...choice, mission: { ...choice.mission, version: 1 } } })
+  keepRound({ ...solo, soFar: () => ({ entries: [], header: { ...solo.soFar().header, scenarioVersion: 1 } }) })
   expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
 })

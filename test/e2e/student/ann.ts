@@ -16,14 +16,14 @@ export interface Ann {
 }
 
 /** Starts rounds that Ann plays in, for the tests of the `describe` that calls this; her pages go with their tests. */
-export function annAt(at: Site): () => Promise<Ann> {
+export function annAt(at: Site): (scenario?: string) => Promise<Ann> {
   const airs: Air[] = [],
     open: Page[] = []
   afterEach(async () => {
     for (const page of open.splice(0)) await page.context().close()
     for (const air of airs.splice(0)) air.close()
   })
-  return async () => {
+  return async (scenario = 'election') => {
     const { code, secret } = await openAt(at.served.url),
       host = await joinAt(at.served.url, code, { role: 'host', secret })
     const air = await Air.to(() => at.served.running.port)
@@ -31,7 +31,7 @@ export function annAt(at: Site): () => Promise<Ann> {
     const page = await visit(at.browser, `${air.url}/play?code=${code}#name=Ann`)
     open.push(page)
     await until('Ann', () => host.lobby.here === 1)
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5, minutes: 20 }))
+    await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5, minutes: 20 }))
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos: false }))
     await inRound(page)

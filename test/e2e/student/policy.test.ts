@@ -112,7 +112,7 @@ describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
     await ada.keyboard.press('Enter')
     await ada.locator('.open-slider', { hasText: 'a timeout for C' }).waitFor()
     await expect.poll(() => ada.locator('.open-slider').count()).toBe(3)
-    const wait = ada.getByRole('slider', { name: 'Wait for all' })
+    const wait = ada.getByRole('slider', { name: 'All timeouts' })
     await wait.focus()
     await ada.keyboard.press('Home')
     const least = (await wait.getAttribute('aria-valuetext')) ?? ''
@@ -127,11 +127,11 @@ describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
     await fits(ada)
     // What she set stays until she hands it back.
     expect(await wait.getAttribute('aria-valuetext')).toBe(least)
-    const handBack = ada.getByRole('button', { name: 'Wait for all: let its rule set it again' })
+    const handBack = ada.getByRole('button', { name: 'All timeouts: let its rule set it again' })
     expect((await handBack.boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(41)
     await handBack.click()
     await ada
-      .locator('.open-slider', { hasText: 'Wait for all' })
+      .locator('.open-slider', { hasText: 'All timeouts' })
       .locator('.open-slider-value', { hasText: 'by its rule' })
       .waitFor()
     await expect.poll(() => wait.getAttribute('aria-valuetext')).not.toBe(least)

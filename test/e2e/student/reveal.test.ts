@@ -14,22 +14,22 @@ describe.skipIf(needs('chromium'))('the fog lifts', () => {
     ann = annAt(at)
 
   test('[FOG-1] in a class: a bet outlives a reload and is settled; a question ends the second try', async () => {
-    const { page, host } = await ann()
+    const { page, host } = await ann('heartbeat')
     await done(host.command({ kind: 'stand-in', afterS: 0 }))
     await done(
       host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
     await done(host.command({ kind: 'speed', speed: 4 }))
-    await page.locator('.bet .key').first().waitFor()
+    await page.locator('.bet').getByText('Dead, slow, or cut off?').waitFor()
     await done(host.command({ kind: 'pause' }))
     await page.waitForTimeout(STEADY_MS)
-    const question = await page.locator('.bet h3').innerText()
-    await page.keyboard.press('y')
-    await page.getByText('Your bet: “Yes”.').waitFor()
+    await page.keyboard.press('z')
+    await page.getByText('Your bet: “Cut off”.').waitFor()
     await page.reload()
+    await page.locator('.dock').waitFor()
     await done(host.command({ kind: 'end' }))
     await page.getByRole('heading', { name: 'They were not gone. You were.' }).waitFor()
-    expect(await page.locator('.settled-bets li').innerText()).toContain(question)
+    expect(await page.locator('.settled-bets li').innerText()).toContain('“Cut off” was right.')
     await page.locator('.reveal:not(.is-lifting)').waitFor()
     await fitsAt(page, [low, laptop])
     expect(await barriers(page)).toEqual([])

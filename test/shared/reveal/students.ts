@@ -121,7 +121,7 @@ export function sit(
         bet: asked.bet,
         values: asked.values,
         answer: pick(scenario.bets![asked.bet]!.answers.length),
-        agoMs: 3_000,
+        agoMs: atMs - asked.aboutMs,
       })
     const open = openQuestions(scenario, level, self).filter(({ action }) => action !== null)
     student.dueMs = new Map(open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 2_000 + 1_000 * pick(4)]))

@@ -86,7 +86,7 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
   const own = useMemo(() => chiefMoments(reveal.moments), [reveal]),
     moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(reveal, par)])), [own, par]),
     say = texts.keys,
-    doubtful = own.find(isDoubtful),
+    doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful),
     forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0),
     // Par comes first. After good play no future breaks anything.
     isCounted = par !== null && doubtful !== undefined,
@@ -94,7 +94,7 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
     settled = reveal.bets.flatMap(({ outcome }) => outcome ?? [])
   const ways = [
     { label: say.again, note: say.beat(reveal.earned.total), go: onAgain },
-    { label: say.above, note: say.whole, go: () => onReplay('') },
+    { label: say.above, note: say.whole, go: () => onReplay('#above') },
     {
       label: say.whatIf(clockText(forkMs, 'm:ss')),
       note: broken === null ? say.change : say.futures(broken, FUTURES),
@@ -138,7 +138,7 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
             ))}
           </div>
         </div>
-        <Result scenario={scenario} earned={reveal.earned} par={par} before={before} figures={figures} />
+        <Result scenario={scenario} reveal={reveal} par={par} before={before} figures={figures} />
       </section>
       <div class="reveal-details" ref={below} tabIndex={-1}>
         <Details reveal={reveal} scenario={scenario} onReplay={onReplay} />

@@ -1,26 +1,30 @@
 import { texts } from '../../../texts/reveal.ts'
-import type { Earned } from '../../../../shared/analysis/earned.ts'
 import type { FiguresTold } from '../../../../shared/wire/messages.ts'
 import type { Par } from '../../../../shared/report/par.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { meets } from '../../../../shared/analysis/figures.ts'
+import type { Reveal } from '../../../../shared/reveal/reveal.ts'
 
 /** The number beside par, what it is made of, and the try before. `figures`: the mission's, where they were told. */
 export function Result({
   scenario,
-  earned: { total, right, wrong, wrongCosts, forfeited },
+  reveal: {
+    moments,
+    earned: { total, right, wrong, wrongCosts, forfeited },
+  },
   par,
   before,
   figures,
 }: {
   scenario: Scenario
-  earned: Earned
+  reveal: Reveal
   par: Par | null
   before: number | undefined
   figures: FiguresTold['values'] | null
 }) {
   const say = texts.number,
     paid = scenario.figures[scenario.pay.figure ?? ''],
+    ownCost = moments.reduce((sum, { kind, cost }) => sum + (kind === 'decision' ? cost : 0), 0),
     missed = Object.entries(scenario.figures).flatMap(([id, figure]) =>
       meets(figure, figures?.[id] ?? null) === false ? [figure.title] : [],
     )
@@ -32,8 +36,8 @@ export function Result({
       <strong class={String(total).length > 3 ? 'is-long' : undefined}>{total}</strong>
       <p>
         {paid === undefined ? say.served(right) : say.figure(paid.title, right)}{' '}
-        {wrong > 0 && say.wrong(wrong, wrongCosts)} {forfeited > 0 && say.forfeited(forfeited)} {say.parIs}{' '}
-        {missed.length > 0 && <b>{say.missed(missed)}</b>}
+        {wrong * wrongCosts > 0 && `${say.wrong(wrong, wrongCosts)} ${say.own(ownCost / wrongCosts)}`}{' '}
+        {forfeited > 0 && say.forfeited(forfeited)} {say.parIs} {missed.length > 0 && <b>{say.missed(missed)}</b>}
       </p>
     </div>
   )

@@ -61,7 +61,9 @@ export function StampInput({
 }
 
 /** What a choice still asks for: a number, one of some words, or a peer. */
-function AskForm({ game, choice, peers }: { game: Game; choice: Choice; peers: readonly NodeId[] }) {
+function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; peers: readonly NodeId[] }) {
+  // It stays as it was opened, though the key may aim at another peer meanwhile.
+  const [choice] = useState(now)
   const [values, setValues] = useState<{ [name: string]: Json }>(() =>
     Object.fromEntries(
       choice.asks.flatMap(({ name, field }): [string, Json][] =>

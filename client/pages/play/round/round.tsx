@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { CLOCK_OFFSET_MS_MAX, CLOCK_START_MS } from '../../../../shared/sim/model/limits.ts'
+import { CLOCK_OFFSET_MS_MAX } from '../../../../shared/sim/model/limits.ts'
 import { leftAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { Icon } from '../../../components/icon.tsx'
@@ -61,7 +61,7 @@ function OwnClock({ game }: { game: Game }) {
             </>
           ) : (
             <>
-              {texts.yourClock(CLOCK_START_MS)}
+              {texts.yourClock}
               <br />
               {texts.clockNote(CLOCK_OFFSET_MS_MAX)}
             </>

@@ -23,7 +23,7 @@ export function usePage(round: Round) {
   const [walk, setWalk] = useState<number | null>(() => byWorst(round)[0] ?? null),
     chosen = walk === null ? null : (breaches[walk] ?? null)
   const [below, setBelow] = useState<'facts' | 'whatIf'>('facts'),
-    [view, setView] = useState<View>('diagram'),
+    [view, setView] = useState<View>(location.hash === '#above' ? 'stage' : 'diagram'),
     [wall, toggleWall] = useWall()
   // What another version recorded cannot be played on as it would have gone.
   const canFork = !replayed.fromCache && replayed.version === 'same'

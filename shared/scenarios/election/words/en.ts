@@ -26,7 +26,7 @@ const lesson: Lesson = {
       {
         strong: 'Stamp only as leader with a lease:',
         rest: time =>
-          `a majority, you included, answered a heartbeat that you sent in the last ${time('leaseMs')}. If not, redirect.`,
+          `a majority, you included, answered a heartbeat that you sent in the last ${time('leaseMs')}. If not, wait, or redirect to a leader.`,
       },
       { strong: 'Silence has three causes:', rest: 'dead, slow, or cut off. You cannot tell which.' },
     ],

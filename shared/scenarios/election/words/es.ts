@@ -17,7 +17,7 @@ export const spanish: ElectionWords = {
         {
           strong: 'Sella solo como líder con permiso:',
           rest: time =>
-            `una mayoría, contigo, respondió a un latido que enviaste en los últimos ${time('leaseMs')}. Si no, redirige.`,
+            `una mayoría, contigo, respondió a un latido que enviaste en los últimos ${time('leaseMs')}. Si no, espera o redirige a un líder.`,
         },
         { strong: 'El silencio tiene tres causas:', rest: 'muerto, lento o aislado. No puedes saber cuál.' },
       ],

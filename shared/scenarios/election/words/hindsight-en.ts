@@ -12,6 +12,9 @@ export const hindsight = {
     term: (term: number): string => `You are in term ${term}. Is any node in a higher term?`,
   },
   did: {
+    redirectBlind: (node: string): string =>
+      `You knew no other leader. You sent a customer to ${node} instead of waiting.`,
+    timeout: (time: string): string => `You set your timeout to ${time}.`,
     stampLeased: (time: string): string => `You stamped with ${time} of your lease left.`,
     stampUnleased: 'You stamped without a lease.',
     stampFollower: 'You stamped, but you were not the leader.',
@@ -30,6 +33,7 @@ export const hindsight = {
     followed: (node: string): string => `You followed ${node}.`,
   },
   was: {
+    sooner: (count: number): string => `Peers with a shorter one: ${count}. The shortest timeout starts the election.`,
     lease: 'For all you knew, a lease could still run.',
     stale: (node: string): string => `${node} still believed that it led.`,
     led: (node: string, term: number): string => `${node} led term ${term}.`,

@@ -11,6 +11,8 @@ export const hindsight: HindsightWords = {
     term: term => `Estás en el mandato ${term}. ¿Hay algún nodo en uno mayor?`,
   },
   did: {
+    redirectBlind: node => `No conocías otro líder. Mandaste a un cliente a ${node} en vez de esperar.`,
+    timeout: time => `Pusiste tu espera en ${time}.`,
     stampLeased: time => `Sellaste con ${time} de permiso por delante.`,
     stampUnleased: 'Sellaste sin permiso.',
     stampFollower: 'Sellaste, pero no eras el líder.',
@@ -28,6 +30,7 @@ export const hindsight: HindsightWords = {
     followed: node => `Seguías a ${node}.`,
   },
   was: {
+    sooner: count => `Compañeros con una más corta: ${count}. La espera más corta abre la elección.`,
     lease: 'Por lo que sabías, aún podía correr un permiso.',
     stale: node => `${node} aún creía que mandaba.`,
     led: (node, term) => `${node} mandaba en ${term}.`,

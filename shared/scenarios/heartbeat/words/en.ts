@@ -116,6 +116,7 @@ const screen = {
       ? `${and(peers)} has been silent for your whole timeout. Will you suspect it?`
       : `${and(peers)} have been silent for longer than you wait. Will you suspect them?`,
   beats: (peer: string, beat: number): string => `${peer} beats (${beat})`,
+  beatsAgain: (peer: string): string => `${peer} beats again. Will you trust it?`,
   youSuspect: (peer: string): string => `You suspect ${peer}. It lived when it sent this.`,
 }
 
@@ -129,12 +130,12 @@ const keys = {
     `You heard ${peer} ${seconds} s ago: such a gap is usual. Press again to suspect it anyway.`,
   trust: 'Trust again',
   again: (peer: string): string => `stop suspecting ${peer}`,
-  waitOne: 'Wait for one',
+  waitOne: 'One timeout',
   timeout: 'Wait',
   forOne: 'a timeout for one peer',
-  forPeer: (peer: string): string => `a timeout for ${peer}`,
-  waitAll: 'Wait for all',
-  forAll: 'one timeout for all',
+  forPeer: (peer: string): string => `set it for ${peer}`,
+  waitAll: 'All timeouts',
+  forAll: 'set them alike',
   tune: 'Follow the gaps',
   beatEvery: 'Beat every',
   interval: 'Every',

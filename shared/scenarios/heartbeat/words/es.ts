@@ -108,6 +108,7 @@ export const spanish: HeartbeatWords = {
         ? `${and(peers, 'y')} lleva callado toda tu espera. ¿Sospechas?`
         : `${and(peers, 'y')} llevan callados más de lo que esperas. ¿Sospechas?`,
     beats: (peer, beat) => `${peer} late (${beat})`,
+    beatsAgain: peer => `${peer} vuelve a latir. ¿Te fías?`,
     youSuspect: peer => `Sospechas de ${peer}. Vivía cuando lo envió.`,
   },
   keys: {

@@ -277,7 +277,7 @@ describe('what the screen offers', () => {
     ])
     expect(nowLine(desk, 60_000).spoken).toBe(nowLine(desk, 63_000).spoken)
     expect(nowLine(deskOf(mission, selfWith([], 12_000), 'L2', none, null), 12_000).seen[0]).toMatch(
-      /^Nothing waits for you\. Your next timer runs out in \d+ s: election\.$/,
+      /^Nothing waits for you\. In \d+ s, if nothing arrives: election\.$/,
     )
   })
 })

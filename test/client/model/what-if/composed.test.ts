@@ -174,7 +174,7 @@ describe('the same decision with other values', () => {
       'heartbeat',
       { kind: 'set-all', timeoutMs: 30_000 },
       { timeoutMs: 12_000 },
-      'A: Wait for all (12 s), not Wait for all (30 s)',
+      'A: All timeouts (12 s), not All timeouts (30 s)',
     ],
     ['heartbeat', { kind: 'suspect', peer: 'B' }, { peer: 'D' }, 'A: Suspect (D), not Suspect (B)'],
     [
