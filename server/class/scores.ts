@@ -1,4 +1,4 @@
-import { toldAt } from '../../shared/analysis/decision-quality.ts'
+import { toldAt } from '../../shared/analysis/decisions/decision-quality.ts'
 import { watchEarned } from '../../shared/analysis/earned.ts'
 import type { EarnedWatch } from '../../shared/analysis/earned.ts'
 import { foldScore, newScore, publicScoreOf, serves } from '../../shared/analysis/score.ts'

@@ -1,5 +1,5 @@
 import type { SimMs } from '../sim/model/types.ts'
-import type { Decision } from './judge-decision.ts'
+import type { Decision } from './decisions/judge-decision.ts'
 
 /** What of a round's figures is told to those who played it. */
 

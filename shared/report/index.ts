@@ -1,7 +1,7 @@
 import { breachSentence } from '../describe/facts.ts'
 import type { Telling } from '../describe/facts.ts'
 import { figureFolds, foldFigures, meets } from '../analysis/figures.ts'
-import { qualitySteps, toldOf } from '../analysis/decision-quality.ts'
+import { qualitySteps, toldOf } from '../analysis/decisions/decision-quality.ts'
 import { versionsOf } from '../recording/replay.ts'
 import type { Replayed } from '../recording/replay.ts'
 import { watchEarned } from '../analysis/earned.ts'

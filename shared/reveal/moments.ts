@@ -1,4 +1,4 @@
-import type { Decision } from '../analysis/judge-decision.ts'
+import type { Decision } from '../analysis/decisions/judge-decision.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { FactNo, Level, RoundStart, Self, SimMs } from '../sim/model/types.ts'
 import { LEAST } from '../sim/engine/dice.ts'
@@ -7,12 +7,12 @@ import type { Onlooker } from './play-again.ts'
 import type { Review } from '../sim/model/screen.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import { eventOf } from '../analysis/offers.ts'
-import { openQuestions } from '../analysis/open-questions.ts'
+import { eventOf } from '../analysis/decisions/offers.ts'
+import { openQuestions } from '../analysis/decisions/open-questions.ts'
 import { truthOf } from './truth.ts'
-import { waitingRules } from '../analysis/pending-rules.ts'
+import { waitingRules } from '../analysis/decisions/pending-rules.ts'
 import { watchEarned } from '../analysis/earned.ts'
-import { watchQuality } from '../analysis/decision-quality.ts'
+import { watchQuality } from '../analysis/decisions/decision-quality.ts'
 
 /**
  * The moments of a round that counted for one seat. A decision is judged twice: by what the node knew, and by what was

@@ -6,8 +6,8 @@ import type { Letter, Level, NodeId, OpenRequest, Self, Shape } from '../../../s
 import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { dialsOf } from './sliders.ts'
-import { dueAlarms } from '../../../shared/analysis/waiting.ts'
-import { waitingRules } from '../../../shared/analysis/pending-rules.ts'
+import { dueAlarms } from '../../../shared/analysis/decisions/waiting.ts'
+import { waitingRules } from '../../../shared/analysis/decisions/pending-rules.ts'
 
 /** Never more than six keys at once. */
 export const KEYS_MAX = 6

@@ -1,5 +1,5 @@
-import { waitsFor } from '../../../shared/analysis/waiting.ts'
-import type { Waits } from '../../../shared/analysis/waiting.ts'
+import { waitsFor } from '../../../shared/analysis/decisions/waiting.ts'
+import type { Waits } from '../../../shared/analysis/decisions/waiting.ts'
 import { seatOf } from '../../../shared/classroom/seats.ts'
 import { STAND_IN_S_USUAL } from '../../../shared/classroom/limits.ts'
 import type { IdleSeat, ToClient } from '../../../shared/wire/messages.ts'

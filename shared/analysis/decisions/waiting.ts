@@ -1,5 +1,5 @@
-import type { Scenario } from '../sim/model/scenario.ts'
-import type { Level, NodeEvent, Self } from '../sim/model/types.ts'
+import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Level, NodeEvent, Self } from '../../sim/model/types.ts'
 import { waitingRules } from './pending-rules.ts'
 
 /** What waits for the student at a node. */

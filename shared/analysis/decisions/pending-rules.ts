@@ -1,5 +1,5 @@
-import type { Rule, Scenario } from '../sim/model/scenario.ts'
-import type { Level, NodeEvent, Self, Shape, Trigger } from '../sim/model/types.ts'
+import type { Rule, Scenario } from '../../sim/model/scenario.ts'
+import type { Level, NodeEvent, Self, Shape, Trigger } from '../../sim/model/types.ts'
 
 /** What a rule says it acts on, of an event: `message beat`, `alarm stand`, `request`, `start`. */
 export const triggerOf = (event: NodeEvent): Trigger =>
