@@ -54,7 +54,7 @@ test('the keys aim at whom the silence is longest for, or whom the student picke
     )
   expect(labels(null)[0]).toMatch(/^C, silent for 4\d s$/)
   expect(labels('B')[0]).toMatch(/^B, silent for \d s$/)
-  expect(labels('B')[1]).toBe('a timeout for B')
+  expect(labels('B')[1]).toBe('set it for B')
 })
 
 test('a suspicion within 12 s of a heartbeat is warned of at L1, and can be made all the same', () => {
