@@ -12,7 +12,7 @@ import { Over } from './own-rounds.tsx'
 import { Round } from './round/round.tsx'
 import { Alone, Seatless } from './seatless.tsx'
 import { LostBanner, Top } from './round/top.tsx'
-import { revealParts } from './reveal/load.ts'
+import { useRevealReady } from './reveal/load.ts'
 
 /** No way back in by itself: why, and what to do. */
 function Refused({ game }: { game: Game }) {
@@ -76,12 +76,7 @@ export function PlayPage({ game }: { game: Game }) {
   useEffect(() => {
     if (plays && !briefed.current) game.student.say(texts.cameLate, 'info')
   }, [plays])
-  // After the stage, and not by forty laptops in the same second.
-  useEffect(() => {
-    if (!plays) return
-    const timer = setTimeout(revealParts, 5_000 + Math.random() * 10_000)
-    return () => clearTimeout(timer)
-  }, [plays])
+  useRevealReady(plays ? seat.scenario : null)
   if (game.link.state.value === 'refused') return <Refused game={game} />
   if (lobby === null) return <Waiting game={game} text={texts.connecting} />
   switch (lobby.phase) {

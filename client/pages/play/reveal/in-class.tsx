@@ -11,6 +11,13 @@ import type { Par } from '../../../../shared/report/par.ts'
 import type { SoloChoice } from '../../../solo/solo-game.ts'
 import { startSolo } from '../../../solo/solo-game.ts'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { encodeRecording } from '../../../../shared/recording/format.ts'
+import { headerOf, settingsFor } from '../../../../shared/recording/header.ts'
+import { inSlices } from '../../../model/what-if/in-slices.ts'
+import { nodeIds } from '../../../../shared/sim/create.ts'
+import { playableIn } from '../../../../shared/recording/replay.ts'
+import { revealSteps } from '../../../../shared/reveal/reveal.ts'
 
 /** What a class's page loads while its round runs, so that the fog lifts at once. */
 
@@ -75,4 +82,26 @@ export function Rematch({ choice, onBack }: { choice: SoloChoice; onBack: () => 
       ways={<Button onClick={onBack}>{texts.keys.back}</Button>}
     />
   )
+}
+
+/** Simulated ms of the round that `warmUp` plays. */
+const WARM_UP_MS = 200_000
+
+/** Reveals a made-up round and throws it away: code that runs for the first time takes several times as long. */
+export async function warmUp(scenario: Scenario, signal: AbortSignal): Promise<void> {
+  const settings = settingsFor(
+      scenario,
+      1,
+      scenario.nodes.usual,
+      WARM_UP_MS,
+      'L2',
+      nodeIds(scenario.nodes.usual).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
+    ),
+    recording = playableIn(
+      encodeRecording({
+        header: headerOf(scenario, 1, settings, 'Practice', 1),
+        entries: [{ t: 'input', input: { kind: 'end', atMs: WARM_UP_MS } }],
+      }),
+    )
+  if (recording !== null) await inSlices(revealSteps(scenario, recording, 0), signal, () => undefined)
 }

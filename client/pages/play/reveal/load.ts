@@ -1,5 +1,7 @@
+import { useEffect } from 'preact/hooks'
 import { signal } from '@preact/signals'
 import type * as InClass from './in-class.tsx'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 
 /** The reveal needs the whole simulation, which a class's page does not load at first. */
 const loaded = signal<typeof InClass | null>(null)
@@ -16,4 +18,20 @@ export function revealParts(): typeof InClass | null {
       },
     )
   return loaded.value
+}
+
+/** Gets the reveal ready while a round runs (else null): after the stage, and not on all laptops at once. */
+export function useRevealReady(scenario: Scenario | null): void {
+  const parts = loaded.value
+  useEffect(() => {
+    if (scenario === null) return
+    const timer = setTimeout(revealParts, 5_000 + Math.random() * 10_000),
+      mine = new AbortController()
+    // It fails when the round ends first.
+    parts?.warmUp(scenario, mine.signal).catch(() => undefined)
+    return () => {
+      clearTimeout(timer)
+      mine.abort()
+    }
+  }, [scenario, parts])
 }
