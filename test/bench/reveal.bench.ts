@@ -17,7 +17,7 @@ import { liftingTimes } from './page/lifting.ts'
  */
 
 const ROUNDS = 50,
-  PRINTED = 4
+  PRINTED = 8
 
 function told(mission: Scenario, seed: number, slips: number) {
   const seat = seed % 5,
