@@ -66,3 +66,7 @@ export function inPercent(share: number, decimals = 1, round: 'nearest' | 'down'
   const unit = 10 ** decimals
   return (round === 'down' ? Math.floor(share * 100 * unit) / unit : share * 100).toFixed(decimals)
 }
+
+/** A count on its way to what is needed: `2 of 3`. Beyond that the count alone, since `4 of 3` looks broken. */
+export const ofNeeded = (count: number, needed: number, of: 'of' | 'de' = 'of'): string =>
+  count > needed ? String(count) : `${count} ${of} ${needed}`

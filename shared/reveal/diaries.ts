@@ -15,7 +15,7 @@ export interface DiaryEntry extends DiaryLine {
 }
 
 /** Simulated ms from any line to an ordinary one, and from a clue to the next clue. */
-const LINE_APART_MS = 10_000,
+const LINE_APART_MS = 6_000,
   CLUE_APART_MS = 25_000
 
 /** Watches all nodes but the player's. `take` is given each fact as it happens; `entries` grows. */
@@ -34,6 +34,8 @@ export function watchDiaries(
       if (fact.atMs === sim.world.nodes[at]?.runsSinceMs) return
       const line = scenario.diary?.(sim.self(at), fact.kind === 'acted' ? fact.action : null) ?? null
       if (line === null) return
+      // The number of its lines must not give a peer away.
+      if (!line.isClue && entries.slice(-(sim.ids.length >> 1)).some(({ node }) => node === fact.node)) return
       const before = entries.findLast(({ isClue }) => isClue || !line.isClue)
       if (before === undefined || fact.atMs - before.atMs >= (line.isClue ? CLUE_APART_MS : LINE_APART_MS))
         entries.push({ ...line, atMs: fact.atMs, node: fact.node })

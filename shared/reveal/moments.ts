@@ -51,6 +51,10 @@ const REACTION_MS = 6_000
 const verdictOf = (isSound: boolean, { fitted }: Review): Verdict =>
   isSound ? (fitted ? 'good' : 'unknowable') : fitted ? 'luck' : 'mistake'
 
+/** Whether the same thing was let pass within half a minute: five heartbeats of one suspect are one lapse. */
+const isTold = (moments: readonly Moment[], what: string, atMs: SimMs): boolean =>
+  moments.some(one => one.kind === 'passed' && one.what === what && atMs - one.atMs < 30_000)
+
 /** Watches the customers who leave a seat unserved. */
 function watchLeft(
   scenario: Scenario,
@@ -173,7 +177,7 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
         const moment = decided.get(fact),
           asked = said.get(fact)
         if (moment !== undefined) moment.verdict = moment.broke === null ? verdictOf(false, moment.review) : 'mistake'
-        else if (choice === 'nothing' && asked !== undefined)
+        else if (choice === 'nothing' && asked !== undefined && !isTold(others, asked.what, atMs))
           others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...asked })
       }
       return [...decided.values(), ...others].toSorted((a, b) => a.atMs - b.atMs)

@@ -127,7 +127,7 @@ export function TrueMapPicture({
                 letter={id}
                 fill={fill}
                 pennant={pennant}
-                tab={tab.length > 4 || id === own ? null : tab}
+                tab={tab.length > 4 || own !== undefined ? null : tab}
                 state={state}
                 shape={isBot && id !== own ? 'square' : 'circle'}
                 own={id === own}

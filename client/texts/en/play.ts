@@ -136,7 +136,7 @@ export const texts = {
   ranOut: 'ran out',
   ago: (seconds: string) => `${seconds} ago`,
   yourClock: 'your own clock,',
-  clockNote: (offsetMsMax: number) => `up to ${offsetMsMax / 1_000} s off`,
+  clockNote: 'others differ',
   youAreLabel: 'You are',
   rulesKey: 'This screen, your mission, its rules and words',
   thisScreen: 'This screen',

@@ -20,7 +20,7 @@ export const texts = {
     cut: (since: string, lost: number): string =>
       lost === 0
         ? `Since ${since} the network had stopped messages.`
-        : `Since ${since} a cut had lost ${lost} of your messages, in and out.`,
+        : `Since ${since} a cut had lost ${lost} messages to or from you.`,
     post: (sent: number, lost: number): string => `Messages to you in this round: ${sent}. Lost: ${lost}.`,
     showEnd: 'Show the end',
     showAt: (time: string): string => `Show ${time}`,
@@ -55,10 +55,11 @@ export const texts = {
     watch: (time: string): string => `Watch ${time} from above`,
     doubtful: 'Worth another look',
     more: (count: number): string => `And ${count} more.`,
+    faults: 'faults',
     course: 'Your cluster, above or below par',
   },
   number: {
-    own: (count: number): string => `By a key of yours: ${count}.`,
+    own: (count: number): string => `Yours: ${count}.`,
     par: (par: number): string => `par ${par}`,
     reckoning: 'par …',
     before: (earned: number): string => `before: ${earned}`,

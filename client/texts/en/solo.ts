@@ -81,7 +81,7 @@ export const texts = {
       heard: 'heard from',
       doubted: 'in doubt',
       nobody: 'nobody',
-      wait: (node: string) => `you wait for ${node}`,
+      wait: (node: string) => `doubt ${node}`,
       panel: 'What you know of them',
       peer: 'Peer',
       state: 'State',

@@ -135,7 +135,7 @@ export const texts: Words<typeof english> = {
   ranOut: 'caducó',
   ago: seconds => `hace ${seconds}`,
   yourClock: 'tu propio reloj,',
-  clockNote: offsetMsMax => `hasta ${offsetMsMax / 1_000} s de error`,
+  clockNote: 'los demás difieren',
   youAreLabel: 'Eres',
   rulesKey: 'Esta pantalla, tu misión, sus reglas y palabras',
   thisScreen: 'Esta pantalla',

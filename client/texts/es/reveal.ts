@@ -56,10 +56,11 @@ export const texts: Words<typeof english> = {
     watch: time => `Ver ${time} desde arriba`,
     doubtful: 'Merece otra mirada',
     more: count => `Y ${count} más.`,
+    faults: 'fallos',
     course: 'Tu clúster, sobre o bajo el par',
   },
   number: {
-    own: count => `Por una tecla tuya: ${count}.`,
+    own: count => `Tuyas: ${count}.`,
     par: par => `par ${par}`,
     reckoning: 'par …',
     before: earned => `antes: ${earned}`,

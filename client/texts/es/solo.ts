@@ -84,7 +84,7 @@ export const texts: Words<typeof english> = {
       heard: 'oídos',
       doubted: 'en duda',
       nobody: 'nadie',
-      wait: node => `esperas a ${node}`,
+      wait: node => `duda de ${node}`,
       panel: 'Lo que sabes de ellos',
       peer: 'Nodo',
       state: 'Estado',

@@ -55,6 +55,8 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Q
       case 'store':
         return { did: did.store(key, heard), ...chosen }
       case 'write-back':
+        // Needless, but no gamble.
+        if (isQuorum && knownHolders(one) >= write) return null
         return { did: did.writeBack(key, heard), ...(isQuorum ? { ...spread, fitted: true, weight: 8 } : chosen) }
       case 'store-by-clock':
         return { did: did.byClock(key), ...freshness([self.clockMs, one.op]) }

@@ -50,6 +50,7 @@ export function Course({
         ))}
       </div>
       <div class="course-axis">
+        {events.length > 0 && <small>{texts.moment.faults}</small>}
         {events.map(({ atMs, durationMs, type }) => (
           <i
             title={faultTitle(type)}

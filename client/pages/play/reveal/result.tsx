@@ -9,6 +9,7 @@ import type { Reveal } from '../../../../shared/reveal/reveal.ts'
 export function Result({
   scenario,
   reveal: {
+    node,
     moments,
     earned: { total, right, wrong, wrongCosts, forfeited },
   },
@@ -24,7 +25,9 @@ export function Result({
 }) {
   const say = texts.number,
     paid = scenario.figures[scenario.pay.figure ?? ''],
-    ownCost = moments.reduce((sum, { kind, cost }) => sum + (kind === 'decision' ? cost : 0), 0),
+    ownCost = moments
+      .filter(one => one.kind !== 'breach' || scenario.pay.payer?.(one.breach) === node)
+      .reduce((sum, { cost }) => sum + cost, 0),
     missed = Object.entries(scenario.figures).flatMap(([id, figure]) =>
       meets(figure, figures?.[id] ?? null) === false ? [figure.title] : [],
     )

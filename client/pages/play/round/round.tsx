@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { CLOCK_OFFSET_MS_MAX } from '../../../../shared/sim/model/limits.ts'
 import { leftAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { Icon } from '../../../components/icon.tsx'
@@ -63,7 +62,7 @@ function OwnClock({ game }: { game: Game }) {
             <>
               {texts.yourClock}
               <br />
-              {texts.clockNote(CLOCK_OFFSET_MS_MAX)}
+              {texts.clockNote}
             </>
           )
         }

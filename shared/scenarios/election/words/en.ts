@@ -8,6 +8,7 @@ import { english as facts } from './facts-en.ts'
 import type { Election } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
 import { hindsight } from './hindsight-en.ts'
+import { ofNeeded } from '../../../i18n/format.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -118,7 +119,7 @@ const screen = {
   nobody: 'nobody',
   none: 'none',
   left: (time: string): string => `${time} left`,
-  ofVotes: (votes: number, majority: number): string => `${votes} of ${majority}`,
+  ofVotes: (votes: number, majority: number): string => ofNeeded(votes, majority),
   late: (term: number): string => `Term ${term} is over.`,
   notVoted: (term: number): string => `You have not voted in term ${term}.`,
   voted: (node: string, term: number): string => `You voted for ${node} in term ${term}.`,
@@ -148,7 +149,8 @@ const keys = {
   askAgain: 'Ask again',
   notAnswered: 'those who have not answered',
   lead: 'Lead',
-  leadWith: (term: number, votes: number, majority: number): string => `term ${term}, ${votes} of ${majority} votes`,
+  leadWith: (term: number, votes: number, majority: number): string =>
+    `term ${term}, ${ofNeeded(votes, majority)} votes`,
   leadWithout: (votes: number, majority: number): string =>
     `You have ${votes} of ${majority} votes. Press again to lead anyway.`,
   beat: 'Send heartbeat',

@@ -2,6 +2,7 @@ import { spanish as claims } from './claims-es.ts'
 import type { ElectionWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
+import { ofNeeded } from '../../../i18n/format.ts'
 
 export const spanish: ElectionWords = {
   title: '¿Quién manda?',
@@ -117,7 +118,7 @@ export const spanish: ElectionWords = {
     nobody: 'nadie',
     none: 'ninguno',
     left: time => `quedan ${time}`,
-    ofVotes: (votes, majority) => `${votes} de ${majority}`,
+    ofVotes: (votes, majority) => ofNeeded(votes, majority, 'de'),
     late: term => `El mandato ${term} ha acabado.`,
     notVoted: term => `No has votado en el mandato ${term}.`,
     voted: (node, term) => `Votaste por ${node} en el mandato ${term}.`,
@@ -146,7 +147,7 @@ export const spanish: ElectionWords = {
     askAgain: 'Pedir otra vez',
     notAnswered: 'a quien no respondió',
     lead: 'Mandar',
-    leadWith: (term, votes, majority) => `mandato ${term}, ${votes} de ${majority} votos`,
+    leadWith: (term, votes, majority) => `mandato ${term}, ${ofNeeded(votes, majority, 'de')} votos`,
     leadWithout: (votes, majority) => `Tienes ${votes} de ${majority} votos. Pulsa otra vez para mandar igualmente.`,
     beat: 'Enviar latido',
     iLead: term => `mando en ${term}`,

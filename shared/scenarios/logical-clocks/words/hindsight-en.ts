@@ -26,7 +26,7 @@ export const hindsight = {
     unseen: (count: number): string =>
       count === 0 ? 'You knew every operation so far.' : `It was concurrent with ${count} that you lacked.`,
     rightStamp: (stamp: string): string => `The rule gives ${stamp}.`,
-    early: 'It depended on an operation that you lacked.',
+    early: 'It had to wait for an operation that you lacked.',
     ready: 'You had all that it depended on.',
     knew: (node: string, first: string, second: string): string => `${node} knew of ${first} when it made ${second}.`,
     neither: (first: number, second: number): string =>

@@ -25,7 +25,7 @@ export const hindsight: HindsightWords = {
     unseen: count =>
       count === 0 ? 'Conocías todas las operaciones.' : `Era concurrente con ${count} que te faltaban.`,
     rightStamp: stamp => `La regla da ${stamp}.`,
-    early: 'Dependía de una operación que te faltaba.',
+    early: 'Debía esperar a una operación que te faltaba.',
     ready: 'Tenías todo aquello de lo que dependía.',
     knew: (node, first, second) => `${node} sabía de ${first} cuando hizo ${second}.`,
     neither: (first, second) => `Ninguna sabía de la otra, con relojes ${first} y ${second}.`,

@@ -9,6 +9,7 @@ import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
 import { hindsight } from './hindsight-en.ts'
+import { ofNeeded } from '../../../i18n/format.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -29,7 +30,7 @@ const lesson: Lesson = {
         strong: 'R + W must be more than N:',
         rest: 'then every read meets every finished write in some copy, if all nodes use the same R and W.',
       },
-      { strong: 'Disk before word.', rest: 'Say that you stored it when your disk has it.' },
+      { strong: 'Disk before word.', rest: 'Tell a peer “stored” only when your disk has it.' },
       {
         strong: 'Do not know? Say so.',
         rest: 'A write that failed may still have been stored.',
@@ -118,8 +119,8 @@ const screen = {
     operation.kind === 'write' ? `write ${operation.key} = ${operation.value}` : `read ${operation.key}`,
   notStarted: 'Nobody was asked yet.',
   asking: (count: number, wanted: number, holding: number | null): string =>
-    `${count} of ${wanted} answered${holding === null ? '' : `, ${holding} newest`}`,
-  storing: (count: number, wanted: number): string => `${count} of ${wanted} stored`,
+    `${ofNeeded(count, wanted)} answered${holding === null ? '' : `, ${holding} newest`}`,
+  storing: (count: number, wanted: number): string => `${ofNeeded(count, wanted)} stored`,
   repeat: 'ask again',
   asks: (peer: string, key: string): string => `${peer} asks for your copy of ${key}`,
   yours: (value: string | null): string => `Yours is ${value ?? 'nothing'}.`,
@@ -151,7 +152,7 @@ const keys = {
   replyValue: 'Answer',
   replyOk: 'Say: stored',
   replyFail: 'Say: failed',
-  storedBy: (count: number, wanted: number): string => `${count} of ${wanted} disks have it`,
+  storedBy: (count: number, wanted: number): string => `${ofNeeded(count, wanted)} disks have it`,
   mayBeStored: 'but it may be stored',
   nothingDone: 'nothing was done',
   answer: 'Tell your copy',

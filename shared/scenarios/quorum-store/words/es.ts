@@ -3,6 +3,7 @@ import type { QuorumWords } from './en.ts'
 import { spanish as claims } from './claims-es.ts'
 import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
+import { ofNeeded } from '../../../i18n/format.ts'
 
 export const spanish: QuorumWords = {
   title: '¿Cuántas copias bastan?',
@@ -103,8 +104,8 @@ export const spanish: QuorumWords = {
       operation.kind === 'write' ? `escribir ${operation.key} = ${operation.value}` : `leer ${operation.key}`,
     notStarted: 'Aún no se preguntó a nadie.',
     asking: (count, wanted, holding) =>
-      `${count} de ${wanted} respondieron${holding === null ? '' : `, ${holding} la más nueva`}`,
-    storing: (count, wanted) => `${count} de ${wanted} guardaron`,
+      `${ofNeeded(count, wanted, 'de')} respondieron${holding === null ? '' : `, ${holding} la más nueva`}`,
+    storing: (count, wanted) => `${ofNeeded(count, wanted, 'de')} guardaron`,
     repeat: 'preguntar otra vez',
     asks: (peer, key) => `${peer} pide tu copia de ${key}`,
     yours: value => `La tuya es ${value ?? 'nada'}.`,
@@ -134,7 +135,7 @@ export const spanish: QuorumWords = {
     replyValue: 'Responder',
     replyOk: 'Decir: guardado',
     replyFail: 'Decir: falló',
-    storedBy: (count, wanted) => `lo tienen ${count} de ${wanted} discos`,
+    storedBy: (count, wanted) => `lo tienen ${ofNeeded(count, wanted, 'de')} discos`,
     mayBeStored: 'pero puede estar guardado',
     nothingDone: 'no se hizo nada',
     answer: 'Decir tu copia',
