@@ -16,7 +16,7 @@ import { worthShowing } from '../analysis/worst-first.ts'
 
 /** The one moment of a round that a whole class looks at. It names no cluster and no student. */
 
-/** A message that belongs to the moment. */
+/** A message that belongs to the moment, and when it counted. */
 export interface Arrow {
   from: NodeId
   to: NodeId
@@ -49,10 +49,10 @@ function* factsOf(scenario: Scenario, recording: Recording): Generator<void, Fac
 
 /** The messages of a witness, and those that its decisions answered: the last one between any two nodes. */
 function arrowsOf(witness: readonly Fact[], facts: readonly Fact[]): Arrow[] {
-  const ids = new Set(witness.flatMap(fact => ('message' in fact ? [fact.message] : [])))
+  const timesMs = new Map(witness.flatMap(fact => ('message' in fact ? [[fact.message, fact.atMs]] : [])))
   const arrows = facts.flatMap(fact =>
-    fact.kind === 'sent' && ids.has(fact.message)
-      ? [{ from: fact.node, to: fact.to, body: fact.body, atMs: fact.atMs }]
+    fact.kind === 'sent' && timesMs.has(fact.message)
+      ? [{ from: fact.node, to: fact.to, body: fact.body, atMs: timesMs.get(fact.message) ?? fact.atMs }]
       : [],
   )
   return [...new Map(arrows.map(one => [[one.from, one.to].toSorted().join(), one])).values()].slice(-ARROWS_MAX)

@@ -18,14 +18,13 @@ export async function reveal(walk: Walk): Promise<void> {
 
 /** A whole round, with some slips. */
 async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<void> {
-  const {
-      recording,
-      things: [things = []],
-    } = sit(mission, { seed: 10, seats: [0], slips: 2 }),
-    quiet = things.find(({ what, atMs }, at) => what === 'bet' && (things[at + 1]?.atMs ?? 0) - atMs > 7_000),
+  const { recording } = sit(mission, { seed: 10, seats: [0], slips: 2 }),
+    quiet = Array.from({ length: 60 }, (_, n) =>
+      sit(mission, { seed: n + 1, seats: [0], durationMs: 120_000, slips: 'idle' }),
+    ).find(({ things: [[first, next] = []] }) => first?.what === 'bet' && (next?.atMs ?? 0) > first.atMs + 1_000),
     calm = await visit('/solo'),
     page = await visit('/solo')
-  await takeUp(calm, mission, recording, (quiet?.atMs ?? 10_000) - 10_000)
+  await takeUp(calm, mission, quiet?.recording ?? recording, 0)
   await calm.getByRole('button', { name: 'Go on' }).click()
   await calm.locator('.bet .key').first().waitFor({ timeout: 120_000 })
   await calm.getByRole('button', { name: 'Pause' }).click()

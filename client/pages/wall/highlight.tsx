@@ -54,7 +54,7 @@ function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Sp
         const across = (at + 0.7) / (ids.length + 0.4),
           bow = r * 4 * (across - 0.5) ** 2
         // The rows are bowed, so that no link runs through a third node.
-        return [id, { x: width * across, y: at % 2 === 0 ? r * 1.8 + bow : height - r * 2.7 - bow / 2, r }]
+        return [id, { x: width * across, y: at % 2 === 0 ? r * 1.8 + bow * 2.2 : height - r * 2.7 - bow / 2, r }]
       }),
   )
 }

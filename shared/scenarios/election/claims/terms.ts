@@ -121,7 +121,7 @@ export const noStaleServe: Claim<Served> = {
   severity: 'severe',
   concept: 'lease',
   prevention:
-    'Answer only under a lease: while a majority has answered a heartbeat that you sent in the last 14 s (28 s by hand).',
+    'Answer only under a lease: while a majority has answered a heartbeat that you sent in the last 14 s (28 s at L0).',
   init: () => ({ latest: null }),
   folds: {
     replied(state, fact, judge) {
