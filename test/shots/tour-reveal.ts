@@ -21,7 +21,7 @@ async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<voi
   const { recording } = sit(mission, { seed: 10, seats: [0], slips: 2 }),
     quiet = Array.from({ length: 60 }, (_, n) =>
       sit(mission, { seed: n + 1, seats: [0], durationMs: 120_000, slips: 'idle' }),
-    ).find(({ things: [[first, next] = []] }) => first?.what === 'bet' && (next?.atMs ?? 0) > first.atMs + 1_000),
+    ).find(({ things: [own] }) => own?.[0]?.what === 'bet' && (own[1]?.atMs ?? 0) > own[0].atMs + 1_000),
     calm = await visit('/solo'),
     page = await visit('/solo')
   await takeUp(calm, mission, quiet?.recording ?? recording, 0)

@@ -101,6 +101,8 @@ const staleNodesTry = trials<Asking>({
         leave(state, fact)
         const term = termOfReply(fact.reply),
           before = state.latest
+        // An answer of an old term may have waited for the disk while its node learnt the new one.
+        if (term < before) state.tried ||= 1
         if (term <= before) return
         state.latest = term
         for (const node of Object.values(state.waiting)) {

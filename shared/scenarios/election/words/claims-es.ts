@@ -43,7 +43,7 @@ export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
     words:
       'Nadie responde a un cliente como líder de un mandato después de que otro respondiera como líder de uno posterior.',
     prevention:
-      'Responde solo con permiso: mientras una mayoría haya respondido a un latido que enviaste en los últimos 14 s (28 s a mano).',
+      'Responde solo con permiso: mientras una mayoría haya respondido a un latido que enviaste en los últimos 14 s (28 s en L0).',
     sentence: v =>
       `${v['node']} respondió a un cliente como líder del mandato ${v['term']}, después de que ${v['leader']} respondiera como líder del mandato ${v['later']}.`,
   },

@@ -10,6 +10,9 @@ test.each(Object.values(scenarios))(
   scenario => clickAtRandom(scenario, 1, ROUNDS),
 )
 
+test('election, seed 2129: a stale answer that waited for the disk has tried its claim', () =>
+  clickAtRandom(scenarios['election']!, 2129, 2129))
+
 test('in as many rounds a screen is found that cannot be drawn once a node in term 3 has two requests', () => {
   const election = scenarios['election']!
   const blank: typeof election = {
