@@ -14,8 +14,8 @@ const textsOf = ({ lesson, rules }: Scenario): Timed[] => [
 ]
 
 const both = Object.keys(scenarios).flatMap(id => [
-  [id, 'English', scenarios[id]!, 'by hand'] as const,
-  [id, 'Spanish', inSpanish[id]!, 'a mano'] as const,
+  [id, 'English', scenarios[id]!, 'at L0'] as const,
+  [id, 'Spanish', inSpanish[id]!, 'en L0'] as const,
 ])
 
 describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
