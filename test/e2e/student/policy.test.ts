@@ -110,7 +110,7 @@ describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
     // Picked by keyboard, in the list that says what the stage shows.
     await ada.locator('[data-node="C"]').focus()
     await ada.keyboard.press('Enter')
-    await ada.locator('.open-slider', { hasText: 'a timeout for C' }).waitFor()
+    await ada.locator('.open-slider', { hasText: 'set it for C' }).waitFor()
     await expect.poll(() => ada.locator('.open-slider').count()).toBe(3)
     const wait = ada.getByRole('slider', { name: 'All timeouts' })
     await wait.focus()

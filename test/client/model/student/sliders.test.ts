@@ -81,7 +81,7 @@ describe('numbers at L3', () => {
     ])
     const picked = deskAt('heartbeat', 5_000, 'L3', 'C').dials
     expect(picked.map(({ id, note }) => [id, note])).toEqual([
-      ['set-timeout C timeoutMs', 'a timeout for C'],
+      ['set-timeout C timeoutMs', 'set it for C'],
       ['set-all timeoutMs', null],
       ['set-interval intervalMs', null],
     ])
