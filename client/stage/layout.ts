@@ -142,6 +142,13 @@ export function cutLine(
   ]
 }
 
+/** The point at a share of what is seen of the way between two nodes. */
+export function between(from: Spot, to: Spot, share: number): { x: number; y: number } {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1,
+    part = (from.r + (length - from.r - to.r) * share) / length
+  return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
+}
+
 /** Half the length of a tear across a single link: at most so many px, and such a share of the link. */
 const linkTearPx = 30,
   linkTearShare = 0.16
@@ -176,10 +183,7 @@ export function tearsOf(
       const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
       const half = Math.min(linkTearPx, length * linkTearShare)
       const across = { x: ((to.y - from.y) / length) * half, y: ((from.x - to.x) / length) * half }
-      // The middle of what is seen of the link.
-      const share = (from.r + (length - from.r - to.r) / 2) / length,
-        x = from.x + (to.x - from.x) * share,
-        y = from.y + (to.y - from.y) * share
+      const { x, y } = between(from, to, 0.5)
       return [
         {
           sides: [[a], [b]],

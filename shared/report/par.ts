@@ -1,4 +1,4 @@
-import { missionOf, playableIn, replay } from '../recording/replay.ts'
+import { missionOf, playableIn, replaySteps } from '../recording/replay.ts'
 import { runThrough } from '../recording/run-steps.ts'
 import { watchCourse } from '../analysis/earned.ts'
 import type { Earned } from '../analysis/earned.ts'
@@ -9,6 +9,8 @@ import { nearestRank } from './watch.ts'
 import { leadersAtFaults, withSwapped } from '../fork/same-aim.ts'
 import { watchLeaders } from '../chaos/leaders.ts'
 import { clusterOf, createWorld } from '../sim/create.ts'
+import type { Recording } from '../recording/format.ts'
+import type { Scenario } from '../sim/model/scenario.ts'
 
 /**
  * Par: what a cluster earns in which bots play well, from the first moment on, under the same faults at the same times.
@@ -77,6 +79,11 @@ export function* parSteps(origin: Origin): Generator<void, Par | null, void> {
   return parOf(earned)
 }
 
+/** The same from a recording of this version, which is played again first. */
+export function* parStepsOf(mission: Scenario, recording: Recording): Generator<unknown, Par | null, void> {
+  return yield* parSteps(originOf(mission, yield* replaySteps(recording), 0))
+}
+
 /** The median of some results, and where most of them lie. */
 function rangeOf(results: readonly number[]): Range {
   const inOrder = results.toSorted((a, b) => a - b),
@@ -103,7 +110,5 @@ export function parOf(rounds: readonly ParRound[]): Par | null {
  */
 export function parOfText(text: string): Par | null {
   const recording = playableIn(text)
-  if (recording === null) return null
-  const { header } = recording
-  return runThrough(parSteps(originOf(missionOf(header), replay(recording), 0)))
+  return recording === null ? null : runThrough(parStepsOf(missionOf(recording.header), recording))
 }

@@ -1,7 +1,6 @@
 import type { Decision } from '../analysis/decisions/judge-decision.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { FactNo, Level, RoundStart, Self, SimMs } from '../sim/model/types.ts'
-import { LEAST } from '../sim/engine/dice.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import type { Onlooker } from './play-again.ts'
 import type { Review } from '../sim/model/screen.ts'
@@ -10,7 +9,7 @@ import type { Simulation } from '../sim/simulation.ts'
 import { eventOf } from '../analysis/decisions/offers.ts'
 import { openQuestions } from '../analysis/decisions/open-questions.ts'
 import { truthOf } from './truth.ts'
-import { waitingRules } from '../analysis/decisions/pending-rules.ts'
+import { waitingActs } from '../analysis/decisions/pending-rules.ts'
 import { watchEarned } from '../analysis/earned.ts'
 import { watchQuality } from '../analysis/decisions/decision-quality.ts'
 
@@ -189,9 +188,7 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
 function askedBy(scenario: Scenario, level: Level, self: Self, fact: Fact): { what: string; key: string } | null {
   const event = eventOf(self, fact)
   if (event === null) return null
-  const action = waitingRules(scenario, level, self, event)
-    .flatMap(([, rule]) => rule.act(self, event, LEAST))
-    .find(({ kind }) => scenario.actions[kind]?.key !== undefined)
+  const action = waitingActs(scenario, level, self, event).find(({ kind }) => scenario.actions[kind]?.key !== undefined)
   if (action === undefined) return null
   const key = scenario.actions[action.kind]?.label(self) ?? '',
     request = self.requests.find(({ n }) => n === action.request)

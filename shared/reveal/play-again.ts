@@ -20,13 +20,13 @@ export interface Onlooker {
 
 /**
  * Plays a recording of this version for some onlookers, from 0 to its end, at which they look last. Each `next()` plays
- * until the next look. Returns the world at the end.
+ * until the next look.
  */
 export function* playAgain(
   scenario: Scenario,
   recording: Recording,
   onlookers: readonly Onlooker[],
-): Generator<void, Simulation, void> {
+): Generator<void, void, void> {
   const { seed, settings } = recording.header,
     endMs = endOf(recording),
     inputs = inputsOf(recording),
@@ -47,5 +47,4 @@ export function* playAgain(
     for (const one of onlookers) one.look?.(sim)
     yield
   }
-  return sim
 }

@@ -49,3 +49,6 @@ export function mapOf(scenario: Scenario, sim: Simulation): TrueMap {
 
 export const isClosed = ({ closed }: TrueMap, from: NodeId, to: NodeId): boolean =>
   closed.some(link => link[0] === from && link[1] === to)
+
+/** Whether a link is closed in either direction. */
+export const isParted = (map: TrueMap, a: NodeId, b: NodeId): boolean => isClosed(map, a, b) || isClosed(map, b, a)

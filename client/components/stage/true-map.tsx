@@ -6,19 +6,11 @@ import type { NodeGlyphProps } from './glyphs.tsx'
 import type { NodeId } from '../../../shared/sim/model/types.ts'
 import type { Tear } from '../../stage/layout.ts'
 import type { TrueMap } from '../../../shared/reveal/truth.ts'
-import { isClosed } from '../../../shared/reveal/truth.ts'
-import { tearsOf } from '../../stage/layout.ts'
+import { isClosed, isParted } from '../../../shared/reveal/truth.ts'
+import { between, tearsOf } from '../../stage/layout.ts'
 import './true-map.css'
 
-type Point = Pick<Spot, 'x' | 'y'>
 type Spots = Record<NodeId, Spot>
-
-/** The point at a share of what is seen of the way between two nodes. */
-export function between(from: Spot, to: Spot, share: number): Point {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1,
-    part = (from.r + (length - from.r - to.r) * share) / length
-  return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
-}
 
 /** How far the n-th tooth of a tear stands out, in px. */
 const tooth = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
@@ -41,12 +33,11 @@ function tornRing({ x, y, r }: Spot): string {
 function tearsAt(map: TrueMap, id: NodeId, spots: Spots, width: number, height: number): string[] {
   const ids = map.nodes.map(node => node.id),
     spot = spots[id],
-    isParted = (a: NodeId, b: NodeId): boolean => isClosed(map, a, b) || isClosed(map, b, a),
-    far = ids.filter(one => isParted(id, one)),
+    far = ids.filter(one => isParted(map, id, one)),
     near = ids.filter(one => !far.includes(one))
   if (far.length === 0 || spot === undefined) return []
   if (near.length === 1) return [tornRing(spot)]
-  const whole = near.every(a => far.every(b => isParted(a, b)))
+  const whole = near.every(a => far.every(b => isParted(map, a, b)))
     ? tearsOf({ sides: [near, far] }, spots, width, height)
     : []
   return (whole.length === 1 ? whole : tearsOf({ sides: [[id], far] }, spots, width, height)).map(({ line }) =>

@@ -13,12 +13,7 @@ import { texts } from '../../texts/solo.ts'
 import { Decisions } from '../play/decisions.tsx'
 import { Scores } from '../play/round/scores.tsx'
 import { AgainstPar } from '../play/against-par.tsx'
-import { parSteps } from '../../../shared/report/par.ts'
-import { originOf } from '../../../shared/fork/run.ts'
-import { replaySteps } from '../../../shared/recording/replay.ts'
-import type { Par } from '../../../shared/report/par.ts'
-import type { Recording } from '../../../shared/recording/format.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { parStepsOf } from '../../../shared/report/par.ts'
 import { FogLifts, StillFog, useReveal } from '../play/reveal/fog-lifts.tsx'
 import { Hunt } from './hunt.tsx'
 import { MissionFigures } from '../play/round/policy.tsx'
@@ -27,11 +22,6 @@ import { useSteps } from '../../components/hooks/use-steps.ts'
 
 /** A server that is there answers sooner, in ms. */
 const answerWithinMs = 4_000
-
-/** Par of a round, reckoned in the page itself: a worker's script would have to come from the server. */
-function* parOfRound(mission: Scenario, recording: Recording): Generator<unknown, Par | null, void> {
-  return yield* parSteps(originOf(mission, yield* replaySteps(recording), 0))
-}
 
 export interface AfterProps {
   solo: Solo
@@ -51,7 +41,8 @@ export function After({ solo, onAgain, ways }: AfterProps) {
   const [hasFailed, setFailed] = useState(false),
     reveal = useReveal(mission, recording, solo.seat, () => setFailed(true)),
     figures = solo.game.student.figures.value,
-    par = useSteps(() => (reveal === null ? null : parOfRound(mission, recording)), [reveal]),
+    // In the page itself: a worker's script would have to come from the server.
+    par = useSteps(() => (reveal === null ? null : parStepsOf(mission, recording)), [reveal]),
     [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
   const [said, setSaid] = useState<string | null>(null)
   const watch = async (hash: string): Promise<void> => {

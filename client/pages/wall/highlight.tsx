@@ -2,16 +2,17 @@ import { useRef } from 'preact/hooks'
 import { texts } from '../../texts/reveal.ts'
 import { breachSentence, factWords } from '../../localized/fact-words.ts'
 import type { Highlight } from '../../../shared/reveal/highlight.ts'
-import { between, TrueMapPicture } from '../../components/stage/true-map.tsx'
+import { TrueMapPicture } from '../../components/stage/true-map.tsx'
 import type { NodeId } from '../../../shared/sim/model/types.ts'
 import { PacketGlyph } from '../../components/stage/glyphs.tsx'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { TrueMap } from '../../../shared/reveal/truth.ts'
 import { clockText, secondsText } from '../../../shared/i18n/format.ts'
 import { headlineOf } from '../../localized/reveal-words.ts'
-import { isClosed } from '../../../shared/reveal/truth.ts'
+import { isParted } from '../../../shared/reveal/truth.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
 import type { Spot } from '../../stage/scene.ts'
+import { between } from '../../stage/layout.ts'
 
 /** What the wall says of its moment. */
 export function highlightWords(
@@ -46,7 +47,7 @@ export function highlightWords(
 function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Spot> {
   const ids = map.nodes.map(({ id }) => id),
     r = Math.min(height / 7.6, width / ids.length / 3),
-    sideOf = (id: NodeId): number => ids.findIndex(other => !isClosed(map, id, other) && !isClosed(map, other, id))
+    sideOf = (id: NodeId): number => ids.findIndex(other => !isParted(map, id, other))
   return Object.fromEntries(
     ids
       .toSorted((a, b) => sideOf(a) - sideOf(b))

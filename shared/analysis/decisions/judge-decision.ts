@@ -4,8 +4,7 @@ import type { FactNo, Letter, NodeEvent, Self, SimMs, Trigger } from '../../sim/
 import type { NodeWorld } from '../../sim/model/world.ts'
 import { eventsFor } from './offers.ts'
 import type { Offer } from './offers.ts'
-import { triggerOf, waitingRules } from './pending-rules.ts'
-import { LEAST } from '../../sim/engine/dice.ts'
+import { triggerOf, waitingActs, waitingRules } from './pending-rules.ts'
 
 /** One decision of a student, judged by the mission's `allows` and by what the node knew then. */
 export interface Decision {
@@ -35,12 +34,10 @@ export function judgePassed(
   const agreed = scenario.allows(self, event, 'nothing')
   // The next step of the same request is a new question, and an alarm that was put off asks nothing any more.
   const isPutOff = event.on === 'alarm' && (scenario.alarms(self)[event.name] ?? Infinity) > self.clockMs,
-    isStillAsked = waitingRules(scenario, level, self, event)
-      .flatMap(([, rule]) => rule.act(self, event, LEAST))
-      .some(
-        ({ kind, request }) =>
-          (request !== undefined || !isPutOff) && acts.some(one => one.kind === kind && one.request === request),
-      )
+    isStillAsked = waitingActs(scenario, level, self, event).some(
+      ({ kind, request }) =>
+        (request !== undefined || !isPutOff) && acts.some(one => one.kind === kind && one.request === request),
+    )
   if ((!isDecision && agreed) || !isStillAsked) return null
   return { atMs, fact, about: trigger, choice: 'nothing', agreed, would }
 }

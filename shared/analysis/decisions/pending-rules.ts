@@ -1,5 +1,6 @@
 import type { Rule, Scenario } from '../../sim/model/scenario.ts'
 import type { Level, NodeEvent, Self, Shape, Trigger } from '../../sim/model/types.ts'
+import { LEAST } from '../../sim/engine/dice.ts'
 
 /** What a rule says it acts on, of an event: `message beat`, `alarm stand`, `request`, `start`. */
 export const triggerOf = (event: NodeEvent): Trigger =>
@@ -25,3 +26,7 @@ export function waitingRules(
     ([id, rule]) => !own.includes(id) && rule.on.includes(trigger) && rule.when(self, event),
   )
 }
+
+/** What those rules would do. They draw for waits alone, so the least draw serves. */
+export const waitingActs = (scenario: Scenario, level: Level, self: Self, event: NodeEvent): Shape['action'][] =>
+  waitingRules(scenario, level, self, event).flatMap(([, rule]) => rule.act(self, event, LEAST))

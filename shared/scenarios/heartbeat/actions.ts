@@ -3,7 +3,7 @@ import { integer, letter, peer } from '../../sim/model/fields.ts'
 import { placeOf } from '../../sim/engine/inbox.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import type { Letter, OpenRequest } from '../../sim/model/types.ts'
-import { clears, doubtAtMs, isSetByHand, knownOf, silentSinceMs, timing, tunedMs, waitMs } from './state.ts'
+import { clears, doubtAtMs, isSetByHand, knownOf, silentMs, timing, tunedMs, waitMs } from './state.ts'
 import { INTERVAL_MS, TIMEOUT_MS } from './types.ts'
 import type { Action, Heartbeat, Known, Message, Self } from './types.ts'
 import type { HeartbeatWords } from './words/en.ts'
@@ -49,7 +49,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['act
     label: () => say.suspect,
     consequence(self, _on, to) {
       const id = to ?? nextInDoubt(self)
-      return id === null ? say.nobodyLeft : say.silent(id, seconds(self.clockMs - silentSinceMs(self, id)))
+      return id === null ? say.nobodyLeft : say.silent(id, seconds(silentMs(self, id)))
     },
     offered: self => self.peers.some(id => knownOf(self, id)?.belief === 'alive'),
     warning(self, { peer: id }) {

@@ -7,19 +7,7 @@ import { claims } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, rules, senderOf } from './rules.ts'
-import {
-  arrive,
-  doubtAtMs,
-  doubtName,
-  knownOf,
-  silentMs,
-  silentSinceMs,
-  state,
-  timing,
-  timings,
-  usualGapMs,
-  waitMs,
-} from './state.ts'
+import { arrive, doubtAtMs, doubtName, knownOf, silentMs, state, timing, timings, usualGapMs, waitMs } from './state.ts'
 import { tellingIn } from './view.ts'
 import type { Action, Heartbeat, Self } from './types.ts'
 import { english } from './words/en.ts'
@@ -118,10 +106,7 @@ function allows(self: Self, event: Parameters<Scenario<Heartbeat>['allows']>[1],
     case 'alarm': {
       return (
         kind === 'nothing' &&
-        self.peers.every(
-          peer =>
-            doubtAtMs(self, peer) === null || self.clockMs - silentSinceMs(self, peer) < timing(self, 'tuneMostMs'),
-        )
+        self.peers.every(peer => doubtAtMs(self, peer) === null || silentMs(self, peer) < timing(self, 'tuneMostMs'))
       )
     }
     case 'request':

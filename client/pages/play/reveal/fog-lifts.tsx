@@ -24,12 +24,12 @@ import { revealSteps } from '../../../../shared/reveal/reveal.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { isDoubtful } from '../../../../shared/reveal/moments.ts'
 import { slumps } from '../../../../shared/reveal/slump.ts'
+import { FUTURES } from '../../../model/what-if/what-if.ts'
 
 /** So long the fog lifts, in ms. A key ends that and does nothing else: it may have been meant for the round. */
 const LIFTING_MS = 2_400
 /** Nothing can be done on the page before the reveal is there, so its slices may be long. In ms. */
 const REVEAL_SLICE_MS = 250
-const FUTURES = 100
 
 /** In how many futures of a moment some promise breaks, as the replay's "what if" counts them. */
 function* brokenFutures(scenario: Scenario, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
