@@ -5,6 +5,7 @@ import type { FactNo, NodeId, RequestId } from '../../../sim/model/types.ts'
 import { roleFolds } from './roles.ts'
 import type { Roles } from './roles.ts'
 import { bodyOf, termOfReply } from './shown.ts'
+import type { Action } from '../types.ts'
 
 interface Terms {
   highest: { [node: NodeId]: { term: number; fact: FactNo } }
@@ -68,15 +69,20 @@ interface Served {
   latest: { term: number; node: NodeId; fact: FactNo } | null
 }
 
-/** `latest`: the highest term in which a customer was answered; `waiting`: at which node each request lies. */
+/**
+ * `latest`: the highest term in which a customer was answered; `waiting`: at which node each request lies; `stamped`:
+ * what that node knew when it answered. An answer may wait for the disk while its node learns a newer term.
+ */
 interface Asking {
   roles: Roles
   latest: number
   waiting: { [request: RequestId]: NodeId }
+  stamped: { [request: RequestId]: number }
 }
 
 const leave = (state: Asking, { request }: { request: RequestId }): void => {
   delete state.waiting[request]
+  delete state.stamped[request]
 }
 
 /**
@@ -84,7 +90,7 @@ const leave = (state: Asking, { request }: { request: RequestId }): void => {
  * came first. Constant time a fact for so many customers as a cluster has.
  */
 const staleNodesTry = trials<Asking>({
-  init: () => ({ roles: {}, latest: 0, waiting: {} }),
+  init: () => ({ roles: {}, latest: 0, waiting: {}, stamped: {} }),
   folds: joined<Asking & { tried: number }>(
     {
       sent: ({ roles }, fact) => void roleFolds.sent(roles, fact),
@@ -97,16 +103,18 @@ const staleNodesTry = trials<Asking>({
         state.waiting[request] = node
         if ((state.roles[node]?.known ?? 0) < state.latest) state.tried++
       },
+      acted(state, { action, request, node }) {
+        if (request !== null && request in state.waiting && (action as Action).kind === 'serve')
+          state.stamped[request] = state.roles[node]?.known ?? 0
+      },
       replied(state, fact) {
         leave(state, fact)
         const term = termOfReply(fact.reply),
           before = state.latest
-        // An answer of an old term may have waited for the disk while its node learnt the new one.
-        if (term < before) state.tried ||= 1
         if (term <= before) return
         state.latest = term
-        for (const node of Object.values(state.waiting)) {
-          const known = state.roles[node]?.known ?? 0
+        for (const [request, node] of Object.entries(state.waiting)) {
+          const known = state.stamped[request] ?? state.roles[node]?.known ?? 0
           if (known >= before && known < term) state.tried++
         }
       },
