@@ -145,8 +145,8 @@ function prettyPaths(): Plugin {
 
 export default defineConfig(({ command }) => ({
   root: client,
-  // The server answers `/replay/<id>` too, so the pages name their assets from the top.
-  base: '/',
+  // One build serves below any path: the server writes the way to the top into each page (`server/http/pages.ts`).
+  base: './',
   appType: 'mpa',
   plugins: [choosePhaserParts(), prettyPaths(), compressAssets(), sayWhatIsMissing()],
   resolve: {

@@ -5,6 +5,7 @@ import { KEEP_DAYS_MAX, KEEP_DAYS_USUAL } from './ownership/retention.ts'
 import { startServer } from './start.ts'
 import type { Running } from './start.ts'
 import { StoreError } from './store/types.ts'
+import { isTaken } from './http/pages.ts'
 
 /** The program: reads its settings, serves, says where, and stops in order. */
 
@@ -45,6 +46,17 @@ function proxiesOf(text = ''): string | undefined {
   return text
 }
 
+/** `netsplit`, `/netsplit` and `/netsplit/` are the same. */
+function basePathOf(text = ''): string | undefined {
+  const path = `/${text.replace(/^\/|\/$/g, '')}`
+  if (path === '/') return undefined
+  if (!/^(?:\/[\w~][\w~.-]*)+$/.test(path))
+    fail(`BASE_PATH must be a path of letters and figures, such as /netsplit, not "${text.slice(0, 80)}".`)
+  if (isTaken(path))
+    fail(`BASE_PATH cannot be ${path}: Netsplit has that path itself. Take another, such as /netsplit.`)
+  return path
+}
+
 function keepDaysOf(text: string): number {
   const days = /^\d{1,5}$/.test(text) ? Number(text) : NaN
   if (!(days >= 1 && days <= KEEP_DAYS_MAX))
@@ -68,10 +80,10 @@ function sentenceOf(error: unknown, port: number, host: string): string | null {
   }
 }
 
-function say(running: Running, host: string): void {
-  const lines = [`Netsplit is ready on this machine:   http://localhost:${running.port}/`]
-  for (const reachable of reachableHosts(host))
-    lines.push(`Students on the same network open:   http://${reachable}:${running.port}/`)
+function say(running: Running, hosts: readonly string[], path = ''): void {
+  const lines = [`Netsplit is ready on this machine:   http://localhost:${running.port}${path}/`]
+  for (const reachable of hosts)
+    lines.push(`Students on the same network open:   http://${reachable}:${running.port}${path}/`)
   if (running.restored > 0)
     lines.push(
       running.restored === 1 ? 'One class was brought back.' : `${running.restored} classes were brought back.`,
@@ -86,6 +98,7 @@ const host = process.env['HOST'] ?? '0.0.0.0'
 const trustedProxies = proxiesOf(process.env['TRUSTED_PROXIES'])
 const address = addressOf(process.env['PEER_ADDRESS'])
 const keepDays = keepDaysOf(process.env['KEEP_DAYS'] || String(KEEP_DAYS_USUAL))
+const basePath = basePathOf(process.env['BASE_PATH'])
 const databaseUrl = process.env['DATABASE_URL'] === '' ? undefined : process.env['DATABASE_URL']
 
 try {
@@ -97,8 +110,9 @@ try {
     address,
     trustedProxies,
     keepDays,
+    basePath,
   })
-  say(running, host)
+  say(running, await reachableHosts(host), basePath)
   let stopping = false
   const stop = (): void => {
     // A second signal means: now.

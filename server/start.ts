@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { createServer } from 'node:http'
-import type { Server } from 'node:http'
+import type { IncomingMessage, Server } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import { defineRoom, defineServer, matchMaker } from '@colyseus/core'
 import type { Seed } from '../shared/sim/model/types.ts'
@@ -13,7 +13,7 @@ import { journal } from './infra/journal.ts'
 import { guardUpgrades } from './socket/upgrade-guard.ts'
 import { forwarder } from './http/forward-to-owner.ts'
 import { Lease } from './ownership/lease.ts'
-import { trustIn } from './infra/proxies.ts'
+import { stripBasePath, trustIn } from './infra/proxies.ts'
 import { quietLogger } from './socket/library-log.ts'
 import { openPostgresStore } from './store/postgres.ts'
 import { openSqliteStore } from './store/sqlite.ts'
@@ -44,6 +44,8 @@ export interface StartOptions {
   address?: string | undefined
   /** Proxies that may say for whom they ask, as `trustIn` reads them. */
   trustedProxies?: string | undefined
+  /** The path below which browsers find this server, as `/netsplit`. */
+  basePath?: string | undefined
   store?: Store
   /** Whole days after which a class that is not used is deleted; absent: the usual 30. */
   keepDays?: number
@@ -104,6 +106,10 @@ export async function startServer(options: StartOptions): Promise<Running> {
     transport: new PulsedTransport({ server: http, maxPayload: MESSAGE_BYTES_MAX }, trust),
   })
   const endPreflight = guardUpgrades(http, others?.line ?? null, trust)
+  const { basePath } = options
+  if (basePath !== undefined)
+    for (const event of ['request', 'upgrade'])
+      http.prependListener(event, (request: IncomingMessage) => stripBasePath(request, basePath))
   const close = async (): Promise<void> => {
     classes.dispose()
     endPreflight()
@@ -126,6 +132,7 @@ export async function startServer(options: StartOptions): Promise<Running> {
         classes,
         store,
         dist: options.dist ?? DIST,
+        basePath,
         host: options.host,
         wallMs: () => clock.nowMs(),
         trust,
@@ -139,7 +146,7 @@ export async function startServer(options: StartOptions): Promise<Running> {
         classes,
         store,
         lease,
-        options.address ?? `http://${reachableHosts(options.host)[0] ?? '127.0.0.1'}:${port}`,
+        options.address ?? `http://${(await reachableHosts(options.host))[0] ?? '127.0.0.1'}:${port}`,
       )
     const restored = classes.size
     classes.sweepOn()

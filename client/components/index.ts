@@ -19,7 +19,7 @@ export type {
   PlateProps,
   TopBarProps,
 } from './panels.tsx'
-export { CodeBoxes, cleanCode, spaced } from './class/code-boxes.tsx'
+export { CodeBoxes, spaced } from './class/code-boxes.tsx'
 export type { CodeBoxesProps } from './class/code-boxes.tsx'
 export { CopyLink } from './class/copy-link.tsx'
 export type { CopyLinkProps } from './class/copy-link.tsx'

@@ -1,16 +1,12 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
 import { matchMaker } from '@colyseus/core'
 import express from 'express'
 import type { Express, NextFunction, Request, Response } from 'express'
-import sirv from 'sirv'
 import { REFUSED } from '../../shared/wire/messages.ts'
 import { parseJoin, parseOpening } from '../../shared/wire/parse.ts'
 import { reachableHosts } from '../infra/reachable-hosts.ts'
 import type { Classes } from '../ownership/classes.ts'
 import type { Forwarder } from './forward-to-owner.ts'
 import { roundRoutes } from './class-rounds.ts'
-import { readCode } from '../infra/secrets.ts'
 import { KnownNetworks, networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
 import { journal } from '../infra/journal.ts'
@@ -21,11 +17,16 @@ import { RecordingReader } from './recording-reader.ts'
 import { recordingRoutes } from './recordings.ts'
 import { refuse, TOO_MANY } from './errors.ts'
 import { keepingRoutes } from './retention-routes.ts'
-import { isOurs, securityHeaders } from './same-origin.ts'
+import { isOurs, refuseOrigin, securityHeaders } from './same-origin.ts'
 import { shareRoutes } from './shares.ts'
 import { opensWall, wallOf } from './wall.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
+import { readCode } from '../../shared/classroom/class-code.ts'
+import { BUILD_HEADER } from '../../shared/wire/headers.ts'
+import { TRIAL_PLACE } from '../../shared/wire/preflight.ts'
+import { buildOf, pageRoutes } from './pages.ts'
+import { proxyFaults } from './proxy-faults.ts'
 
 /** A request of ours fits into this. */
 const BODY_BYTES_MAX = 4_096
@@ -35,19 +36,16 @@ const BODY_BYTES_MAX = 4_096
  */
 const OPENED_MAX = 60
 const OPENED_WINDOW_MS = 300_000
-/** An asset carries its hash in its name: a year. */
-const ASSETS_KEPT_S = 31_536_000
 
 const NO_CLASS = 'This code has no class. Check the wall.'
-
-/** Addresses that nobody types. */
-const FOR_PROGRAMS = /^\/(?:api|assets|matchmake)(?:\/|$)/i
 
 export interface AppParts {
   classes: Classes
   store: Store
   /** The built pages. */
   dist: string
+  /** The path below which browsers find this server, as `/netsplit`; absent: the pages find it out. */
+  basePath?: string | undefined
   /** What the server listens to. */
   host: string
   /** The wall clock, in ms since 1970. */
@@ -59,8 +57,9 @@ export interface AppParts {
 }
 
 /** Everything that is asked by HTTP: the pages, opening and finding a class, recordings, and a place in a room. */
-export function app({ classes, store, dist, host, wallMs, trust, forwarder }: AppParts): Express {
-  const web = express()
+export function app({ classes, store, dist, basePath, host, wallMs, trust, forwarder }: AppParts): Express {
+  const web = express(),
+    build = buildOf(dist)
   web.set('trust proxy', trust ?? false)
   const failures = new WindowCounter(undefined, undefined, network => {
     journal.warn({ network }, 'Too many wrong codes and keys came from one network: it is told to wait.')
@@ -69,11 +68,13 @@ export function app({ classes, store, dist, host, wallMs, trust, forwarder }: Ap
   const openings = new WindowCounter(OPENED_MAX, OPENED_WINDOW_MS)
   web.disable('x-powered-by')
   web.use(patience())
+  web.use(proxyFaults(trust))
   web.use((request, response, next) => {
     for (const [name, value] of Object.entries(securityHeaders(request.headers.host))) response.setHeader(name, value)
+    response.setHeader(BUILD_HEADER, build)
     // Pages of other sites may not ask us anything: no page of ours needs it, so no permission is ever given.
     if (request.method === 'GET' || request.method === 'HEAD' || isOurs(request.headers)) next()
-    else refuse(response, 403, 'Only the pages of this server may ask for this.')
+    else refuseOrigin(request.headers, response)
   })
   forwarder?.routes(web)
   const json = express.json({ limit: BODY_BYTES_MAX, type: 'application/json', strict: true })
@@ -81,8 +82,8 @@ export function app({ classes, store, dist, host, wallMs, trust, forwarder }: Ap
   operationRoutes(web, classes, store)
 
   // A cockpit opened as localhost shows students an address that they can open.
-  web.get('/api/addresses', (_request, response) => {
-    response.setHeader('Cache-Control', 'no-store').json({ addresses: reachableHosts(host) })
+  web.get('/api/addresses', async (_request, response) => {
+    response.setHeader('Cache-Control', 'no-store').json({ addresses: await reachableHosts(host) })
   })
 
   web.post('/api/classes', json, async (request, response) => {
@@ -132,6 +133,13 @@ export function app({ classes, store, dist, host, wallMs, trust, forwarder }: Ap
   shareRoutes(web, ports)
   keepingRoutes(web, ports)
 
+  // `/preflight` knocks as a student does. Nothing is kept of its place, so any server may take its line.
+  web.post(`/matchmake/joinById/${TRIAL_PLACE.roomId}`, json, (request, response) => {
+    const options = parseJoin(request.body)
+    if (options.ok) response.setHeader('Cache-Control', 'no-store').json(TRIAL_PLACE)
+    else refuse(response, REFUSED.malformed, options.reason)
+  })
+
   // The room's own door is asked here, so that every way in passes the same gate.
   web.post('/matchmake/:method/:code', json, async (request, response) => {
     const network = networkOf(request.ip)
@@ -166,17 +174,7 @@ export function app({ classes, store, dist, host, wallMs, trust, forwarder }: Ap
       .json(await matchMaker.joinById(code, options.value))
   })
 
-  pages(web, dist)
-  web.get('/favicon.ico', (_request, response) => {
-    response.status(204).end()
-  })
-  web.use((request, response) => {
-    const nothing = (): void => refuse(response, 404, 'There is nothing here.')
-    // Who typed an address gets a page; programs, and pages that ask, get a sentence.
-    if (!['GET', 'HEAD'].includes(request.method) || FOR_PROGRAMS.test(request.path)) return nothing()
-    response.status(404)
-    sendPage(response, dist, 'missing', nothing)
-  })
+  pageRoutes(web, { dist, build, basePath })
   web.use((error: unknown, _request: Request, response: Response, next: NextFunction) => {
     if (response.headersSent) return next(error)
     const status = statusOf(error)
@@ -192,47 +190,6 @@ export function app({ classes, store, dist, host, wallMs, trust, forwarder }: Ap
     )
   })
   return web
-}
-
-/** Sends a page of `dist`; `otherwise`: there is none. */
-function sendPage(response: Response, dist: string, name: string, otherwise: () => void): void {
-  response.sendFile(`${name}.html`, { root: dist, headers: { 'Cache-Control': 'no-cache' } }, (error?: Error) => {
-    if (error !== undefined && !response.headersSent) otherwise()
-  })
-}
-
-/**
- * `/` is index.html, `/play` is play.html, `/replay/<id>` is replay.html, `/report/<id>` report.html; `/ABC234` is the
- * way into that class. Assets carry their hash in their name and never change; who takes gzip gets it.
- */
-function pages(web: Express, dist: string): void {
-  // A server without pages, as in tests of the room, has no such folder.
-  if (existsSync(join(dist, 'assets')))
-    web.use('/assets', sirv(join(dist, 'assets'), { gzip: true, immutable: true, maxAge: ASSETS_KEPT_S }))
-  web.get(
-    [
-      '/',
-      '/play',
-      '/host',
-      '/wall',
-      '/lab',
-      '/solo',
-      '/preflight',
-      '/privacy',
-      '/styleguide',
-      '/replay',
-      '/replay/:id',
-      '/report',
-      '/report/:id',
-    ],
-    (request, response, next) => {
-      const name = request.path.split('/')[1] ?? ''
-      sendPage(response, dist, name === '' ? 'index' : name, next)
-    },
-  )
-  // Whatever six letters it has: the page leaves out those that stand in no code, and the student sees what is missing.
-  web.get(/^\/[a-z0-9]{6}\/?$/i, (_request, response, next) => sendPage(response, dist, 'index', next))
-  web.use(express.static(dist, { index: false, maxAge: 0, redirect: false }))
 }
 
 function statusOf(error: unknown): number {

@@ -1,8 +1,8 @@
 import { KEYS_SHOWN_MAX } from '../../shared/wire/share.ts'
-import { readCode } from '../infra/secrets.ts'
 import { rankOf, studentOf } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { ClassRow } from '../store/types.ts'
+import { readCode } from '../../shared/classroom/class-code.ts'
 
 /**
  * Who asks about a recording, by the keys that they show. `rank`: whether the key is the host's own, or the

@@ -4,12 +4,12 @@ import type { Express } from 'express'
 import { createProxyServer } from 'httpxy'
 import { REFUSED } from '../../shared/wire/messages.ts'
 import type { Classes } from '../ownership/classes.ts'
-import { readCode } from '../infra/secrets.ts'
 import { journal } from '../infra/journal.ts'
 import { askerAddress } from '../infra/proxies.ts'
 import type { Trust } from '../infra/proxies.ts'
 import { refuse } from './errors.ts'
 import type { Store } from '../store/types.ts'
+import { readCode } from '../../shared/classroom/class-code.ts'
 
 /**
  * Several servers behind one address: whichever is asked passes on what concerns a class of another one. The lease in

@@ -19,3 +19,10 @@ export function askerAddress(request: IncomingMessage, trust: Trust): string | u
   // A line that ended meanwhile has no address any more.
   return request.socket.remoteAddress === undefined ? undefined : proxyaddr(request, trust)
 }
+
+/** Takes `basePath`, as `/netsplit`, off the address of a request, unless a proxy has done so already. */
+export function stripBasePath(request: IncomingMessage, basePath: string): void {
+  const { url = '' } = request,
+    rest = url.slice(basePath.length)
+  if (url.startsWith(basePath) && /^(?:[/?]|$)/.test(rest)) request.url = rest.startsWith('/') ? rest : `/${rest}`
+}

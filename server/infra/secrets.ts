@@ -18,12 +18,6 @@ export function newCode(): string {
   return Array.from({ length: CODE_LENGTH }, () => CODE_ALPHABET[randomInt(CODE_ALPHABET.length)]).join('')
 }
 
-/** A class code as somebody typed it: capitals, without blanks. Null when it cannot be one. */
-export function readCode(typed: string): string | null {
-  const code = typed.length > CODE_LENGTH * 2 ? '' : typed.replace(/[\s-]/g, '').toUpperCase()
-  return code.length === CODE_LENGTH && [...code].every(one => CODE_ALPHABET.includes(one)) ? code : null
-}
-
 /** The instructor's secret, or the id of a recording: whoever has it may come in. */
 export function newSecret(): string {
   return randomBytes(SECRET_BYTES).toString('base64url')

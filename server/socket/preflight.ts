@@ -2,11 +2,18 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { WebSocketServer } from 'ws'
 import type { WebSocket } from 'ws'
-import { ANSWER_BYTES, CLOSED_BUSY, PREFLIGHT_MS_MAX, QUESTION_BYTES } from '../../shared/wire/preflight.ts'
+import {
+  ANSWER_BYTES,
+  CLOSED_BUSY,
+  PREFLIGHT_MS_MAX,
+  PREFLIGHT_PATH,
+  QUESTION_BYTES,
+} from '../../shared/wire/preflight.ts'
 import { networkOf } from '../infra/networks.ts'
 import { TokenBucket } from '../infra/rate-limits.ts'
 import { askerAddress } from '../infra/proxies.ts'
 import type { Trust } from '../infra/proxies.ts'
+import { playRoom } from './trial-join.ts'
 
 /**
  * Lines that are open at a time, on the server and from one network: a whole class tries at once, behind one address.
@@ -57,7 +64,8 @@ export class PreflightLines {
         if (left > 0) this.#open.set(network, left)
         else this.#open.delete(network)
       })
-      answer(line)
+      if (request.url === PREFLIGHT_PATH) answer(line)
+      else playRoom(line)
     })
   }
 

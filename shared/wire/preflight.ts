@@ -23,3 +23,9 @@ export function questionOf(n: number): Uint8Array<ArrayBuffer> {
 export function numberOf(answer: ArrayBuffer): number {
   return new DataView(answer).getUint32(0)
 }
+
+/**
+ * The place that `/preflight` is given when it joins as a student does, in the shape that the SDK reads. No class has
+ * this code: codes have neither I nor L.
+ */
+export const TRIAL_PLACE = { name: 'trial', processId: 'preflight', roomId: 'TRIAL2', sessionId: 'preflight' } as const

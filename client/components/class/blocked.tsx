@@ -1,4 +1,5 @@
 import { texts } from '../../texts/common.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 /**
  * Stands where a class would be if the network let the game through: what to ask for, in words that can be handed on.
@@ -13,7 +14,7 @@ export function Blocked({ to }: { to: 'student' | 'instructor' }) {
       <blockquote>{request(location.host)}</blockquote>
       <p>{waits}</p>
       <p>
-        <a class="link" href="/preflight" target="_blank" rel="noopener">
+        <a class="link" href={pathTo('/preflight')} target="_blank" rel="noopener">
           {test}
         </a>
       </p>

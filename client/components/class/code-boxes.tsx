@@ -1,27 +1,16 @@
-import { useRef } from 'preact/hooks'
-import { CODE_ALPHABET, CODE_LENGTH } from '../../../shared/classroom/limits.ts'
-
-/** Keeps what can stand in a code, in capitals, at most six characters. */
-export function cleanCode(text: string): string {
-  return [...text.toUpperCase()]
-    .filter(letter => CODE_ALPHABET.includes(letter))
-    .slice(0, CODE_LENGTH)
-    .join('')
-}
-
-/** Letters and figures of a typed text that stand in no code, since they look like others; '' for none. */
-export const lookAlikes = (text: string): string =>
-  [...new Set(text.toUpperCase())].filter(letter => '0O1IL'.includes(letter)).join('')
+import { useState } from 'preact/hooks'
+import { CODE_LENGTH } from '../../../shared/classroom/limits.ts'
+import { cleanCode, leftOut } from '../../../shared/classroom/class-code.ts'
+import type { LeftOut } from '../../../shared/classroom/class-code.ts'
 
 /** Two groups of three are easier to read off a wall than six in a row. */
 export const spaced = (code: string): string => `${code.slice(0, 3)} ${code.slice(3)}`
 
 export interface CodeBoxesProps {
   value: string
-  onChange: (code: string) => void
+  /** `lost`: what was typed and stands in no code. */
+  onChange: (code: string, lost: LeftOut | null) => void
   onComplete?: (code: string) => void
-  /** Something was typed that stands in no code. */
-  onLookAlike?: (letters: string) => void
   label?: string
   invalid?: boolean
   autoFocus?: boolean
@@ -33,21 +22,28 @@ export function CodeBoxes({
   value,
   onChange,
   onComplete,
-  onLookAlike,
   label,
   invalid = false,
   autoFocus = false,
   describedBy,
 }: CodeBoxesProps) {
-  const field = useRef<HTMLInputElement>(null)
+  /** What an input method is putting together. A field that is changed meanwhile gets every letter twice. */
+  const [composed, setComposed] = useState<string | null>(null)
+  const take = (field: HTMLInputElement, isComposing: boolean): void => {
+    const code = cleanCode(field.value)
+    onChange(code, leftOut(field.value))
+    setComposed(isComposing ? field.value : null)
+    if (isComposing) return
+    field.value = code
+    if (code.length === CODE_LENGTH) onComplete?.(code)
+  }
   return (
     <label class={invalid ? 'code-boxes is-invalid' : 'code-boxes'}>
       <span class="code-label">{label}</span>
       <span class="code-row">
         <input
-          ref={field}
           class="code-field"
-          value={value}
+          value={composed ?? value}
           autoFocus={autoFocus}
           inputMode="text"
           autocapitalize="characters"
@@ -55,14 +51,8 @@ export function CodeBoxes({
           spellcheck={false}
           aria-invalid={invalid}
           aria-describedby={describedBy}
-          onInput={event => {
-            const code = cleanCode(event.currentTarget.value),
-              others = lookAlikes(event.currentTarget.value)
-            if (others !== '') onLookAlike?.(others)
-            event.currentTarget.value = code
-            onChange(code)
-            if (code.length === CODE_LENGTH) onComplete?.(code)
-          }}
+          onInput={event => take(event.currentTarget, event.isComposing)}
+          onCompositionEnd={event => take(event.currentTarget, false)}
         />
         {Array.from({ length: CODE_LENGTH }, (_, index) => (
           <span aria-hidden="true" class={index === value.length ? 'code-box is-next mono' : 'code-box mono'}>

@@ -4,6 +4,7 @@ import type { PlayedRound } from '../../../shared/wire/rounds.ts'
 import { askRounds } from '../../link/api/rounds.ts'
 import { texts as common } from '../../texts/common.ts'
 import { Button } from '../controls.tsx'
+import { pathTo } from '../../link/page/paths.ts'
 
 const texts = common.rounds
 
@@ -60,10 +61,20 @@ export function RoundList({ code, secret, missionTitle, before = Infinity, head,
               {clusters.map(({ id, name }) => (
                 <li key={id}>
                   <b>{name}</b>
-                  <a href={`/replay/${id}`} target="_blank" rel="noreferrer" aria-label={texts.replayOf(name, round)}>
+                  <a
+                    href={pathTo(`/replay/${id}`)}
+                    target="_blank"
+                    rel="noreferrer"
+                    aria-label={texts.replayOf(name, round)}
+                  >
                     {texts.replay}
                   </a>
-                  <a href={`/report/${id}`} target="_blank" rel="noreferrer" aria-label={texts.reportOf(name, round)}>
+                  <a
+                    href={pathTo(`/report/${id}`)}
+                    target="_blank"
+                    rel="noreferrer"
+                    aria-label={texts.reportOf(name, round)}
+                  >
                     {texts.report}
                   </a>
                 </li>

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Par } from '../../../shared/report/par.ts'
 import type { ParAsked, ParTold } from '../../workers/par-worker.ts'
 import { recordingText } from '../../link/api/recording-text.ts'
+import { watchWorker } from '../../link/page/updates.ts'
 
 /** Par of each recording of a round, by its id, as they come: reckoned beside the page, one after the other. */
 export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
@@ -10,7 +11,7 @@ export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
   useEffect(() => {
     if (ids.length === 0) return
     const mine = new AbortController(),
-      worker = new Worker(new URL('../../workers/par-worker.ts', import.meta.url), { type: 'module' }),
+      worker = watchWorker(new Worker(new URL('../../workers/par-worker.ts', import.meta.url), { type: 'module' })),
       left = [...ids]
     const next = async (): Promise<void> => {
       const id = left.shift()

@@ -1,6 +1,8 @@
 import { REFUSED } from '../../../shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
 import { inOwnWords } from '../../texts/said.ts'
+import { pathTo } from '../page/paths.ts'
+import { proxyFault } from './proxy-fault.ts'
 
 /**
  * What came of it, or a sentence that says why nothing did. `gone`: the server has nothing by this name, or no more.
@@ -23,12 +25,14 @@ export async function askServer<T>(
   { method = 'GET', body, headers = {}, answerMsMax }: Question,
 ): Promise<Asked<T>> {
   try {
-    const answer = await fetch(path, {
+    const answer = await fetch(pathTo(path), {
       method,
       headers: { ...headers, ...(body === undefined ? {} : { 'content-type': 'application/json' }) },
       signal: AbortSignal.timeout(answerMsMax),
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     })
+    const fault = proxyFault(answer)
+    if (fault !== null) return { ok: false, reason: fault, gone: false }
     const text = await answer.text()
     // Our own server's answer, of the type that it is written with.
     const said = text === '' ? null : (JSON.parse(text) as T & { error?: string })

@@ -1,31 +1,38 @@
 import { signal } from '@preact/signals'
+import { basePath } from '../page/paths.ts'
+import { askServer } from './http.ts'
+
+/** Where students reach this server in its networks, the likeliest first. None while the page's own address has to do. */
+export const origins = signal<readonly string[]>([])
+
+/** The address of the start page, to be handed to others; without a slash at its end. */
+export const ownAddress = (): string => origins.value[0] ?? location.origin + basePath
+
+/** Whether a host's name leads everybody to their own machine. */
+export const isLocal = (host: string): boolean =>
+  /^(?:(?:.+\.)?localhost|\[::1?\]|127(?:\.\d+){3}|0\.0\.0\.0)$/.test(host)
+
+const askEveryMs = 3_000
+let isFollowing = false
 
 /**
- * Where students reach this server, the likeliest first: its addresses in the network if it knows them, else the page's
- * own.
+ * A page opened as localhost asks the server for addresses that others can open, from now on. A laptop changes its
+ * network on the way to the classroom, and no event tells a page so.
  */
-export const origins = signal<readonly string[]>([typeof location === 'undefined' ? '' : location.origin])
-export const isLocal = (host: string): boolean => host === 'localhost' || host === '[::1]' || host.startsWith('127.')
-const answerMsMax = 4_000
-let asked = false
-
-const hostsOf = (body: unknown): string[] =>
-  typeof body === 'object' && body !== null && 'addresses' in body && Array.isArray(body.addresses)
-    ? body.addresses.filter((one): one is string => typeof one === 'string')
-    : []
-
-/** A page opened as localhost asks the server for addresses that others can open. */
-export async function findOrigins(): Promise<void> {
-  if (asked || !isLocal(location.hostname)) return
-  asked = true
-  const body: unknown = await fetch('/api/addresses', { signal: AbortSignal.timeout(answerMsMax) })
-    .then(answer => answer.json())
-    .catch(() => null)
-  const hosts = hostsOf(body)
-  if (hosts.length > 0)
-    origins.value = hosts.map(host => `http://${host}${location.port === '' ? '' : `:${location.port}`}`)
+export function followOrigins(): void {
+  if (isFollowing || !isLocal(location.hostname)) return
+  isFollowing = true
+  const port = location.port === '' ? '' : `:${location.port}`
+  const ask = async (): Promise<void> => {
+    const told = await askServer<{ addresses: string[] }>('/api/addresses', { answerMsMax: askEveryMs })
+    const found = told.ok ? told.value.addresses.map(host => `http://${host}${port}${basePath}`) : origins.value
+    if (found.join() !== origins.value.join()) origins.value = found
+    setTimeout(() => void ask(), askEveryMs)
+  }
+  void ask()
 }
 
 export const bare = (origin: string): string => origin.replace(/^https?:\/\//, '')
+
 /** The address that leads to a class. */
-export const joinUrl = (code: string): string => `${origins.value[0] ?? location.origin}/?code=${code}`
+export const joinUrl = (code: string): string => `${ownAddress()}/?code=${code}`

@@ -1,5 +1,6 @@
 import type { RecordingAbout } from '../../../shared/wire/about.ts'
 import { keysHeld } from '../storage/keys-held.ts'
+import { pathTo } from '../page/paths.ts'
 
 /** At the end of a link to a report: it opens at the reader's own seat. */
 export const OWN_SEAT = '#own'
@@ -13,7 +14,7 @@ const WAIT = 429
  */
 export async function askAbout(id: string): Promise<RecordingAbout | null> {
   const ask = (headers: { authorization?: string }): Promise<Response> =>
-    fetch(`/api/recordings/${encodeURIComponent(id)}/about`, {
+    fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}/about`), {
       headers: { ...headers },
       signal: AbortSignal.timeout(answerMsMax),
     })

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { REFUSED } from '../../../shared/wire/messages.ts'
 import type { JoinOptions, ToClient } from '../../../shared/wire/messages.ts'
-import { DialError, dial as dialRoom } from './join-room.ts'
+import { dial as dialRoom, DialError, ProxyError } from './join-room.ts'
 import type { Dial, Wire } from './join-room.ts'
 import { lobbyView } from './lobby-view.ts'
 import type { LobbyView } from './lobby-view.ts'
@@ -31,6 +31,8 @@ export interface Link {
   readonly blocked: ReadonlySignal<boolean>
   /** The server answers, and can let nobody in at the moment: its disk is full, say. */
   readonly busy: ReadonlySignal<boolean>
+  /** What a proxy did to the last try, in a sentence; else null. The page goes on trying. */
+  readonly proxyFault: ReadonlySignal<string | null>
   /** The real network, there and back; null until measured. */
   readonly rttMs: ReadonlySignal<number | null>
   readonly lobby: ReadonlySignal<LobbyView | null>
@@ -87,7 +89,8 @@ export function connect(
     refusal = signal<string | null>(null),
     refusedBy = signal<RefusedBy | null>(null),
     blocked = signal(false),
-    busy = signal(false)
+    busy = signal(false),
+    proxyFault = signal<string | null>(null)
   const rttMs = signal<number | null>(null),
     lobby = signal<LobbyView | null>(null)
   let wire: Wire | null = null,
@@ -201,18 +204,20 @@ export function connect(
           met = true
           tries = noClassTries = shutTries = 0
           blocked.value = busy.value = false
+          proxyFault.value = null
           unanswered.clear()
           state.value = 'live'
           for (const act of early) act()
           measure()
         },
         (error: unknown) => {
-          if (current())
-            again(
-              error instanceof DialError ? error.code : null,
-              error instanceof Error ? error.message : '',
-              error instanceof DialError && error.lineShut,
-            )
+          if (!current()) return
+          proxyFault.value = error instanceof ProxyError ? error.message : null
+          again(
+            error instanceof DialError ? error.code : null,
+            error instanceof Error ? error.message : '',
+            error instanceof DialError && error.lineShut,
+          )
         },
       )
   }
@@ -280,6 +285,7 @@ export function connect(
     refusedBy,
     blocked,
     busy,
+    proxyFault,
     rttMs,
     lobby,
     request: (type, body) => requests.add(type, body),

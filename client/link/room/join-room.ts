@@ -2,6 +2,9 @@ import type { Room } from '@colyseus/sdk'
 import type { Lobby } from '../../../shared/wire/lobby.ts'
 import type { JoinOptions, ToClient, ToServer } from '../../../shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
+import { basePath } from '../page/paths.ts'
+import { proxyFault } from '../api/proxy-fault.ts'
+import { reloadIfOutdated } from '../page/updates.ts'
 
 /** One open connection to a room. */
 export interface Wire {
@@ -29,6 +32,9 @@ export class DialError extends Error {
     this.lineShut = lineShut
   }
 }
+
+/** A join that a proxy has spoilt. Its message says how, for people. */
+export class ProxyError extends Error {}
 
 /** `givenUp`: nobody waits for it any more; it must leave no connection behind. */
 export type Dial = (code: string, options: JoinOptions, events: WireEvents, givenUp: AbortSignal) => Promise<Wire>
@@ -68,14 +74,18 @@ const answerMsMax = 8_000
 const lineSlowMs = 3_000
 
 /** The room is on the page's own origin; in development Vite stands before it. */
-export const endpoint = (): string => location.origin + (import.meta.env.DEV ? '/colyseus' : '')
+export const endpoint = (): string => location.origin + (import.meta.env.DEV ? '/colyseus' : basePath)
 
-/** Joins the room of a class at a server. The SDK is fetched at the first call. Throws a `DialError`. */
+/**
+ * Joins the room of a class at a server. The SDK is fetched at the first call. Throws a `DialError` or a
+ * `ProxyError`.
+ */
 export const dialAt =
   (endpoint: () => string): Dial =>
   async (code, options, events, givenUp) => {
     const { Client } = await import('@colyseus/sdk')
     let begun = false,
+      byProxy: ProxyError | null = null,
       letGo = (): void => {}
     let slow: ReturnType<typeof setTimeout> | undefined, late: ReturnType<typeof setTimeout> | undefined
     const client = new (class extends Client {
@@ -95,8 +105,22 @@ export const dialAt =
         return room
       }
     })(endpoint(), {
-      fetchFn: (url, init) =>
-        fetch(url, { ...init, signal: AbortSignal.any([givenUp, AbortSignal.timeout(answerMsMax)]) }),
+      async fetchFn(url, init) {
+        // The oldest browsers that we serve lack `AbortSignal.any`.
+        const either = new AbortController(),
+          timer = setTimeout(() => either.abort(), answerMsMax)
+        givenUp.addEventListener('abort', () => {
+          clearTimeout(timer)
+          either.abort()
+        })
+        givenUp.throwIfAborted()
+        const answer = await fetch(url, { ...init, signal: either.signal }),
+          fault = proxyFault(answer)
+        // The SDK would hand on no more of an error than its message.
+        if (fault !== null) throw (byProxy = new ProxyError(fault))
+        if (reloadIfOutdated(answer)) throw new Error(texts.link.noAnswer)
+        return answer
+      },
     })
     const joining = client.joinById<Lobby>(code, options)
     const leftAlone = new Promise<never>((_resolve, reject) => {
@@ -110,6 +134,7 @@ export const dialAt =
           () => undefined,
         )
         letGo()
+        if (byProxy !== null) throw byProxy
         if (error instanceof DialError) throw error
         const code = error instanceof Error && 'code' in error && typeof error.code === 'number' ? error.code : null
         throw new DialError(error instanceof Error ? error.message : texts.link.refused, code, begun && code === null)

@@ -257,6 +257,7 @@ export function localLink(
     refusedBy: signal(null),
     blocked: signal(false),
     busy: signal(false),
+    proxyFault: signal(null),
     rttMs: signal(null),
     request: (_type, body) => Promise.resolve(receive(body)),
     resync: () => view.tellAll(page),

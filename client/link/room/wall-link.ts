@@ -2,14 +2,18 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { REFUSED } from '../../../shared/wire/messages.ts'
 import type { WallView } from '../../../shared/wire/messages.ts'
-import { isCode } from '../api/classes.ts'
 import { isDeleted } from '../api/rounds.ts'
+import { isCode } from '../../../shared/classroom/class-code.ts'
+import { keepInTab, keptInTab } from '../storage/tab.ts'
+import { pathTo } from '../page/paths.ts'
+import { proxyFault } from '../api/proxy-fault.ts'
+import { reloadIfOutdated } from '../page/updates.ts'
+import { showAddress } from '../page/history-entry.ts'
 
 const everyMs = 500,
   hiddenMs = 5_000,
   retryMs = 3_000,
   answerMsMax = 8_000
-const storageKey = 'netsplit-wall'
 
 export interface WallKey {
   code: string
@@ -33,15 +37,9 @@ export function readWallHash(hash: string): WallKey | null {
  */
 export function takeWallKey(): WallKey | null {
   const asked = readWallHash(location.hash)
-  try {
-    if (asked !== null) {
-      sessionStorage.setItem(storageKey, `${asked.code}.${asked.key}`)
-      history.replaceState(null, '', location.pathname + location.search)
-    }
-    return asked ?? readWallHash(sessionStorage.getItem(storageKey) ?? '')
-  } catch {
-    return asked
-  }
+  if (asked !== null && keepInTab('wall', `${asked.code}.${asked.key}`))
+    showAddress(location.pathname + location.search)
+  return asked ?? readWallHash(keptInTab('wall') ?? '')
 }
 
 export interface WallLink {
@@ -65,10 +63,11 @@ export function wallLink({ code, key }: WallKey): WallLink {
   const howGone = async (): Promise<WallState> => ((await isDeleted(code)) ? 'deleted' : 'gone')
   const ask = async (): Promise<WallState> => {
     try {
-      const answer = await fetch(`/api/wall/${code}`, {
+      const answer = await fetch(pathTo(`/api/wall/${code}`), {
         headers: { authorization: `Bearer ${key}` },
         signal: AbortSignal.timeout(answerMsMax),
       })
+      if (reloadIfOutdated(answer) || proxyFault(answer) !== null) return 'lost'
       if (answer.status === REFUSED.noClass) return await howGone()
       if (!answer.ok) return stateOf(answer.status)
       // Our own server's answer, of the type that it is written with.

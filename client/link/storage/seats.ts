@@ -1,4 +1,6 @@
 import { attempt } from './attempt.ts'
+import { cleanCode, looksLikeCode } from '../../../shared/classroom/class-code.ts'
+import { pathTo } from '../page/paths.ts'
 
 /** What this browser remembers of a student: the seat's token by class code, so that a closed tab is no lost seat. */
 export interface KeptSeat {
@@ -43,7 +45,7 @@ export function keepSeat(code: string, seat: KeptSeat): boolean {
  * is closed.
  */
 export function wayToPlay(code: string, name: string, kept: boolean): string {
-  return `/play?code=${code}${kept ? '' : `#name=${encodeURIComponent(name)}`}`
+  return pathTo(`/play?code=${code}${kept ? '' : `#name=${encodeURIComponent(name)}`}`)
 }
 
 /**
@@ -51,7 +53,9 @@ export function wayToPlay(code: string, name: string, kept: boolean): string {
  * which no browser sends to a server.
  */
 export function addressOfSeat(code: string, { name, token }: KeptSeat): string {
-  return `/play?code=${code}${token === null ? '' : `#${new URLSearchParams({ name, seat: token }).toString()}`}`
+  return pathTo(
+    `/play?code=${code}${token === null ? '' : `#${new URLSearchParams({ name, seat: token }).toString()}`}`,
+  )
 }
 
 /** The seat, or the name that wants one, that came along in the address; null for neither. */
@@ -81,11 +85,9 @@ export function keepTheme(theme: Theme): void {
  * The code in the page's address: `?code=ABC234`, `#ABC234` or `/ABC234`, as a QR code or a hurried hand has it; else
  * ''.
  */
-export function codeInAddress(
-  address: { search: string; hash: string; pathname: string },
-  clean: (text: string) => string,
-): string {
-  const asked = new URLSearchParams(address.search).get('code') ?? address.hash.slice(1)
-  const last = address.pathname.replace(/\/$/, '').split('/').pop() ?? ''
-  return clean(asked !== '' ? asked : /^[A-Za-z0-9]{6}$/.test(last) ? last : '')
+export function codeInAddress(address: { search: string; hash: string; pathname: string }): string {
+  const decoded = (part: string): string => attempt(() => decodeURIComponent(part), ''),
+    asked = new URLSearchParams(address.search).get('code') ?? decoded(address.hash.slice(1)),
+    last = decoded(address.pathname.replace(/\/$/, '').split('/').pop() ?? '')
+  return cleanCode(asked !== '' ? asked : looksLikeCode(last) ? last : '')
 }

@@ -113,6 +113,7 @@ function deafLink(lobby: Link['lobby']): Link {
     refusedBy: signal(null),
     blocked: signal(false),
     busy: signal(false),
+    proxyFault: signal(null),
     rttMs: signal(null),
     lobby,
     request: async () => ({ ok: false, reason: '' }),

@@ -16,6 +16,7 @@ import type { Hands } from './desk.ts'
 import { makeStudent } from './student.ts'
 import type { Student } from './known.ts'
 import { texts } from '../../texts/play.ts'
+import { showAddress } from '../../link/page/history-entry.ts'
 
 export interface OwnPlace {
   cluster: string
@@ -183,7 +184,7 @@ export function startGame(code: string, kept: KeptSeat): Game {
       seat = { ...seat, token }
       keepSeat(code, seat)
       // The page's own address leads back to the seat: from another laptop, or in a browser that keeps nothing.
-      history.replaceState(null, '', addressOfSeat(code, seat))
+      showAddress(addressOfSeat(code, seat))
     },
   })
   const { link, student } = game
@@ -196,7 +197,7 @@ export function startGame(code: string, kept: KeptSeat): Game {
     // A seat that is gone must not stand in the way of a new one.
     if (by !== 'removed' && by !== 'badToken' && by !== 'malformed') return
     if (keptSeat(code)?.token === seat.token) forgetSeat(code)
-    history.replaceState(null, '', addressOfSeat(code, { ...seat, token: null }))
+    showAddress(addressOfSeat(code, { ...seat, token: null }))
   })
   let wasLost = false
   effect(() => {

@@ -1,6 +1,7 @@
 import type { ForkPlan } from '../../../shared/fork/change.ts'
 import type { PlayedRound } from '../../../shared/fork/run.ts'
 import type { FromWorker, ToWorker } from '../../workers/futures-worker.ts'
+import { watchWorker } from '../../link/page/updates.ts'
 
 /** What a crew needs of a worker. */
 export interface Hand {
@@ -112,7 +113,9 @@ export class Crew {
 export function workers(): Hand[] {
   const count = Math.max(1, Math.min(4, navigator.hardwareConcurrency))
   return Array.from({ length: count }, () => {
-    const worker = new Worker(new URL('../../workers/futures-worker.ts', import.meta.url), { type: 'module' })
+    const worker = watchWorker(
+      new Worker(new URL('../../workers/futures-worker.ts', import.meta.url), { type: 'module' }),
+    )
     const hand: Hand = {
       post: message => worker.postMessage(message),
       onAnswer: () => undefined,

@@ -25,6 +25,7 @@ import { openSession } from './state/session.ts'
 import type { Session } from './state/session.ts'
 import { theme } from './state/theme.ts'
 import { takePlan } from './faults/plans.ts'
+import { showAddress } from '../../link/page/history-entry.ts'
 
 /** Which class the page runs, from its address; the key never stays there. */
 const address = signal(takeAddress())
@@ -38,7 +39,7 @@ function takeAddress(): { code: string; secret: string | null } | null {
       secret: asked.secret,
       title: heldClasses().find(one => one.code === asked.code)?.title ?? asked.code,
     })
-    history.replaceState(null, '', `${location.pathname}${location.search}#${asked.code}`)
+    showAddress(`${location.pathname}${location.search}#${asked.code}`)
   }
   return {
     code: asked.code,
@@ -87,7 +88,9 @@ function InClass({ code, secret }: { code: string; secret: string }) {
         {link.blocked.value ? (
           <Blocked to="instructor" />
         ) : (
-          <p role="status">{link.state.value === 'lost' ? texts.link.lost : texts.link.connecting}</p>
+          <p role="status">
+            {link.state.value === 'lost' ? (link.proxyFault.value ?? texts.link.lost) : texts.link.connecting}
+          </p>
         )}
       </Waiting>
     )
@@ -104,7 +107,9 @@ function InClass({ code, secret }: { code: string; secret: string }) {
       <Sheets session={session} lobby={lobby} />
       <div class="host-say">
         {link.state.value === 'lost' && (
-          <Notice kind="error">{link.blocked.value ? common.blocked.short(location.host) : texts.link.lost}</Notice>
+          <Notice kind="error">
+            {link.blocked.value ? common.blocked.short(location.host) : (link.proxyFault.value ?? texts.link.lost)}
+          </Notice>
         )}
         {session.said.value !== null && <Notice kind="info">{session.said.value}</Notice>}
       </div>
@@ -162,7 +167,7 @@ function Refused({ session }: { session: Session }) {
           <Button
             onClick={() => {
               dropClass(session.code)
-              history.replaceState(null, '', location.pathname)
+              showAddress(location.pathname)
               address.value = null
             }}
           >
@@ -190,7 +195,7 @@ function DeletedByDate({ session }: { session: Session }) {
 
 function OpenAnother({ kind }: { kind?: 'primary' }) {
   const leave = (): void => {
-    history.replaceState(null, '', location.pathname)
+    showAddress(location.pathname)
     address.value = null
   }
   return (

@@ -5,6 +5,8 @@ import './cockpit/index.css'
 import { App } from './app.tsx'
 import { texts } from '../../texts/host.ts'
 import { mount } from '../../components/mount.ts'
+import { followOrigins } from '../../link/api/origins.ts'
 
 document.title = texts.pageTitle
+followOrigins()
 mount(<App />)

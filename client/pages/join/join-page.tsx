@@ -15,9 +15,15 @@ import { texts } from '../../texts/play.ts'
 import { Art } from './art.tsx'
 import { TeachForm } from './teach-form.tsx'
 import { inOwnWords } from '../../texts/said.ts'
+import type { LeftOut } from '../../../shared/classroom/class-code.ts'
+import { pathTo } from '../../link/page/paths.ts'
+import { showAddress } from '../../link/page/history-entry.ts'
 
 /** What is known of the class with the typed code. */
-type Looked = { state: 'nothing' | 'looking' | 'none' | 'silent' } | { state: 'found'; found: ClassGlance }
+type Looked =
+  | { state: 'nothing' | 'looking' | 'none' }
+  | { state: 'silent'; why: string }
+  | { state: 'found'; found: ClassGlance }
 
 const lookAgainMs = 3_000
 const aName = (): string => proposeName(Math.floor(Math.random() * 1_000_000), language)
@@ -34,9 +40,9 @@ function useLook(code: string): Looked {
         found => {
           if (!gone) setLooked(found === null ? { state: 'none' } : { state: 'found', found })
         },
-        () => {
+        (error: Error) => {
           if (gone) return
-          setLooked({ state: 'silent' })
+          setLooked({ state: 'silent', why: error.message })
           timer = setTimeout(look, lookAgainMs)
         },
       )
@@ -51,7 +57,7 @@ function useLook(code: string): Looked {
   return looked
 }
 
-function LookedLine({ looked, lookAlike }: { looked: Looked; lookAlike: string }) {
+function LookedLine({ looked, lost }: { looked: Looked; lost: LeftOut | null }) {
   const open = looked.state === 'found' && looked.found.phase !== 'closed',
     held = looked.state === 'found' ? keptSeat(looked.found.code) : null
   return (
@@ -76,12 +82,12 @@ function LookedLine({ looked, lookAlike }: { looked: Looked; lookAlike: string }
         </>
       )}
       {looked.state === 'nothing' &&
-        (lookAlike === '' ? (
+        (lost === null ? (
           <span>{texts.codeHint}</span>
         ) : (
           <>
             <Icon name="help" />
-            <span>{texts.lookAlike(lookAlike)}</span>
+            <span>{texts[lost.why](lost.letters)}</span>
           </>
         ))}
       {looked.state === 'looking' && <span>{texts.looking}</span>}
@@ -95,7 +101,8 @@ function LookedLine({ looked, lookAlike }: { looked: Looked; lookAlike: string }
         <>
           <Icon name="plug" />
           <span>
-            {texts.noAnswer} <a href="/preflight">{common.blocked.test}</a>
+            {looked.why === common.link.noAnswerTry ? texts.noAnswer : looked.why}{' '}
+            <a href={pathTo('/preflight')}>{common.blocked.test}</a>
           </span>
         </>
       )}
@@ -109,7 +116,7 @@ function StudentForm({ start }: { start: string }) {
     [name, setName] = useState(aName),
     [error, setError] = useState<string | null>(null)
   const [forgotten, setForgotten] = useState(0),
-    [lookAlike, setLookAlike] = useState('')
+    [lost, setLost] = useState<LeftOut | null>(null)
   const nameField = useRef<HTMLInputElement>(null),
     form = useRef<HTMLFormElement>(null)
   /** Pressed Join before the server had answered. */
@@ -144,7 +151,7 @@ function StudentForm({ start }: { start: string }) {
     setIsKeen(!open && isTyped)
     if (!open) return setError(isTyped ? texts.soon : texts.needCode)
     // Whoever presses Back finds the class and the seat there, not an empty form.
-    history.replaceState(history.state, '', `/?code=${code}`)
+    showAddress(pathTo(`/?code=${code}`))
     if (held !== null) return location.assign(wayToPlay(code, held.name, true))
     const clean = cleanName(name)
     if (!clean.ok) {
@@ -159,13 +166,12 @@ function StudentForm({ start }: { start: string }) {
     <form class="join-form" ref={form} onSubmit={submit} noValidate>
       <CodeBoxes
         value={code}
-        onChange={next => {
-          if (next !== code) setLookAlike('')
+        onChange={(next, left) => {
+          if (next !== code || left !== null) setLost(left)
           setCode(next)
           setError(null)
           setIsKeen(false)
         }}
-        onLookAlike={setLookAlike}
         onComplete={() => {
           if (held === null) nameField.current?.focus()
         }}
@@ -174,7 +180,7 @@ function StudentForm({ start }: { start: string }) {
         invalid={looked.state === 'none'}
         describedBy="join-found"
       />
-      <LookedLine looked={looked} lookAlike={lookAlike} />
+      <LookedLine looked={looked} lost={lost} />
       {held === null ? (
         <>
           <label class="join-label" for="join-name">
@@ -247,16 +253,16 @@ export function JoinPage({ code }: { code: string }) {
           <button type="button" class="link" onClick={() => setTeaches(!teaches)}>
             {teaches ? texts.student : texts.teach}
           </button>{' '}
-          <a class="link" href="/solo#tutorial">
+          <a class="link" href={pathTo('/solo#tutorial')}>
             {texts.practise.start}
           </a>{' '}
-          <a class="link" href="/solo">
+          <a class="link" href={pathTo('/solo')}>
             {texts.solo}
           </a>{' '}
-          <a class="link" href="/lab">
+          <a class="link" href={pathTo('/lab')}>
             {texts.lab}
           </a>{' '}
-          <a class="link" href="/privacy">
+          <a class="link" href={pathTo('/privacy')}>
             {texts.privacy}
           </a>
           {(Object.keys(LANGUAGES) as Language[])

@@ -1,11 +1,11 @@
 import '../../style/index.css'
 import './join.css'
-import { cleanCode } from '../../components/class/code-boxes.tsx'
 import { codeInAddress, keptTheme } from '../../link/storage/seats.ts'
 import { JoinPage } from './join-page.tsx'
 import { texts } from '../../texts/play.ts'
 import { mount } from '../../components/mount.ts'
+import { ownPath } from '../../link/page/paths.ts'
 
 document.documentElement.dataset['theme'] = keptTheme()
 document.title = texts.joinPageTitle
-mount(<JoinPage code={codeInAddress(location, cleanCode)} />)
+mount(<JoinPage code={codeInAddress({ search: location.search, hash: location.hash, pathname: ownPath() })} />)

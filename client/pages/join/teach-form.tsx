@@ -5,6 +5,7 @@ import { HeldList } from '../../components/class/held-list.tsx'
 import { openClass } from '../../link/api/classes.ts'
 import { holdClass } from '../../link/storage/held-classes.ts'
 import { texts } from '../../texts/play.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 /**
  * Opens a class and goes to its cockpit, or back to one that this browser opened before. The secret travels in the
@@ -24,7 +25,7 @@ export function TeachForm() {
       ({ code, secret }) => {
         // The cockpit keeps the key by itself, but does not know the name yet.
         holdClass({ code, secret, title: title.trim() })
-        location.assign(`/host#${code}.${secret}`)
+        location.assign(pathTo(`/host#${code}.${secret}`))
       },
       (reason: unknown) => {
         setBusy(false)
@@ -34,7 +35,7 @@ export function TeachForm() {
   }
   return (
     <>
-      <HeldList page="/host" />
+      <HeldList page={pathTo('/host')} />
       <form class="join-form" onSubmit={submit} noValidate>
         <label class="join-label" for="teach-title">
           {texts.teachTitle}

@@ -8,6 +8,7 @@ import { texts } from '../../texts/lab.ts'
 import { Curve } from './curve.tsx'
 import { Strips } from './strips.tsx'
 import { inPercent, inSeconds } from '../../../shared/i18n/format.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 const secondsWords = (seconds: number): string => texts.seconds(inSeconds(seconds * 1_000, 'hundredths'))
 const percentWords = (share: number, decimals = 1): string => texts.percent(inPercent(share, decimals))
@@ -34,7 +35,7 @@ export function LabPage() {
   return (
     <div class="lab">
       <header class="topbar">
-        <a class="lab-home" href="/">
+        <a class="lab-home" href={pathTo('/')}>
           <Wordmark sizePx={28} />
         </a>
         <div class="topbar-left">

@@ -5,6 +5,7 @@ import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { keptTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
 import { texts as all } from '../../texts/common.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 const texts = all.missing
 
@@ -17,7 +18,7 @@ mount(
       <Wordmark sizePx={40} />
       <h1>{texts.title}</h1>
       <p>{texts.note}</p>
-      <a class="button button-primary" href="/">
+      <a class="button button-primary" href={pathTo('/')}>
         {texts.start}
       </a>
     </main>

@@ -19,6 +19,7 @@ import { usePars } from '../../components/hooks/use-pars.ts'
 import { AgainstPar } from './against-par.tsx'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { revealParts } from './reveal/load.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 const questionsShown = 3
 
@@ -89,11 +90,16 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
               </p>
             ) : (
               <p class="debrief-ways">
-                <a class="button button-primary" href={`/replay/${recording.id}`} target="_blank" rel="noopener">
+                <a
+                  class="button button-primary"
+                  href={pathTo(`/replay/${recording.id}`)}
+                  target="_blank"
+                  rel="noopener"
+                >
                   <span>{texts.watch}</span>
                   <Icon name="right" />
                 </a>
-                <a href={`/report/${recording.id}${OWN_SEAT}`} target="_blank" rel="noopener">
+                <a href={pathTo(`/report/${recording.id}${OWN_SEAT}`)} target="_blank" rel="noopener">
                   {texts.report}
                 </a>
               </p>

@@ -6,6 +6,7 @@ import { RoundList } from '../../components/class/round-list.tsx'
 import { keptSeat, seatInAddress } from '../../link/storage/seats.ts'
 import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 /**
  * The rounds in which this student had a seat. `before`: rounds from this one on are left out; `children`: stands there
@@ -44,7 +45,7 @@ export function Over({ game }: { game: Game }) {
         <Wordmark sizePx={40} />
         <h1>{texts.ended}</h1>
         <OwnRounds game={game} />
-        <Button kind="primary" onClick={() => location.assign('/')}>
+        <Button kind="primary" onClick={() => location.assign(pathTo('/'))}>
           {texts.toStart}
         </Button>
       </main>

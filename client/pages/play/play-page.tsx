@@ -13,6 +13,7 @@ import { Round } from './round/round.tsx'
 import { Alone, Seatless } from './seatless.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { useRevealReady } from './reveal/load.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 /** No way back in by itself: why, and what to do. */
 function Refused({ game }: { game: Game }) {
@@ -28,17 +29,17 @@ function Refused({ game }: { game: Game }) {
             {texts.playHere}
           </Button>
         ) : by === 'removed' || by === 'badToken' || by === 'malformed' || by === 'full' ? (
-          <Button kind="primary" onClick={() => location.assign(`/?code=${game.code}`)}>
+          <Button kind="primary" onClick={() => location.assign(pathTo(`/?code=${game.code}`))}>
             {texts.joinAgain}
           </Button>
         ) : (
-          <Button kind="primary" onClick={() => location.assign('/')}>
+          <Button kind="primary" onClick={() => location.assign(pathTo('/'))}>
             {texts.toStart}
           </Button>
         )}
         {by === 'full' && (
           <>
-            <a class="link" href="/solo#tutorial" target="_blank" rel="noopener">
+            <a class="link" href={pathTo('/solo#tutorial')} target="_blank" rel="noopener">
               {texts.practise.start}
             </a>
             <Alone />

@@ -5,6 +5,7 @@ import type { Game } from '../../model/student/game.ts'
 import { Practise, notePractised, usePictureEarly } from './lobby.tsx'
 import type { TutorialPart } from './lobby.tsx'
 import { LostBanner, Top } from './round/top.tsx'
+import { pathTo } from '../../link/page/paths.ts'
 
 const noClearings = [] as const
 
@@ -12,7 +13,7 @@ const noClearings = [] as const
 export function Alone() {
   return (
     <p>
-      <a class="link" href="/solo" target="_blank" rel="noopener">
+      <a class="link" href={pathTo('/solo')} target="_blank" rel="noopener">
         {texts.solo}
       </a>{' '}
       <span class="quiet">{texts.soloNote}</span>

@@ -11,6 +11,7 @@ import type { Finding, Seen } from './findings.ts'
 import { texts } from '../../texts/preflight.ts'
 import { watchClock, watchPicture } from './watch.ts'
 import { inSeconds } from '../../../shared/i18n/format.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 const lookMs = 250
 /** The picture and the clock need so long; where no line opens there is nothing else to wait for. */
@@ -82,7 +83,7 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
             <Button icon="again" onClick={onAgain}>
               {texts.again}
             </Button>
-            <a class="button" href="/">
+            <a class="button" href={pathTo('/')}>
               {texts.start}
             </a>
           </div>
@@ -123,7 +124,7 @@ export function PreflightPage({ lengthMs }: { lengthMs: number }) {
   return (
     <div class="preflight">
       <header class="topbar">
-        <a class="preflight-home" href="/">
+        <a class="preflight-home" href={pathTo('/')}>
           <Wordmark sizePx={28} />
         </a>
       </header>

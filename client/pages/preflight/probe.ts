@@ -1,9 +1,10 @@
 import { CLOSED_BUSY, numberOf, PREFLIGHT_PATH, questionOf } from '../../../shared/wire/preflight.ts'
 import type { LineSeen } from './findings.ts'
 import { endpoint } from '../../link/room/join-room.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 /** The server answers a request for this to every page, and notes it nowhere. */
-const anyAnswer = '/api/addresses'
+const anyAnswer = pathTo('/api/addresses')
 const answerMsMax = 8_000,
   openMsMax = 6_000
 /** Between two questions, in ms; the game itself asks less often. */

@@ -4,13 +4,14 @@ import { useEffect, useState } from 'preact/hooks'
 // one to load.
 import { spaced, Wordmark } from '../../components/index.ts'
 import { ClassKeeping } from '../../components/class/class-keeping.tsx'
-import { isCode } from '../../link/api/classes.ts'
 import { askServerKeeps } from '../../link/api/retention.ts'
 import { dropClass, heldClasses } from '../../link/storage/held-classes.ts'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/privacy.ts'
+import { isCode } from '../../../shared/classroom/class-code.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 const { server, until, who, browser } = texts
 
@@ -25,7 +26,7 @@ export function PrivacyPage() {
   return (
     <div class="privacy">
       <header class="topbar">
-        <a class="privacy-home" href="/">
+        <a class="privacy-home" href={pathTo('/')}>
           <Wordmark sizePx={28} />
         </a>
         <div class="topbar-right">

@@ -7,13 +7,14 @@ import { idOf, loadFile, loadId, loadText } from './load.ts'
 import type { Loading } from './load.ts'
 import { Open } from './open.tsx'
 import { RoundPage } from './round/round.tsx'
+import { ownPath } from '../../link/page/paths.ts'
 
 /** Progress is told from here on: a round that comes at once needs no words. */
 const wordsAfterMs = 400
 
 /** The replay page: a recording of the server's by its address, or a file of this computer. */
 export function App() {
-  const id = idOf(location.pathname)
+  const id = idOf(ownPath())
   const [loading, setLoading] = useState<Loading>({ state: 'idle' })
   const running = useRef<AbortController | null>(null)
   const begin = (load: (tell: (now: Loading) => void, signal: AbortSignal) => Promise<void>): void => {

@@ -9,6 +9,7 @@ import { inSlices } from '../../model/what-if/in-slices.ts'
 import { roundSteps } from '../../model/replay/replay.ts'
 import type { Round } from '../../model/replay/replay.ts'
 import { texts } from '../../texts/replay.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 // Compiling checks from text is forbidden on our pages (Content-Security-Policy); asking whether it is would be
 // reported as an attempt.
@@ -55,7 +56,7 @@ class Failed extends Error {
 export async function loadId(id: string, tell: (now: Loading) => void, signal: AbortSignal): Promise<void> {
   await orFail(tell, signal, async () => {
     tell({ state: 'fetching', words: texts.fetching(0, 0) })
-    const response = await fetch(`/api/recordings/${encodeURIComponent(id)}`, { signal }).catch(() => {
+    const response = await fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}`), { signal }).catch(() => {
       throw new Failed(texts.failed.network, true)
     })
     if (response.status === 404 || response.status === 400) throw new Failed(texts.failed.unknown)
@@ -139,7 +140,7 @@ async function textOf(response: Response, progress: (share: number | null, bytes
 
 /** The facts that the server kept of a round, as text; null when it has none. */
 async function keptFacts(id: string, signal: AbortSignal): Promise<string | null> {
-  const response = await fetch(`/api/recordings/${encodeURIComponent(id)}/facts`, { signal }).catch(() => null)
+  const response = await fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}/facts`), { signal }).catch(() => null)
   return response?.ok === true ? textOf(response, () => undefined) : null
 }
 

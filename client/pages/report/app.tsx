@@ -6,10 +6,11 @@ import { idOf } from '../replay/load.ts'
 import { Document } from './document.tsx'
 import { loadReport } from './load-report.ts'
 import type { Making } from './load-report.ts'
+import { ownPath } from '../../link/page/paths.ts'
 
 /** The report page: on a recording of the server's by its address, or on a file of this computer. */
 export function App() {
-  const id = idOf(location.pathname),
+  const id = idOf(ownPath()),
     [making, setMaking] = useState<Making | null>(null),
     running = useRef<AbortController | null>(null)
   const begin = (source: string | File): void => {

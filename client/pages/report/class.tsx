@@ -11,6 +11,7 @@ import { ERROR_CAUSES } from '../../../shared/analysis/load.ts'
 import type { Loaded } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
 import { LatencyStrip } from './strip.tsx'
+import { pathTo } from '../../link/page/paths.ts'
 
 const texts = all.wholeClass
 const columns = [
@@ -116,7 +117,7 @@ export function ClassView({
             {loaded.map(({ report, id }) => (
               <tr key={id}>
                 <th scope="row">
-                  <a href={`/report/${id}`}>{report.cluster}</a>
+                  <a href={pathTo(`/report/${id}`)}>{report.cluster}</a>
                 </th>
                 {row(rowOf([report]))}
               </tr>

@@ -16,6 +16,7 @@ import { SeatTable } from './seats.tsx'
 import { LatencyStrip } from './strip.tsx'
 import { clockText } from '../../../shared/i18n/format.ts'
 import { texts as common } from '../../texts/common.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 /** So many breaches are told; a round with more has few stories to tell, and the table has all. */
 const breachesMost = 60
@@ -33,7 +34,7 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
         facts={texts.facts(nodes.length, String(Math.round(endMs / 6_000) / 10), level, seed)}
       >
         {id !== null && (
-          <a class="no-print" href={`/replay/${id}`} target="_blank" rel="noreferrer">
+          <a class="no-print" href={pathTo(`/replay/${id}`)} target="_blank" rel="noreferrer">
             {texts.watch}
           </a>
         )}
@@ -201,7 +202,7 @@ export function Breaches({
             {id !== null && (
               <a
                 class="no-print"
-                href={`/replay/${id}#breach=${one.fact}`}
+                href={pathTo(`/replay/${id}#breach=${one.fact}`)}
                 target="_blank"
                 rel="noreferrer"
                 aria-label={texts.watchBreach(one.claim, clockText(one.atMs))}

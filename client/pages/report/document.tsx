@@ -13,6 +13,7 @@ import { useClass } from './class-load.ts'
 import { ClassView } from './class.tsx'
 import type { Loaded } from './load-report.ts'
 import { SeatView } from './seat.tsx'
+import { pathTo } from '../../link/page/paths.ts'
 
 /** What is shown: the cluster, the class, or one of its nodes. */
 export type View = 'cluster' | 'class' | { node: NodeId }
@@ -92,7 +93,7 @@ export function Document({ loaded }: { loaded: Loaded }) {
         {clusters.length > 1 && (
           <nav aria-label={texts.clusters}>
             {clusters.map(one => (
-              <a key={one.id} href={`/report/${one.id}`} aria-current={one.id === id ? 'page' : undefined}>
+              <a key={one.id} href={pathTo(`/report/${one.id}`)} aria-current={one.id === id ? 'page' : undefined}>
                 {one.name}
               </a>
             ))}
@@ -108,7 +109,7 @@ export function Document({ loaded }: { loaded: Loaded }) {
             ...seats.map(({ seat: { node } }) => ({ value: node, label: node })),
           ]}
         />
-        {about?.classCode !== undefined && <a href={`/privacy#${about.classCode}`}>{texts.keeping}</a>}
+        {about?.classCode !== undefined && <a href={pathTo(`/privacy#${about.classCode}`)}>{texts.keeping}</a>}
       </div>
       <main class="report-paper" ref={paper} tabIndex={-1}>
         {view === 'class' ? (

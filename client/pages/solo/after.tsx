@@ -19,6 +19,7 @@ import { Hunt } from './hunt.tsx'
 import { MissionFigures } from '../play/round/policy.tsx'
 import { Notice } from '../../components/slips.tsx'
 import { useSteps } from '../../components/hooks/use-steps.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 /** A server that is there answers sooner, in ms. */
 const answerWithinMs = 4_000
@@ -51,7 +52,7 @@ export function After({ solo, onAgain, ways }: AfterProps) {
     // is waited for, or the browser takes it for one that nobody asked for.
     const tab = window.open('about:blank')
     // The page for it comes from the server.
-    const there = await fetch('/replay', {
+    const there = await fetch(pathTo('/replay'), {
       method: 'HEAD',
       cache: 'no-store',
       signal: AbortSignal.timeout(answerWithinMs),
@@ -63,7 +64,7 @@ export function After({ solo, onAgain, ways }: AfterProps) {
       tab?.close()
       return setSaid(texts.noNetwork)
     }
-    const address = `/replay${HANDED_OVER}${hash}`
+    const address = pathTo(`/replay${HANDED_OVER}${hash}`)
     if (tab === null) location.assign(address)
     else tab.location.replace(address)
   }
@@ -73,7 +74,7 @@ export function After({ solo, onAgain, ways }: AfterProps) {
   return (
     <div class="play solo-over">
       <header class="topbar">
-        <a class="solo-home" href="/">
+        <a class="solo-home" href={pathTo('/')}>
           <Wordmark sizePx={28} />
         </a>
         <div class="topbar-left">

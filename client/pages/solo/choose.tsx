@@ -9,6 +9,7 @@ import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/solo.ts'
 import { texts as playTexts } from '../../texts/play.ts'
+import { pathTo } from '../../link/page/paths.ts'
 
 /** What is played, at which level, and what is hidden in it. */
 export function Choose({
@@ -51,14 +52,14 @@ export function Choose({
   return (
     <div class="solo">
       <header class="topbar">
-        <a class="solo-home" href="/">
+        <a class="solo-home" href={pathTo('/')}>
           <Wordmark sizePx={28} />
         </a>
         <div class="topbar-left">
           <h1>{texts.title}</h1>
         </div>
         <div class="topbar-right">
-          <a class="link" href="/">
+          <a class="link" href={pathTo('/')}>
             {texts.toJoin}
           </a>
         </div>

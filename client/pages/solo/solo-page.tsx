@@ -10,6 +10,7 @@ import { Choose } from './choose.tsx'
 import { forgetRound, resumeRound } from '../../solo/kept-round.ts'
 import { Playing } from './playing.tsx'
 import { Notice } from '../../components/slips.tsx'
+import { showAddress } from '../../link/page/history-entry.ts'
 
 type Shown = { what: 'choose'; isUndealt?: true } | { what: 'practice' } | { what: 'solo'; solo: Solo }
 
@@ -27,12 +28,12 @@ export function SoloPage() {
     const next = dealt(asked)
     setChoice(next ?? asked)
     if (next === null) return setShown({ what: 'choose', isUndealt: true })
-    history.replaceState(null, '', location.pathname + searchOf(next))
+    showAddress(location.pathname + searchOf(next))
     setShown({ what: 'solo', solo: startSolo(next) })
   }
   const playAnother = (same: SoloChoice): void => play({ ...same, before: undefined, seed: freshSeed() })
   const choose = (): void => {
-    if (location.hash !== '') history.replaceState(null, '', location.pathname + location.search)
+    if (location.hash !== '') showAddress(location.pathname + location.search)
     forgetRound()
     setShown({ what: 'choose' })
   }

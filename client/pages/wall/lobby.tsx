@@ -1,6 +1,5 @@
 import { NodeGlyph, QrCode, Wordmark, spaced } from '../../components/index.ts'
-import { useEffect } from 'preact/hooks'
-import { bare, findOrigins, joinUrl, origins } from '../../link/api/origins.ts'
+import { bare, joinUrl, ownAddress } from '../../link/api/origins.ts'
 import type { WallCluster, WallView } from '../../../shared/wire/messages.ts'
 import { texts } from '../../texts/wall.ts'
 import { ringOf } from './places.ts'
@@ -9,10 +8,7 @@ import { Sea } from './sea.tsx'
 
 /** Before the first round: the code as large as it goes, and who has come, as letters without names. */
 export function WallLobby({ view }: { view: WallView }) {
-  useEffect(() => {
-    void findOrigins()
-  }, [])
-  const [open, host, type] = texts.open(bare(origins.value[0] ?? location.origin)),
+  const [open, host, type] = texts.open(bare(ownAddress())),
     seats = view.clusters.reduce((sum, { seats: all }) => sum + all.length, 0)
   const [here, ofAll] = texts.here(view.here, seats)
   return (

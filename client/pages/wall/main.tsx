@@ -5,11 +5,13 @@ import { takeWallKey, wallLink } from '../../link/room/wall-link.ts'
 import { texts } from '../../texts/wall.ts'
 import { Wall, WallNotice } from './wall.tsx'
 import { mount } from '../../components/mount.ts'
+import { followOrigins } from '../../link/api/origins.ts'
 
 // The wall is light whatever the presenter's own pages are: a projector in a bright room.
 document.documentElement.dataset['theme'] = 'light'
 document.title = texts.pageTitle
 const key = takeWallKey()
+followOrigins()
 mount(key === null ? <WallNotice title={texts.noKey} note={texts.noKeyNote} /> : <Wall link={wallLink(key)} />)
 
 let hiding: ReturnType<typeof setTimeout> | undefined

@@ -81,14 +81,21 @@ export const texts = {
     refused: 'The class did not let you in.',
     noAnswer: 'The server does not answer.',
     noAnswerTry: 'The server does not answer. Check your network, then try again.',
-    notOpened: 'The server could not open a class. Try again.',
     tooMuch: 'Too much is waiting for your network. Nothing was sent.',
     left: 'You left the class.',
+  },
+  proxy: {
+    changesHost: (own: string, seen: string): string =>
+      `A proxy changes the address ${own} to ${seen}, so the server refuses this page. Ask whoever runs the server to pass the Host header on as it came.`,
+    noServer: (status: number): string =>
+      `A proxy answers (${status}), but the server behind it does not. If this lasts, tell whoever runs the server.`,
+    inItsPlace: (status: number): string =>
+      `A proxy or a filter answers in place of the server (${status}). Log in to the network, or ask whoever runs it.`,
   },
   /** Pages arrive, and the game does not. */
   blocked: {
     title: 'This network blocks the game.',
-    why: 'Pages arrive from the server, but the WebSocket connection that the game needs does not open. If this laptop uses a VPN, switch it off first.',
+    why: 'Pages arrive from the server, but the WebSocket connection that the game needs does not open. A proxy or a filter stops it. If this laptop uses a VPN, switch it off first.',
     ask: {
       student: 'If that does not help, show this to your instructor, or to whoever runs the network:',
       instructor: 'If that does not help, hand this on to whoever runs the network:',

@@ -11,6 +11,8 @@ export const texts = {
   codeLabel: 'Code on the wall',
   lookAlike: (letters: string) =>
     `No code has ${[...letters].join(' or ')}. Codes leave out 0, O, 1, I and L, which look alike.`,
+  otherScript: (letters: string) =>
+    `Your keyboard writes another script (${letters}). Switch it to the letters A to Z.`,
   codeHint: 'Six letters and figures. Your instructor shows them.',
   looking: 'Looking for this class.',
   soon: 'You go in as soon as it is found.',

@@ -85,13 +85,20 @@ export const texts: Words<typeof english> = {
     refused: 'La clase no te dejó entrar.',
     noAnswer: 'El servidor no responde.',
     noAnswerTry: 'El servidor no responde. Mira tu red, e inténtalo otra vez.',
-    notOpened: 'El servidor no pudo abrir una clase. Inténtalo otra vez.',
     tooMuch: 'Demasiado espera a tu red. No se envió nada.',
     left: 'Saliste de la clase.',
   },
+  proxy: {
+    changesHost: (own, seen) =>
+      `Un proxy cambia la dirección ${own} por ${seen}, y el servidor rechaza esta página. Pide a quien lleva el servidor que deje pasar la cabecera Host tal como llega.`,
+    noServer: status =>
+      `Un proxy responde (${status}), pero el servidor que hay detrás no. Si sigue así, avisa a quien lleva el servidor.`,
+    inItsPlace: status =>
+      `Un proxy o un filtro responde en lugar del servidor (${status}). Inicia sesión en la red, o pregunta a quien la lleva.`,
+  },
   blocked: {
     title: 'Esta red bloquea el juego.',
-    why: 'Las páginas llegan del servidor, pero la conexión WebSocket que el juego necesita no se abre. Si este portátil usa una VPN, apágala primero.',
+    why: 'Las páginas llegan del servidor, pero la conexión WebSocket que el juego necesita no se abre. La detiene un proxy o un filtro. Si este portátil usa una VPN, apágala primero.',
     ask: {
       student: 'Si eso no ayuda, enseña esto a quien dirige la clase o a quien lleva la red:',
       instructor: 'Si eso no ayuda, pasa esto a quien lleva la red:',

@@ -11,6 +11,7 @@ export const texts: Words<typeof english> = {
   codeLabel: 'Código del muro',
   lookAlike: letters =>
     `Ningún código tiene ${[...letters].join(' ni ')}. Los códigos no usan 0, O, 1, I ni L, que se parecen.`,
+  otherScript: letters => `Tu teclado escribe con otro alfabeto (${letters}). Cámbialo a las letras de la A a la Z.`,
   codeHint: 'Seis letras y cifras. Las enseña quien dirige la clase.',
   looking: 'Buscando esta clase.',
   soon: 'Entras en cuanto aparezca.',

@@ -2,8 +2,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { cleanCode } from '../../../client/components/class/code-boxes.tsx'
-import { glance, isCode, openClass } from '../../../client/link/api/classes.ts'
+import { glance, openClass } from '../../../client/link/api/classes.ts'
 import {
   addressOfSeat,
   codeInAddress,
@@ -17,9 +16,10 @@ import {
 } from '../../../client/link/storage/seats.ts'
 import { ensureBuilt } from '../../../server/tools/build.mjs'
 import { top } from '../../tools/top.ts'
+import { isCode } from '../../../shared/classroom/class-code.ts'
 
 describe('the code in the address', () => {
-  const at = (search: string, hash = '', pathname = '/'): string => codeInAddress({ search, hash, pathname }, cleanCode)
+  const at = (search: string, hash = '', pathname = '/'): string => codeInAddress({ search, hash, pathname })
   test.each([
     ['?code=ABC234', '', '/', 'ABC234'],
     ['?code=abc234', '', '/', 'ABC234'],

@@ -4,7 +4,7 @@ import patches from 'fast-json-patch'
 import type { Operation } from 'fast-json-patch'
 import { describe, expect, test } from 'vitest'
 import { reachableHosts } from '../../../server/infra/reachable-hosts.ts'
-import { fits, hashOf, idOf, newCode, newSeatToken, readCode } from '../../../server/infra/secrets.ts'
+import { fits, hashOf, idOf, newCode, newSeatToken } from '../../../server/infra/secrets.ts'
 import { networkOf } from '../../../server/infra/networks.ts'
 import { TokenBucket, WindowCounter } from '../../../server/infra/rate-limits.ts'
 import { isPageFrame } from '../../../server/socket/upgrade-guard.ts'
@@ -18,6 +18,7 @@ import { memoryStore } from '../../../server/store/memory.ts'
 import { StoreError } from '../../../server/store/types.ts'
 import type { NewRecord, Store } from '../../../server/store/types.ts'
 import type { Self } from '../../../shared/sim/model/types.ts'
+import { readCode } from '../../../shared/classroom/class-code.ts'
 
 describe('the pace of a round', () => {
   test('[PACE-1] whatever is done to it, simulated time never goes back and never jumps', () => {
@@ -243,7 +244,12 @@ describe('addresses', () => {
       wlan0: at('192.168.1.7'),
       six: at('fe80::1', 'IPv6'),
     }
-    expect(reachableHosts('0.0.0.0', interfaces)).toEqual(['192.168.1.7', '10.1.2.3', '172.17.0.1', '169.254.3.4'])
+    return expect(reachableHosts('0.0.0.0', interfaces, () => Promise.resolve(null))).resolves.toEqual([
+      '192.168.1.7',
+      '10.1.2.3',
+      '172.17.0.1',
+      '169.254.3.4',
+    ])
   })
 })
 

@@ -16,6 +16,7 @@ import { Setup } from '../setup/setup.tsx'
 import { texts as hostTexts } from '../../../texts/host.ts'
 import { clockText, secondsText } from '../../../../shared/i18n/format.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
+import { pathTo } from '../../../link/page/paths.ts'
 
 const words = hostTexts.debrief,
   askTexts = directTexts.ask
@@ -63,7 +64,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
                   <p class="quiet">
                     {item.prevention}{' '}
                     {id !== null && (
-                      <a href={`/replay/${id}#breach=${item.n}`} target="_blank" rel="noreferrer">
+                      <a href={pathTo(`/replay/${id}#breach=${item.n}`)} target="_blank" rel="noreferrer">
                         {words.watchIt}
                       </a>
                     )}
@@ -170,7 +171,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
     <p class="debrief-show">
       <a
         class="button"
-        href={`/replay/${id}#${found.why === 'breach' ? `breach=${found.n}` : `t=${found.atMs}`}`}
+        href={pathTo(`/replay/${id}#${found.why === 'breach' ? `breach=${found.n}` : `t=${found.atMs}`}`)}
         target="_blank"
         rel="noreferrer"
       >
@@ -235,14 +236,24 @@ function Figures({ session, replayOf, pars }: Kept) {
                 {id === null ? (
                   <span class="quiet">{words.kept}</span>
                 ) : (
-                  <a href={`/replay/${id}`} target="_blank" rel="noreferrer" aria-label={words.watchOf(cluster.name)}>
+                  <a
+                    href={pathTo(`/replay/${id}`)}
+                    target="_blank"
+                    rel="noreferrer"
+                    aria-label={words.watchOf(cluster.name)}
+                  >
                     {words.watch}
                   </a>
                 )}
               </td>
               <td>
                 {id !== null && (
-                  <a href={`/report/${id}`} target="_blank" rel="noreferrer" aria-label={words.reportOf(cluster.name)}>
+                  <a
+                    href={pathTo(`/report/${id}`)}
+                    target="_blank"
+                    rel="noreferrer"
+                    aria-label={words.reportOf(cluster.name)}
+                  >
                     {words.report}
                   </a>
                 )}

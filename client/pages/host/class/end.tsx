@@ -6,6 +6,7 @@ import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as privacy } from '../../../texts/privacy.ts'
 import type { Session } from '../state/session.ts'
+import { pathTo } from '../../../link/page/paths.ts'
 
 /** The class that was deleted last, by its name: the page goes back to where one is opened, and says so there. */
 export const deleted = signal<string | null>(null)
@@ -30,7 +31,7 @@ export function KeepOrDelete({ session, onBack }: { session: Session; onBack?: (
     <>
       <ClassKeeping code={code} secret={secret} onDeleted={leave} {...(onBack === undefined ? {} : { onBack })} />
       <p>
-        <a href="/privacy" target="_blank" rel="noreferrer">
+        <a href={pathTo('/privacy')} target="_blank" rel="noreferrer">
           {privacy.keeping.more}
         </a>
       </p>

@@ -1,9 +1,9 @@
-import { useEffect } from 'preact/hooks'
 import { Icon, QrCode, spaced } from '../../../components/index.ts'
-import { bare, findOrigins, isLocal, joinUrl, origins } from '../../../link/api/origins.ts'
+import { bare, isLocal, joinUrl, origins, ownAddress } from '../../../link/api/origins.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
 import type { Session } from '../state/session.ts'
+import { pathTo } from '../../../link/page/paths.ts'
 
 /** Other addresses shown, in case the first does not open. */
 const othersMost = 2
@@ -12,10 +12,7 @@ const othersMost = 2
 export function JoinPanel({ session }: { session: Session }) {
   const { code } = session,
     wallKey = session.links.value?.wall
-  useEffect(() => {
-    void findOrigins()
-  }, [])
-  const [first = location.origin, ...others] = origins.value,
+  const [first = ownAddress(), ...others] = origins.value,
     [open, host, type] = texts.join.open(bare(first)),
     preflight = `${bare(first)}/preflight`
   return (
@@ -28,7 +25,7 @@ export function JoinPanel({ session }: { session: Session }) {
       </p>
       <QrCode text={joinUrl(code)} sizePx={216} label={texts.join.camera} />
       {wallKey !== undefined && (
-        <a class="button button-plain" href={`/wall#${code}.${wallKey}`} target="_blank" rel="noreferrer">
+        <a class="button button-plain" href={pathTo(`/wall#${code}.${wallKey}`)} target="_blank" rel="noreferrer">
           <Icon name="expand" />
           <span>{directTexts.share.openWall}</span>
         </a>
@@ -40,7 +37,7 @@ export function JoinPanel({ session }: { session: Session }) {
       )}
       <p class="join-local">
         {texts.join.trouble}{' '}
-        <a class="link" href="/preflight" target="_blank" rel="noopener">
+        <a class="link" href={pathTo('/preflight')} target="_blank" rel="noopener">
           {preflight}
         </a>
       </p>

@@ -8,6 +8,7 @@ import { texts } from '../../../texts/host.ts'
 import { texts as privacy } from '../../../texts/privacy.ts'
 import { deleted } from './end.tsx'
 import { loaded } from '../faults/plans.ts'
+import { pathTo } from '../../../link/page/paths.ts'
 
 /** Longest name of a class. */
 const titleLengthMax = 60
@@ -61,7 +62,7 @@ export function OpenClass() {
           {deleted.value !== null && <Notice kind="info">{privacy.classes.gone(deleted.value)}</Notice>}
           <HeldList />
           <p>
-            <a href="/privacy">{privacy.keeping.more}</a>
+            <a href={pathTo('/privacy')}>{privacy.keeping.more}</a>
           </p>
         </main>
       </FogPanel>
@@ -126,7 +127,7 @@ export function NoSecret({ code }: { code: string }) {
           </form>
           {wrong && <Notice kind="error">{texts.noSecret.wrong}</Notice>}
           <p>
-            <a href="/host">{texts.noSecret.another}</a>
+            <a href={pathTo('/host')}>{texts.noSecret.another}</a>
           </p>
         </main>
       </FogPanel>

@@ -1,9 +1,10 @@
 import { useState } from 'preact/hooks'
 import { Button, CopyLink, QrCode, Segmented, Sheet } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { joinUrl, origins } from '../../../link/api/origins.ts'
+import { joinUrl, ownAddress } from '../../../link/api/origins.ts'
 import { texts } from '../../../texts/direct.ts'
 import type { Session } from '../state/session.ts'
+import { pathTo } from '../../../link/page/paths.ts'
 
 const words = texts.share
 
@@ -12,7 +13,7 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
   const [own, setOwn] = useState(false)
   const { code } = session,
     keys = session.links.value,
-    origin = origins.value[0] ?? location.origin
+    origin = ownAddress()
   return (
     <Sheet
       title={words.title}
@@ -30,7 +31,7 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
       ) : (
         <>
           <CopyLink label={words.wall} url={`${origin}/wall#${code}.${keys.wall}`}>
-            <a class="button button-plain" href={`/wall#${code}.${keys.wall}`} target="_blank" rel="noreferrer">
+            <a class="button button-plain" href={pathTo(`/wall#${code}.${keys.wall}`)} target="_blank" rel="noreferrer">
               <span>{words.openWall}</span>
             </a>
           </CopyLink>

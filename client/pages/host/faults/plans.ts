@@ -10,6 +10,7 @@ import { texts } from '../../../texts/host.ts'
 import { planErrorWords } from '../../../localized/plan-errors.ts'
 import { planInFragment } from '../../../link/storage/plan-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
+import { showAddress } from '../../../link/page/history-entry.ts'
 
 /**
  * Chaos plans in the instructor's hands. Which one the next rounds run is the server's to know; this is what the page
@@ -46,7 +47,7 @@ export const loaded = signal<Loaded | null>(null)
 export async function takePlan(): Promise<void> {
   const found = await planInFragment(location.hash)
   if (found === null) return
-  history.replaceState(null, '', `${location.pathname}${location.search}`)
+  showAddress(`${location.pathname}${location.search}`)
   loaded.value = found.ok
     ? { plan: found.plan, error: null }
     : { plan: null, error: found.error === null ? texts.plans.brokenLink : planErrorWords(found.error) }

@@ -17,7 +17,7 @@ import { download, loaded, readFile } from './plans.ts'
 import { followFacts, followTime } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { texts as common } from '../../../texts/common.ts'
-import { origins } from '../../../link/api/origins.ts'
+import { ownAddress } from '../../../link/api/origins.ts'
 import { planFragment } from '../../../link/storage/plan-link.ts'
 import { PlanBar } from './plan-bar.tsx'
 import { canUndo, chosenStep, comingIn, moveStep, removeStep } from './plan-draft.ts'
@@ -86,7 +86,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
       loaded.value = { plan: null, error: plan.steps.length === 0 ? texts.plans.nothing : texts.plans.tooLong }
       return
     }
-    setLink(`${origins.value[0] ?? location.origin}/host${fragment}`)
+    setLink(`${ownAddress()}/host${fragment}`)
   }
   const low = innerHeight <= lowPx,
     everyMs = tickEveryMs(lobby.durationMs),

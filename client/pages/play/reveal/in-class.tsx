@@ -18,6 +18,7 @@ import { inSlices } from '../../../model/what-if/in-slices.ts'
 import { nodeIds } from '../../../../shared/sim/create.ts'
 import { playableIn } from '../../../../shared/recording/replay.ts'
 import { revealSteps } from '../../../../shared/reveal/reveal.ts'
+import { pathTo } from '../../../link/page/paths.ts'
 
 /** What a class's page loads while its round runs, so that the fog lifts at once. */
 
@@ -67,7 +68,7 @@ export function ClassReveal({
       par={par}
       figures={figures}
       onAgain={again}
-      onReplay={hash => window.open(`/replay/${id}${hash}`, '_blank', 'noopener')}
+      onReplay={hash => window.open(pathTo(`/replay/${id}${hash}`), '_blank', 'noopener')}
     />
   )
 }

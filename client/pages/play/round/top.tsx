@@ -64,13 +64,17 @@ export function Top({ game, children }: { game: Game; children?: ComponentChildr
 /** Says that the real network is gone, whatever the screen shows. */
 export function LostBanner({ game }: { game: Game }) {
   if (game.link.state.value !== 'lost') return null
-  const { blocked, busy, lobby } = game.link
+  const { blocked, busy, lobby, proxyFault } = game.link
   // Outside a round no bot plays for anybody.
   const node = lobby.value?.phase === 'round' ? (game.place.value?.node ?? null) : null
   return (
     <div class="play-banner">
       <Notice kind="error">
-        {blocked.value ? common.blocked.short(location.host) : busy.value ? texts.busy : texts.gone(node)}
+        {blocked.value
+          ? common.blocked.short(location.host)
+          : busy.value
+            ? texts.busy
+            : (proxyFault.value ?? texts.gone(node))}
       </Notice>
     </div>
   )

@@ -3,7 +3,7 @@ import type { RecordingAbout } from '../../../../shared/wire/about.ts'
 import type { RecordingShare } from '../../../../shared/wire/share.ts'
 import { Button, CopyLink, Segmented, Sheet } from '../../../components/index.ts'
 import { gzipped } from '../../../link/storage/gzip.ts'
-import { findOrigins, origins } from '../../../link/api/origins.ts'
+import { followOrigins, ownAddress } from '../../../link/api/origins.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { listShares, makeShare, revokeShare } from '../../../link/api/shares.ts'
 import { language } from '../../../texts/language.ts'
@@ -63,7 +63,7 @@ function Links({ id }: { id: string }) {
     [refused, setRefused] = useState(''),
     status = useRef<HTMLParagraphElement>(null)
   useEffect(() => {
-    void findOrigins()
+    followOrigins()
     void listShares(id).then(listed => {
       if (listed.ok) setLinks(listed.value)
       else setRefused(listed.reason)
@@ -126,7 +126,7 @@ function Links({ id }: { id: string }) {
       <ul class="share-links">
         {links.map(link => (
           <li key={link.id}>
-            <CopyLink label={wordsOf(link)} url={`${origins.value[0] ?? location.origin}/replay/${link.id}`}>
+            <CopyLink label={wordsOf(link)} url={`${ownAddress()}/replay/${link.id}`}>
               <Button
                 kind="quiet"
                 label={texts.revokeThis(wordsOf(link))}

@@ -5,6 +5,7 @@ import { texts } from '../../../texts/replay.ts'
 import { Glossed } from '../../play/round/glossed.tsx'
 import type { SheetName } from './sheets.tsx'
 import type { Page } from './use-page.ts'
+import { pathTo } from '../../../link/page/paths.ts'
 
 const glossary = { [texts.digest.word]: texts.digest.means }
 
@@ -54,7 +55,7 @@ export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
             options={[{ value: '', label: texts.all }, ...header.nodes.map(node => ({ value: node, label: node }))]}
           />
           {id !== null && (
-            <a class="button replay-tool" href={`/report/${id}`} target="_blank" rel="noopener">
+            <a class="button replay-tool" href={pathTo(`/report/${id}`)} target="_blank" rel="noopener">
               {texts.tools.report}
             </a>
           )}

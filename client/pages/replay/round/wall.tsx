@@ -4,6 +4,7 @@ import type { FactNo } from '../../../../shared/sim/model/types.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { clockText } from '../../../../shared/i18n/format.ts'
+import { showAddress } from '../../../link/page/history-entry.ts'
 
 const texts = all.wall
 /** In the page's address it asks for the projector's view. */
@@ -56,7 +57,7 @@ export function useWall(): [boolean, () => void] {
     const address = new URL(location.href)
     if (wall) address.searchParams.set(ASKED, '')
     else address.searchParams.delete(ASKED)
-    history.replaceState(null, '', address)
+    showAddress(address)
   }, [wall])
   return [wall, () => setWall(now => !now)]
 }

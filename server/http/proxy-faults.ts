@@ -1,0 +1,34 @@
+import type { Request, RequestHandler } from 'express'
+import { journal } from '../infra/journal.ts'
+import type { Trust } from '../infra/proxies.ts'
+import { isOurs } from './same-origin.ts'
+
+/**
+ * Tells the journal what a proxy before this server seems to do wrong, and what to change. Each fault is told once:
+ * anybody can send these headers. Lets every request pass.
+ */
+export function proxyFaults(trust: Trust | undefined): RequestHandler {
+  const untold = new Map<string, (request: Request) => boolean>([
+    [
+      'A proxy seems to change the Host header, so that our own pages are refused. Pass Host on as it came.',
+      ({ headers }) =>
+        !isOurs(headers) && (headers['sec-fetch-site'] === 'same-origin' || 'x-forwarded-for' in headers),
+    ],
+    [
+      'A proxy seems to turn WebSocket connections into plain requests. Pass the headers Upgrade and Connection on.',
+      ({ headers }) => 'sec-websocket-key' in headers,
+    ],
+    [
+      'A proxy seems to stand before this server. If it is yours, name it in TRUSTED_PROXIES, or all students share its limits.',
+      ({ headers, socket }) => 'x-forwarded-for' in headers && trust?.(socket.remoteAddress ?? '', 0) !== true,
+    ],
+  ])
+  return (request, _response, next) => {
+    for (const [sentence, shows] of untold) {
+      if (!shows(request)) continue
+      untold.delete(sentence)
+      journal.warn({}, sentence)
+    }
+    next()
+  }
+}
