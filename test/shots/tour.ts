@@ -99,6 +99,8 @@ async function lesson(walk: Walk): Promise<void> {
   await wall.getByText('of 5 here').waitFor()
   await look('wall-lobby', wall)
   await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
+  // A look may take longer than a student may let things wait: a bot would answer what the next stop needs.
+  await done(host.command({ kind: 'stand-in', afterS: 0 }))
   await done(host.command({ kind: 'brief' }))
   await student.getByText('Your mission').waitFor()
   await look('briefing', student, true)
