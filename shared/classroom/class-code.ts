@@ -1,6 +1,8 @@
 import { CODE_ALPHABET, CODE_LENGTH } from './limits.ts'
 
-/** A class code as people write it: in any case and width, with the figures of their own script, with blanks between. */
+/**
+ * A class code as people write it: in any case and width, with the figures of their own script, with blanks between.
+ */
 
 const FIGURE = /\p{Nd}/u
 /** What people and their programs put between the letters: blanks, dashes of any kind, and marks that nobody sees. */

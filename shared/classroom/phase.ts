@@ -1,2 +1,3 @@
 /** Where a class stands in its lesson. */
-export type Phase = 'lobby' | 'briefing' | 'round' | 'debrief' | 'closed'
+export const PHASES = ['lobby', 'briefing', 'round', 'debrief', 'closed'] as const
+export type Phase = (typeof PHASES)[number]

@@ -2,7 +2,9 @@ import { signal } from '@preact/signals'
 import { basePath } from '../page/paths.ts'
 import { askServer } from './http.ts'
 
-/** Where students reach this server in its networks, the likeliest first. None while the page's own address has to do. */
+/**
+ * Where students reach this server in its networks, the likeliest first. None while the page's own address has to do.
+ */
 export const origins = signal<readonly string[]>([])
 
 /** The address of the start page, to be handed to others; without a slash at its end. */

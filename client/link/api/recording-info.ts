@@ -1,6 +1,7 @@
 import type { RecordingAbout } from '../../../shared/wire/about.ts'
 import { keysHeld } from '../storage/keys-held.ts'
 import { pathTo } from '../page/paths.ts'
+import { heldClass, holdClass } from '../storage/held-classes.ts'
 
 /** At the end of a link to a report: it opens at the reader's own seat. */
 export const OWN_SEAT = '#own'
@@ -19,10 +20,17 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
       signal: AbortSignal.timeout(answerMsMax),
     })
   try {
-    const first = await ask(keysHeld()),
-      answer = first.status === WAIT ? await ask({}) : first
-    // Our own server's answer, of the type that it is written with.
-    return answer.ok ? ((await answer.json()) as RecordingAbout) : null
+    for (let batch = 0; ; batch++) {
+      const shown = await ask(keysHeld(batch)),
+        answer = shown.status === WAIT ? await ask({}) : shown
+      if (!answer.ok) return null
+      // Our own server's answer, of the type that it is written with.
+      const about = (await answer.json()) as RecordingAbout,
+        held = heldClass(about.classCode ?? '')
+      // An old class comes to the front, where all other questions about it find its key.
+      if (batch > 0 && held !== undefined) holdClass(held)
+      if (about.viewer !== 'anyone' || keysHeld(batch + 1).authorization === undefined) return about
+    }
   } catch {
     return null
   }

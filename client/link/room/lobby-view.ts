@@ -2,6 +2,7 @@ import { LEVELS } from '../../../shared/sim/model/types.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import type { Lobby } from '../../../shared/wire/lobby.ts'
 import type { Phase } from '../../../shared/classroom/phase.ts'
+import { PHASES } from '../../../shared/classroom/phase.ts'
 
 export interface LobbyCluster {
   name: string
@@ -32,8 +33,6 @@ export interface LobbyView {
   readAtMs: number
 }
 
-const phases: readonly Phase[] = ['lobby', 'briefing', 'round', 'debrief', 'closed']
-
 /**
  * Makes a plain view of the room's state. `before` keeps the time of reading while the timer's own fields stay as they
  * were.
@@ -55,7 +54,7 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     minutes: state.minutes,
     sameLuck: state.sameLuck,
     chosen: JSON.parse(state.chosen || '{}') as LobbyView['chosen'],
-    phase: phases.find(each => each === state.phase) ?? 'lobby',
+    phase: PHASES.find(each => each === state.phase) ?? 'lobby',
     level: LEVELS.find(each => each === state.level) ?? 'L2',
     paused: state.paused,
     whyPaused: state.whyPaused,

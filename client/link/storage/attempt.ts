@@ -6,3 +6,11 @@ export const attempt = <T>(act: () => T, otherwise: T): T => {
     return otherwise
   }
 }
+
+/** Whether storage is blocked, or too full for one more key. */
+export const keepsNothing = (): boolean =>
+  attempt(() => {
+    localStorage.setItem('netsplit-trial', ' '.repeat(200))
+    localStorage.removeItem('netsplit-trial')
+    return false
+  }, true)

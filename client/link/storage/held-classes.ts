@@ -1,7 +1,7 @@
+import { attempt } from './attempt.ts'
+
 /** The classes that this browser can run, with their keys. */
 
-/** Classes whose secret this browser keeps; the oldest is forgotten beyond this. */
-export const CLASSES_KEPT_MAX = 8
 const storageKey = 'netsplit-host-classes'
 
 export interface HeldClass {
@@ -17,30 +17,21 @@ const isHeld = (value: unknown): value is HeldClass =>
 
 /** What this browser can run, newest first. A browser without storage holds nothing. */
 export function heldClasses(): HeldClass[] {
-  try {
-    const found: unknown = JSON.parse(localStorage.getItem(storageKey) ?? '[]')
-    return Array.isArray(found) ? found.filter(isHeld) : []
-  } catch {
-    return []
-  }
+  const found: unknown = attempt(() => JSON.parse(localStorage.getItem(storageKey) ?? '[]'), null)
+  return Array.isArray(found) ? found.filter(isHeld) : []
 }
 
-/** Keeps a class. Without storage the page still works until it is closed. */
-export function holdClass(one: HeldClass): void {
-  try {
-    localStorage.setItem(
-      storageKey,
-      JSON.stringify([one, ...heldClasses().filter(each => each.code !== one.code)].slice(0, CLASSES_KEPT_MAX)),
-    )
-  } catch {
-    /* nothing to keep it in */
-  }
-}
+export const heldClass = (code: string): HeldClass | undefined => heldClasses().find(one => one.code === code)
 
-export function dropClass(code: string): void {
-  try {
-    localStorage.setItem(storageKey, JSON.stringify(heldClasses().filter(each => each.code !== code)))
-  } catch {
-    /* nothing was kept */
-  }
-}
+const keep = (classes: readonly HeldClass[]): boolean =>
+  attempt(() => {
+    localStorage.setItem(storageKey, JSON.stringify(classes))
+    return true
+  }, false)
+
+const allBut = (code: string): HeldClass[] => heldClasses().filter(one => one.code !== code)
+
+/** Keeps a class, as the newest; says whether the browser did. No class gives way: nobody can make a key again. */
+export const holdClass = (one: HeldClass): boolean => keep([one, ...allBut(one.code)])
+
+export const dropClass = (code: string): boolean => keep(allBut(code))

@@ -16,7 +16,7 @@ import type { Hands } from './desk.ts'
 import { makeStudent } from './student.ts'
 import type { Student } from './known.ts'
 import { texts } from '../../texts/play.ts'
-import { showAddress } from '../../link/page/history-entry.ts'
+import { keepInEntry, showAddress } from '../../link/page/history-entry.ts'
 
 export interface OwnPlace {
   cluster: string
@@ -183,6 +183,7 @@ export function startGame(code: string, kept: KeptSeat): Game {
     onWelcome: token => {
       seat = { ...seat, token }
       keepSeat(code, seat)
+      keepInEntry({ seat: token })
       // The page's own address leads back to the seat: from another laptop, or in a browser that keeps nothing.
       showAddress(addressOfSeat(code, seat))
     },

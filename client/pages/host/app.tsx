@@ -3,8 +3,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Blocked, Button, LinkBadge, Notice, TopBar } from '../../components/index.ts'
 import { askKeeping } from '../../link/api/retention.ts'
-import { dropClass, heldClasses, holdClass } from '../../link/storage/held-classes.ts'
-import { readHash } from '../../link/room/host-link.ts'
+import { dropClass, heldClass } from '../../link/storage/held-classes.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/host.ts'
@@ -25,27 +24,10 @@ import { openSession } from './state/session.ts'
 import type { Session } from './state/session.ts'
 import { theme } from './state/theme.ts'
 import { takePlan } from './faults/plans.ts'
-import { showAddress } from '../../link/page/history-entry.ts'
+import { takeAddress } from './state/class-key.ts'
 
-/** Which class the page runs, from its address; the key never stays there. */
+/** Which class the page runs, from its address. */
 const address = signal(takeAddress())
-
-function takeAddress(): { code: string; secret: string | null } | null {
-  const asked = readHash(location.hash)
-  if (asked === null) return null
-  if (asked.secret !== null) {
-    holdClass({
-      code: asked.code,
-      secret: asked.secret,
-      title: heldClasses().find(one => one.code === asked.code)?.title ?? asked.code,
-    })
-    showAddress(`${location.pathname}${location.search}#${asked.code}`)
-  }
-  return {
-    code: asked.code,
-    secret: asked.secret ?? heldClasses().find(one => one.code === asked.code)?.secret ?? null,
-  }
-}
 
 /** What was clicked with the mouse does not keep the keyboard: the space bar pauses. */
 function releaseFocus(event: MouseEvent): void {
@@ -143,10 +125,18 @@ function Sheets({ session, lobby }: { session: Session; lobby: LobbyView }) {
 
 function Refused({ session }: { session: Session }) {
   const by = session.link.refusedBy.value,
-    [canComeBack, setCanComeBack] = useState(false)
+    [canComeBack, setCanComeBack] = useState(false),
+    [isGone, setIsGone] = useState(false)
   useEffect(() => {
+    // The key of a link was wrong, and this browser has another.
+    if (
+      (by === 'badSecret' || by === 'malformed') &&
+      (heldClass(session.code)?.secret ?? session.secret) !== session.secret
+    )
+      location.replace(`#${session.code}`)
     if (by === 'noClass')
       void askKeeping(session.code, session.secret).then(told => {
+        setIsGone(!told.ok && told.gone)
         setCanComeBack(told.ok && told.value.backUntilMs !== null)
       })
   }, [by])
@@ -164,15 +154,7 @@ function Refused({ session }: { session: Session }) {
           <Button kind="primary" onClick={() => location.reload()}>
             {elsewhere ? texts.link.bringBack : texts.link.again}
           </Button>
-          <Button
-            onClick={() => {
-              dropClass(session.code)
-              showAddress(location.pathname)
-              address.value = null
-            }}
-          >
-            {texts.link.another}
-          </Button>
+          <OpenAnother forgets={isGone ? session.code : undefined} />
         </div>
       </main>
     </div>
@@ -193,9 +175,13 @@ function DeletedByDate({ session }: { session: Session }) {
   )
 }
 
-function OpenAnother({ kind }: { kind?: 'primary' }) {
+/**
+ * `forgets`: the code of a class that is no more. Of any other, Back finds the address, which may hold its only key.
+ */
+function OpenAnother({ kind, forgets }: { kind?: 'primary'; forgets?: string | undefined }) {
   const leave = (): void => {
-    showAddress(location.pathname)
+    if (forgets !== undefined) dropClass(forgets)
+    history.pushState(null, '', location.pathname + location.search)
     address.value = null
   }
   return (

@@ -29,7 +29,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
           <h1>{mission?.title}</h1>
           {mission && (
             <Explained label={texts.briefing}>
-              <p class="briefing-text">
+              <p class="briefing-text" key={mission.id} translate>
                 <Glossed text={mission.lesson.brief} glossary={mission.lesson.glossary} />
               </p>
             </Explained>

@@ -1,16 +1,36 @@
 import '../../style/index.css'
 import './style/index.css'
-import { codeInAddress, keptSeat, seatInAddress } from '../../link/storage/seats.ts'
+import { codeInAddress, keptSeat, keptTheme, seatInAddress } from '../../link/storage/seats.ts'
 import { startGame } from '../../model/student/game.ts'
 import { PlayPage } from './play-page.tsx'
 import { mount } from '../../components/mount.ts'
 import { isCode } from '../../../shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import type { KeptSeat } from '../../link/storage/seats.ts'
+import { WhoseSeat } from './whose-seat.tsx'
+import { historyEntry } from '../../link/page/history-entry.ts'
 
 const code = codeInAddress({ search: location.search, hash: '', pathname: '' })
-const carried = seatInAddress(location.hash)
-// Whoever brings a seat along wants that one; a mere name wants one only where this browser keeps none.
-const seat = !isCode(code) ? null : carried !== null && carried.token !== null ? carried : (keptSeat(code) ?? carried)
-// Who has neither seat nor name in this browser gets both on the join page.
-if (seat === null) location.replace(pathTo(code === '' ? '/' : `/?code=${code}`))
-else mount(<PlayPage game={startGame(code, seat)} />)
+const carried = seatInAddress(location.hash),
+  kept = keptSeat(code)
+
+/** Who has neither seat nor name in this browser gets both on the join page. */
+function play(seat: KeptSeat | null): void {
+  if (seat === null) return location.replace(pathTo(code === '' ? '/' : `/?code=${code}`))
+  mount(<PlayPage game={startGame(code, seat)} />)
+}
+
+if (!isCode(code)) play(null)
+// A mere name wants a seat only where this browser keeps none.
+else if (carried === null || carried.token === null) play(kept ?? carried)
+else if (carried.token === kept?.token || carried.token === historyEntry().seat) play(carried)
+else {
+  const own = kept === null || kept.token === null ? null : kept
+  document.documentElement.dataset['theme'] = keptTheme()
+  mount(<WhoseSeat carried={carried} own={own} onTake={() => play(carried)} onLeave={() => play(own)} />)
+}
+
+// An address that is pasted over this one differs only behind its `#`, and loads nothing by itself.
+addEventListener('hashchange', () => {
+  if (seatInAddress(location.hash) !== null) location.reload()
+})

@@ -47,6 +47,8 @@ export const texts = {
   close: 'Close',
   copyLink: { copy: 'Copy', copied: 'Copied.', select: 'Marked. Press Ctrl and C.' },
   /** Above the classes whose keys this browser holds. */
+  keyNotKept:
+    'This browser keeps nothing, so the key of your class stays in its address. Bookmark the page of the class, and keep its address off the projector.',
   heldHere: 'Opened in this browser',
   rounds: {
     round: (n: number): string => `Round ${n}`,

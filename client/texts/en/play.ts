@@ -28,6 +28,13 @@ export const texts = {
   needCode: 'Type the code from the wall first.',
   back: (name: string) => `Back to your seat, ${name}`,
   backNote: (name: string) => `This browser holds the seat of ${name}.`,
+  whoseSeat: {
+    title: (name: string) => `Are you ${name}, on another laptop?`,
+    putsOut: 'This address leads to one seat. If you take it, the student who plays there is put out.',
+    givesUp: (own: string) => `This browser holds another seat, as ${own}. If you take this one, you give that one up.`,
+    ownName: 'Join with your own name',
+    take: (name: string) => `Yes, I am ${name}`,
+  },
   somebodyElse: 'I am somebody else',
   teach: 'I teach: open a class',
   lab: 'The lab',

@@ -12,7 +12,7 @@ export const texts = {
     ],
     rounds: [
       'Your rounds',
-      'What each node did and when, what you foresaw, and what you answered to questions. No name stands in a round, unless your instructor wrote one into a question; the list of the class says who had which node.',
+      'What each node did and when, what you foresaw or bet on, and what you answered to questions. No name stands in a round, unless your instructor wrote one into a question; the list of the class says who had which node.',
     ],
     address: [
       "Your network's address",
@@ -44,7 +44,7 @@ export const texts = {
       'your name and your seat in each class, so that you find your way back',
       'language, colours, sound, and whether you have practised',
       'the moments that you marked in a replay, with your notes',
-      'if you teach: the keys of your latest classes, where your lesson stands, and who breaks the network',
+      'if you teach: the keys of your classes, where your lesson stands, and who breaks the network',
       'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the wall',
     ],
     forget: "It stays until you delete the data of this site in your browser's settings.",

@@ -46,6 +46,8 @@ export const texts: Words<typeof english> = {
   },
   close: 'Cerrar',
   copyLink: { copy: 'Copiar', copied: 'Copiado.', select: 'Marcado. Pulsa Ctrl y C.' },
+  keyNotKept:
+    'Este navegador no guarda nada, así que la clave de tu clase queda en su dirección. Guarda la página de la clase en marcadores, y no proyectes su dirección.',
   heldHere: 'Abiertas en este navegador',
   rounds: {
     round: n => `Ronda ${n}`,

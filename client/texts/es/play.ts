@@ -26,6 +26,13 @@ export const texts: Words<typeof english> = {
   needCode: 'Escribe primero el código del muro.',
   back: name => `Volver a tu puesto, ${name}`,
   backNote: name => `Este navegador guarda el puesto de ${name}.`,
+  whoseSeat: {
+    title: name => `¿Eres ${name}, en otro portátil?`,
+    putsOut: 'Esta dirección lleva a un puesto. Si lo ocupas, la persona que juega allí se queda fuera.',
+    givesUp: own => `Este navegador guarda otro puesto, como ${own}. Si ocupas este, dejas aquel.`,
+    ownName: 'Entrar con tu propio nombre',
+    take: name => `Sí, soy ${name}`,
+  },
   somebodyElse: 'Soy otra persona',
   teach: 'Doy clase: abrir una clase',
   lab: 'El laboratorio',

@@ -11,7 +11,7 @@ export const texts: Words<typeof english> = {
     name: ['Tu nombre', 'Como lo escribes al entrar. No tiene que ser el verdadero. En la clase lo ven todos.'],
     rounds: [
       'Tus rondas',
-      'Qué hizo cada nodo y cuándo, qué previste y qué respondiste a las preguntas. En una ronda no hay ningún nombre, salvo que quien dirige lo escriba en una pregunta; la lista de la clase dice quién tuvo qué nodo.',
+      'Qué hizo cada nodo y cuándo, qué previste o apostaste y qué respondiste a las preguntas. En una ronda no hay ningún nombre, salvo que quien dirige lo escriba en una pregunta; la lista de la clase dice quién tuvo qué nodo.',
     ],
     address: [
       'La dirección de tu red',
@@ -43,7 +43,7 @@ export const texts: Words<typeof english> = {
       'tu nombre y tu puesto en cada clase, para que encuentres el camino de vuelta',
       'idioma, colores, sonido, y si ya has practicado',
       'los momentos que marcaste en una repetición, con tus notas',
-      'si das clase: las claves de tus últimas clases, por dónde va tu lección, y quién rompe la red',
+      'si das clase: las claves de tus clases, por dónde va tu lección, y quién rompe la red',
       'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del muro',
     ],
     forget: 'Se queda hasta que borres los datos de este sitio en los ajustes del navegador.',

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import { Button, Sheet } from '../../../components/index.ts'
 import { ClassKeeping } from '../../../components/class/class-keeping.tsx'
-import { dropClass, heldClasses } from '../../../link/storage/held-classes.ts'
+import { dropClass, heldClass } from '../../../link/storage/held-classes.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as privacy } from '../../../texts/privacy.ts'
@@ -12,8 +12,7 @@ import { pathTo } from '../../../link/page/paths.ts'
 export const deleted = signal<string | null>(null)
 
 /** What the class is called: its lobby knows, and when that is gone perhaps this browser; else its code. */
-export const titleOf = ({ code, link }: Session): string =>
-  link.lobby.value?.title ?? heldClasses().find(one => one.code === code)?.title ?? code
+export const titleOf = ({ code, link }: Session): string => link.lobby.value?.title ?? heldClass(code)?.title ?? code
 
 /**
  * How long the class is kept, between rounds and after the last one; and the way back for one that was deleted by date.

@@ -4,6 +4,7 @@ import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
 import type { Session } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
+import { KeyNotKept } from '../../../components/class/held-list.tsx'
 
 /** Other addresses shown, in case the first does not open. */
 const othersMost = 2
@@ -17,6 +18,7 @@ export function JoinPanel({ session }: { session: Session }) {
     preflight = `${bare(first)}/preflight`
   return (
     <section class="join-panel" aria-label={texts.join.label}>
+      <KeyNotKept />
       <p class="join-at">
         {open} <b class="mono">{host}</b> {type}
       </p>

@@ -24,8 +24,8 @@ export function OpenClass() {
     setFailure(null)
     try {
       const opened = await openClass(title.trim() === '' ? texts.open.usual : title.trim())
-      holdClass({ ...opened, title: title.trim() === '' ? texts.open.usual : title.trim() })
-      location.hash = opened.code
+      const isKept = holdClass({ ...opened, title: title.trim() === '' ? texts.open.usual : title.trim() })
+      location.hash = isKept ? opened.code : `${opened.code}.${opened.secret}`
     } catch (error) {
       setFailure(error instanceof Error ? error.message : String(error))
     }

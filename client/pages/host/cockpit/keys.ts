@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import { latinKey } from '../../../model/student/digit-key.ts'
 
 export interface Keys {
   pause(): void
@@ -37,17 +38,18 @@ export function useKeys(keys: Keys): void {
   useLayoutEffect(() => {
     const press = (event: KeyboardEvent): void => {
       if (taken(event)) return
+      const letter = latinKey(event).toLowerCase()
       if (event.key === ' ' && !event.repeat) latest.current.pause()
       else if (event.key === 'ArrowRight') latest.current.step()
       else if (/^[0-9]$/.test(event.key)) latest.current.select((Number(event.key) + 9) % 10)
-      else if (event.key === 'n' || event.key === 'N') latest.current.turn(1)
-      else if (event.key === 'p' || event.key === 'P') latest.current.turn(-1)
-      else if (event.key === 'c' || event.key === 'C') latest.current.cut()
-      else if (event.key === 'k' || event.key === 'K') latest.current.mark()
-      else if (event.key === 'm' || event.key === 'M') latest.current.catchOne()
-      else if (event.key === 'e' || event.key === 'E') latest.current.eyes()
-      else if (event.key === 'r' || event.key === 'R') latest.current.people()
-      else if (event.key === 'f' || event.key === 'F') latest.current.ask()
+      else if (letter === 'n') latest.current.turn(1)
+      else if (letter === 'p') latest.current.turn(-1)
+      else if (letter === 'c') latest.current.cut()
+      else if (letter === 'k') latest.current.mark()
+      else if (letter === 'm') latest.current.catchOne()
+      else if (letter === 'e') latest.current.eyes()
+      else if (letter === 'r') latest.current.people()
+      else if (letter === 'f') latest.current.ask()
       else if (event.key === 'Escape') latest.current.escape()
       else return
       event.preventDefault()

@@ -16,6 +16,7 @@ import { faultRefusalWords } from '../../../localized/refusals.ts'
 import type { Refused } from '../../../../shared/wire/refused.ts'
 import { texts } from '../../../texts/host.ts'
 import { inOwnWords } from '../../../texts/said.ts'
+import { putAway } from './class-key.ts'
 
 /** Facts that do not follow on ask for everything again, at most this often. */
 const resyncEveryMs = 1_000
@@ -109,6 +110,7 @@ export function openSession(code: string, secret: string): Session {
     },
     hostWelcome: message => {
       links.value = message.links
+      if (message.links !== null) putAway({ code, secret, title: message.title })
     },
     looked: message => hearLooked(message),
     alike: message => {

@@ -7,6 +7,7 @@ import type { Asked, Choice } from '../../../model/student/desk.ts'
 import { valueText } from '../../../model/student/sliders.ts'
 import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
+import { latinKey } from '../../../model/student/digit-key.ts'
 
 /** Where a number's slider begins: at what it is now, on one of its steps, or at what is usual. */
 function startOf(
@@ -127,7 +128,7 @@ function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; pee
       aria-label={choice.label}
       onKeyDown={event => {
         // A peer's own letter names it.
-        const peer = peers.find(id => id === event.key.toUpperCase()),
+        const peer = peers.find(id => id === latinKey(event).toUpperCase()),
           asked = choice.asks.find(({ field }) => field.type === 'peer')
         if (peer !== undefined && asked !== undefined) settle(asked.name, peer)
       }}

@@ -8,7 +8,7 @@ import { Stage } from '../../../components/stage/stage.tsx'
 import { deskOf, emptyDesk } from '../../../model/student/actions.ts'
 import type { Desk } from '../../../model/student/desk.ts'
 import { alarmWatch } from '../../../model/student/timers.ts'
-import { figureOf } from '../../../model/student/digit-key.ts'
+import { figureOf, latinKey } from '../../../model/student/digit-key.ts'
 import { sceneOf } from '../../../model/student/scene.ts'
 import type { Seat } from '../../../model/student/known.ts'
 import type { StageScene } from '../../../stage/scene.ts'
@@ -76,7 +76,7 @@ function hearKey(event: KeyboardEvent, game: Game, desk: Desk, openRules: () => 
   if (event.key === 'Escape') return game.hands.cancel()
   if (event.key === '?') return openRules()
   const figure = figureOf(event)
-  if (figure === null) return pressGuess(event.key)
+  if (figure === null) return pressGuess(latinKey(event))
   // While a question is open the figures answer it: the world stands still.
   if (game.student.question.value?.open === true) {
     event.preventDefault()

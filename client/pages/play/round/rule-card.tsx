@@ -10,7 +10,7 @@ import { Glossed } from './glossed.tsx'
 export function Rules({ scenario, level }: { scenario: Scenario; level: Level }) {
   const { glossary } = scenario.lesson
   return (
-    <ol class="rules-list">
+    <ol class="rules-list" key={`${scenario.id} ${level}`} translate>
       {rulesAt(scenario, level).map(rule => (
         <li>
           <span>
@@ -29,7 +29,7 @@ export function Rules({ scenario, level }: { scenario: Scenario; level: Level })
 export function HowTo({ level, asked }: { level: Level; asked: boolean }) {
   const [left, right, below] = texts.howTo
   return (
-    <ul class="how-to">
+    <ul class="how-to" key={`${level} ${asked}`} translate>
       {(level === 'L3' ? texts.howToPolicy : [left, asked ? right : texts.howToKnow, below]).map(line => (
         <li>
           <b>{line?.[0]}</b> {line?.[1]}

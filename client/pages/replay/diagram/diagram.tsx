@@ -28,6 +28,7 @@ import { cursorPlace, useChart, useSteadyHorizon, useStudents, useView } from '.
 import { summaryOf } from './summary.ts'
 import { useSearch } from './use-search.ts'
 import { clockText } from '../../../../shared/i18n/format.ts'
+import { latinKey } from '../../../model/student/digit-key.ts'
 
 const texts = all.spaceTime
 /** One press of plus or minus, and one of a shifted arrow. */
@@ -180,7 +181,7 @@ export function Diagram({
   })
   const keys = (event: KeyboardEvent): void => {
     if (event.target instanceof HTMLInputElement || event.ctrlKey || event.metaKey || event.altKey) return
-    switch (event.key) {
+    switch (latinKey(event)) {
       case '+':
       case '=':
         zoom(1 / zoomBy, middle())

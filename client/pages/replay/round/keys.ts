@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import { latinKey } from '../../../model/student/digit-key.ts'
 
 export interface ReplayKeys {
   toggle(): void
@@ -54,7 +55,7 @@ function taken(event: KeyboardEvent, clicked: boolean): boolean {
  * page has nothing to do with one.
  */
 function handedOn(event: KeyboardEvent): boolean {
-  const isIts = /^[+=\-_lLtT/]$/.test(event.key) || (event.shiftKey && event.key.startsWith('Arrow')),
+  const isIts = /^[+=\-_lLtT/]$/.test(latinKey(event)) || (event.shiftKey && event.key.startsWith('Arrow')),
     plot = document.querySelector('.diagram-plot')
   const isInside = event.target instanceof Element && event.target.closest('.diagram') !== null
   if (isInside) return isIts || event.key === '0' || event.key === '9'
@@ -62,7 +63,7 @@ function handedOn(event: KeyboardEvent): boolean {
   event.preventDefault()
   event.stopPropagation()
   plot.dispatchEvent(
-    new KeyboardEvent('keydown', { key: event.key, shiftKey: event.shiftKey, bubbles: true, cancelable: true }),
+    new KeyboardEvent('keydown', { key: latinKey(event), shiftKey: event.shiftKey, bubbles: true, cancelable: true }),
   )
   return true
 }
@@ -86,7 +87,7 @@ export function useReplayKeys(keys: ReplayKeys): void {
     const press = (event: KeyboardEvent): void => {
       if (taken(event, clicked)) return
       if (handedOn(event)) return
-      switch (event.key) {
+      switch (latinKey(event)) {
         case ' ':
           if (!event.repeat) latest.current.toggle()
           break

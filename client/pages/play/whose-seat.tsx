@@ -1,0 +1,30 @@
+import { Button, FogPanel, Wordmark } from '../../components/index.ts'
+import type { KeptSeat } from '../../link/storage/seats.ts'
+import { texts } from '../../texts/play.ts'
+
+interface Props {
+  /** The seat that the address leads to. Whoever made the address chose its name. */
+  carried: KeptSeat
+  /** The seat that this browser holds in the same class. */
+  own: KeptSeat | null
+  onTake: () => void
+  onLeave: () => void
+}
+
+/** An address with a seat that this browser does not hold: it may have been pasted into the class's chat. */
+export function WhoseSeat({ carried, own, onTake, onLeave }: Props) {
+  const words = texts.whoseSeat
+  return (
+    <FogPanel>
+      <main class="play-refused">
+        <Wordmark sizePx={40} />
+        <h1>{words.title(carried.name)}</h1>
+        <p>{own === null ? words.putsOut : words.givesUp(own.name)}</p>
+        <Button kind="primary" onClick={onLeave}>
+          {own === null ? words.ownName : texts.back(own.name)}
+        </Button>
+        <Button onClick={onTake}>{words.take(carried.name)}</Button>
+      </main>
+    </FogPanel>
+  )
+}
