@@ -2,11 +2,15 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
-import { defineConfig } from 'vite'
-import type { Plugin } from 'vite'
+import { build, defineConfig } from 'vite'
+import type { CSSOptions, Plugin, Rolldown } from 'vite'
+import { withoutHas } from './client/boot/has-selector.ts'
+import { OLDEST } from './client/boot/oldest.ts'
 
 const client = fileURLToPath(new URL('./client', import.meta.url))
 const server = `http://127.0.0.1:${process.env['PORT'] ?? '2567'}`
+/** In a folder whose name Vite cannot read, the project is reached by a link: see `server/tools/build.mjs`. */
+const preserveSymlinks = process.execArgv.includes('--preserve-symlinks')
 
 /** Every page is one HTML file directly in client/. */
 const pages = readdirSync(client).filter(file => file.endsWith('.html'))
@@ -48,6 +52,20 @@ function choosePhaserParts(): Plugin {
         phaserUnused.test(id.replaceAll('\\', '/'))
           ? 'module.exports = null'
           : code.replace(/typeof ([A-Z0-9_]+)\b(?! *=)/g, (all, name: string) => String(phaserParts[name] ?? all)),
+    },
+  }
+}
+
+/**
+ * The SDK of Colyseus looks for a login, which we never have. Where storage is blocked that throws, and nobody could
+ * join: so it is given a storage that holds nothing.
+ */
+function withoutSdkStorage(): Plugin {
+  return {
+    name: 'without-sdk-storage',
+    load: {
+      filter: { id: /@colyseus[\\/]sdk[\\/]build[\\/]Storage\.mjs$/ },
+      handler: () => 'export const setItem = () => {}, removeItem = () => {}, getItem = (_key, tell) => tell(null)',
     },
   }
 }
@@ -107,6 +125,46 @@ function sayWhatIsMissing(): Plugin {
   }
 }
 
+/** Puts `client/boot` before every page's own script. It is built apart, for browsers that know no modules. */
+function bootFirst(): Plugin {
+  let src: string | null = null
+  return {
+    name: 'boot-first',
+    async renderStart() {
+      const { output } = (await build({
+        configFile: false,
+        logLevel: 'warn',
+        root: client,
+        resolve: { preserveSymlinks },
+        build: {
+          write: false,
+          target: 'es2015',
+          rolldownOptions: { input: join(client, 'boot/main.ts'), output: { format: 'iife' } },
+        },
+      })) as Rolldown.RolldownOutput
+      src = `./${this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source: output[0].code }))}`
+    },
+    // While developing, errors stand in the console.
+    transformIndexHtml: html =>
+      src === null ? html : html.replace('</title>', `</title><script defer src="${src}"></script>`),
+  }
+}
+
+/** Gives each rule with `:has()` its twin for browsers without it: see `client/boot/has-selector.ts`. */
+const postcss: CSSOptions['postcss'] = {
+  plugins: [
+    {
+      postcssPlugin: 'twins-without-has',
+      OnceExit(root, { atRule }) {
+        root.walkRules(/:has\(/, rule => {
+          const twin = rule.clone({ selector: withoutHas(rule.selector) })
+          rule.after(atRule({ name: 'supports', params: 'not selector(:has(a))' }).append(twin))
+        })
+      },
+    },
+  ],
+}
+
 /**
  * What a student waits for first. Cut by who else needs it, its 50 KB would come in a dozen pieces, each with its own
  * way to the server and back.
@@ -148,8 +206,10 @@ export default defineConfig(({ command }) => ({
   // One build serves below any path: the server writes the way to the top into each page (`server/http/pages.ts`).
   base: './',
   appType: 'mpa',
-  plugins: [choosePhaserParts(), prettyPaths(), compressAssets(), sayWhatIsMissing()],
+  plugins: [choosePhaserParts(), withoutSdkStorage(), prettyPaths(), compressAssets(), sayWhatIsMissing(), bootFirst()],
+  css: { postcss },
   resolve: {
+    preserveSymlinks,
     // Phaser's single modules are CommonJS, which only a build can bundle; while developing, the package's own bundle
     // is as good.
     alias:
@@ -172,7 +232,7 @@ export default defineConfig(({ command }) => ({
   build: {
     outDir: fileURLToPath(new URL('./dist', import.meta.url)),
     emptyOutDir: true,
-    target: 'es2022',
+    target: Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`),
     assetsDir: 'assets',
     chunkSizeWarningLimit: 1200,
     // Browsers that do not know it load the same a little later.

@@ -8,7 +8,7 @@ export type Language = keyof typeof LANGUAGES
 const storageKey = 'netsplit-language'
 
 const isLanguage = (text: string | null | undefined): text is Language =>
-  typeof text === 'string' && Object.hasOwn(LANGUAGES, text)
+  Object.keys(LANGUAGES).some(known => known === text)
 
 /** The first of the wishes that we speak, without their regions; English if there is none. */
 export function languageOf(wishes: readonly (string | null | undefined)[]): Language {

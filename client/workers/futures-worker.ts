@@ -1,3 +1,4 @@
+import '../boot/polyfills.ts'
 import { futuresOf } from '../../shared/fork/futures.ts'
 import { originOf } from '../../shared/fork/run.ts'
 import type { PlayedRound } from '../../shared/fork/run.ts'

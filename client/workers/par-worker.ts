@@ -1,3 +1,4 @@
+import '../boot/polyfills.ts'
 import type { Par } from '../../shared/report/par.ts'
 
 /** Reckons par beside the page, which takes a second or so a cluster: it is given recordings as text. */

@@ -2,7 +2,7 @@
 // program on the pinned Node.
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { ensureBuilt } from './build.mjs'
+import { ensureBuilt, oddCharacter } from './build.mjs'
 import { runOnPinnedNode, serverFlags } from './child.mjs'
 import { ensureInstalled, top } from './install.mjs'
 
@@ -52,6 +52,12 @@ const verbs = {
 const [verb = '', ...args] = process.argv.slice(2)
 if (!Object.hasOwn(verbs, verb)) {
   process.stderr.write(`Usage: node server/tools/run.mjs ${Object.keys(verbs).join('|')}\n`)
+  process.exit(2)
+}
+if (oddCharacter !== undefined && ['dev', 'test', 'soak'].includes(verb)) {
+  process.stderr.write(
+    `The folder ${top} has "${oddCharacter}" in its path, which the tools of \`npm run ${verb}\` cannot read. Move or rename it; \`npm start\` works as it is.\n`,
+  )
   process.exit(2)
 }
 ensureInstalled()

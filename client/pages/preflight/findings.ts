@@ -1,5 +1,7 @@
 import { texts } from '../../texts/preflight.ts'
 import { inSeconds } from '../../../shared/i18n/format.ts'
+import { texts as boot } from '../../texts/boot.ts'
+import { OLDEST } from '../../boot/oldest.ts'
 
 /**
  * What the test of a laptop has seen, and what that means: a function of measurements, so that each case can be tried
@@ -33,7 +35,17 @@ export interface ClockSeen {
   /** Somebody looked at something else meanwhile: browsers then slow a page down, rightly. */
   readonly wasAway: boolean
 }
+/** `unreached`: no place, or no line to it. `failed`: the page's own code threw. `why`: what the error said. */
+export interface JoinSeen {
+  readonly state: 'joining' | 'joined' | 'proxy' | 'unreached' | 'failed'
+  readonly why: string
+  /** Names of what the browser lacks. */
+  readonly lacks: readonly string[]
+  readonly keepsNothing: boolean
+}
+
 export interface Seen {
+  readonly join: JoinSeen
   readonly line: LineSeen
   readonly picture: PictureSeen
   readonly clock: ClockSeen
@@ -50,6 +62,7 @@ export interface Finding {
 }
 
 export const NOTHING_SEEN: Seen = {
+  join: { state: 'joining', why: '', lacks: [], keepsNothing: false },
   line: { state: 'opening', roundTripsMs: [], waitsMs: 0, openMs: 0, cutAfterMs: null },
   picture: { renderer: null, framesPerSecond: null, failed: false },
   clock: { aheadMs: null, jumpedMs: 0, heldUpMs: 0, wasAway: false },
@@ -126,6 +139,22 @@ export function lineFinding(
 export const lineNeedsMs = ({ state, openMs, cutAfterMs }: LineSeen): number =>
   cutAfterMs === null || (state !== 'open' && state !== 'opening') ? 0 : cutAfterMs + cutMarginMs - openMs
 
+/** `line`: what was found of the connection. Where that fails, it says why, and joining has nothing to add. */
+export function joinFinding({ state, why, lacks, keepsNothing }: JoinSeen, line: Finding, done: boolean): Finding {
+  const words = texts.join,
+    another = boot.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari)
+  if (lacks.length > 0) return finding('bad', boot.lacks(lacks.join(', ')), another)
+  if (state === 'failed') return finding('bad', words.failed, another, why)
+  if (state === 'proxy') return finding('bad', words.proxy, why)
+  if (state === 'joined')
+    return keepsNothing ? finding('fair', words.keepsNothing, words.askKeeps) : finding('good', words.good)
+  if (!done) return finding('measuring', words.joining)
+  if (line.verdict === 'bad' || line.verdict === 'untested') return finding('untested', words.noLine)
+  return state === 'joining'
+    ? finding('untested', words.late)
+    : finding('bad', words.unreached, words.askUnreached, why)
+}
+
 export function pictureFinding({ renderer, framesPerSecond, failed }: PictureSeen, done: boolean): Finding {
   const words = texts.picture
   if (failed) return finding('bad', words.failed, words.askFailed)
@@ -154,11 +183,15 @@ export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen
 
 export type Findings = { readonly [Part in keyof Seen]: Finding }
 
-export const findingsOf = (seen: Seen, host: string, done: boolean): Findings => ({
-  line: lineFinding(seen.line, host, done),
-  picture: pictureFinding(seen.picture, done),
-  clock: clockFinding(seen.clock, done),
-})
+export function findingsOf(seen: Seen, host: string, done: boolean): Findings {
+  const line = lineFinding(seen.line, host, done)
+  return {
+    line,
+    join: joinFinding(seen.join, line, done),
+    picture: pictureFinding(seen.picture, done),
+    clock: clockFinding(seen.clock, done),
+  }
+}
 
 /** The worst of them; null while one is still being measured and none is bad. */
 export function overallOf(findings: Findings): Verdict | null {

@@ -12,6 +12,7 @@ import { texts } from '../../texts/preflight.ts'
 import { watchClock, watchPicture } from './watch.ts'
 import { inSeconds } from '../../../shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { tryJoin } from './join.ts'
 
 const lookMs = 250
 /** The picture and the clock need so long; where no line opens there is nothing else to wait for. */
@@ -45,17 +46,19 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
   useEffect(() => {
     if (stage.current === null) return
     const line = tryLine(),
+      join = tryJoin(),
       clock = watchClock(),
       picture = watchPicture(stage.current, keptTheme()),
       startMs = performance.now()
     const stop = (): void => {
       clearInterval(timer)
       line.stop()
+      join.stop()
       clock.stop()
       picture.stop()
     }
     const timer = setInterval(() => {
-      const now = { line: line.seen(), clock: clock.seen(), picture: picture.seen() },
+      const now = { line: line.seen(), join: join.seen(), clock: clock.seen(), picture: picture.seen() },
         isOpen = now.line.state === 'open' || now.line.state === 'opening'
       const left = Math.max(
         0,
@@ -99,6 +102,7 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
       </div>
       <ul class="preflight-parts">
         <Part title={texts.parts.line} finding={findings.line} />
+        <Part title={texts.parts.join} finding={findings.join} />
         <Part title={texts.parts.picture} finding={findings.picture} />
         <Part title={texts.parts.clock} finding={findings.clock} />
       </ul>

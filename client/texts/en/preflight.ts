@@ -2,7 +2,7 @@
 export const texts = {
   pageTitle: 'Test this laptop, Netsplit',
   title: 'Does the game work here?',
-  lead: 'This page tries the connection, the picture and the clock of this laptop. Keep it in front until it is done.',
+  lead: 'This page joins as a student does, and tries the connection, the picture and the clock of this laptop. Keep it in front until it is done.',
   left: (seconds: string): string => `${seconds} s left`,
   overall: {
     good: 'This laptop is ready.',
@@ -10,7 +10,7 @@ export const texts = {
     untested: 'Not everything could be tested.',
     bad: 'The game does not work here yet.',
   },
-  parts: { line: 'Connection', picture: 'Picture', clock: 'Clock' },
+  parts: { line: 'Connection', join: 'Joining', picture: 'Picture', clock: 'Clock' },
   verdicts: {
     measuring: 'testing',
     good: 'good',
@@ -25,6 +25,18 @@ export const texts = {
   report: 'The result as text, for whoever helps you',
   reportTitle: 'Netsplit, test of a laptop',
   browser: 'Browser',
+  join: {
+    joining: 'This page joins as a student does.',
+    good: 'This browser can join a class.',
+    failed: 'The game fails in this browser.',
+    proxy: 'A proxy keeps this laptop from joining.',
+    noLine: 'Joining needs the connection.',
+    late: 'The test was over before this page had joined. Test again.',
+    unreached: 'The server can be reached, but joining fails.',
+    askUnreached: 'Test again. If it fails again, send this result to whoever runs the server.',
+    keepsNothing: 'This browser can join, but it keeps nothing: a closed tab loses its seat or its class.',
+    askKeeps: 'Allow this site to keep data, or bookmark your page after you have joined.',
+  },
   line: {
     opening: 'The connection is being opened.',
     figures: (median: string, worst: string): string => `${median} ms there and back, ${worst} ms at worst`,

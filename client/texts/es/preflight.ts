@@ -4,7 +4,7 @@ import type { Words } from '../language.ts'
 export const texts: Words<typeof english> = {
   pageTitle: 'Probar este portátil, Netsplit',
   title: '¿Funciona el juego aquí?',
-  lead: 'Esta página prueba la conexión, la imagen y el reloj de este portátil. Déjala delante hasta que acabe.',
+  lead: 'Esta página entra como un estudiante, y prueba la conexión, la imagen y el reloj de este portátil. Déjala delante hasta que acabe.',
   left: seconds => `quedan ${seconds} s`,
   overall: {
     good: 'Este portátil está listo.',
@@ -12,7 +12,7 @@ export const texts: Words<typeof english> = {
     untested: 'No se pudo probar todo.',
     bad: 'El juego aún no funciona aquí.',
   },
-  parts: { line: 'Conexión', picture: 'Imagen', clock: 'Reloj' },
+  parts: { line: 'Conexión', join: 'Entrada', picture: 'Imagen', clock: 'Reloj' },
   verdicts: {
     measuring: 'probando',
     good: 'bien',
@@ -27,6 +27,19 @@ export const texts: Words<typeof english> = {
   report: 'El resultado como texto, para quien te ayude',
   reportTitle: 'Netsplit, prueba de un portátil',
   browser: 'Navegador',
+  join: {
+    joining: 'Esta página entra como un estudiante.',
+    good: 'Este navegador puede entrar en una clase.',
+    failed: 'El juego falla en este navegador.',
+    proxy: 'Un proxy impide que este portátil entre.',
+    noLine: 'Para entrar hace falta la conexión.',
+    late: 'La prueba acabó antes de que esta página entrara. Prueba otra vez.',
+    unreached: 'Se llega al servidor, pero la entrada falla.',
+    askUnreached: 'Prueba otra vez. Si vuelve a fallar, envía este resultado a quien lleva el servidor.',
+    keepsNothing:
+      'Este navegador puede entrar, pero no guarda nada: al cerrar la pestaña se pierde el puesto o la clase.',
+    askKeeps: 'Permite que este sitio guarde datos, o guarda tu página en marcadores después de entrar.',
+  },
   line: {
     opening: 'Se está abriendo la conexión.',
     figures: (median, worst) => `${median} ms de ida y vuelta, ${worst} ms en el peor caso`,

@@ -1,0 +1,68 @@
+import { texts as common } from '../../texts/common.ts'
+import { dial, DialError, ProxyError } from '../../link/room/join-room.ts'
+import type { Wire } from '../../link/room/join-room.ts'
+import { missions } from '../../../shared/scenarios/registry.ts'
+import type { JoinSeen } from './findings.ts'
+import { TRIAL_PLACE } from '../../../shared/wire/preflight.ts'
+import { cleanName, proposeName } from '../../../shared/classroom/names.ts'
+import { keepsNothing } from '../../link/storage/attempt.ts'
+import { lacking } from '../../boot/lacking.ts'
+import { language } from '../../texts/language.ts'
+import { loadMission } from '../../localized/missions.ts'
+import { lobbyView } from '../../link/room/lobby-view.ts'
+
+/** A join that is not through after so long, in ms, will not get through. */
+const joinMsMax = 20_000
+
+/** What a student's page does between "Join the class" and its round, with the same functions. Rejects as they do. */
+async function join(givenUp: AbortSignal): Promise<void> {
+  const named = cleanName(proposeName(0, language))
+  if (!named.ok) throw new Error(named.reason)
+  let wire: Promise<Wire> | undefined
+  await new Promise<void>((heard, failed) => {
+    const closed = (code: number | null): void => failed(new DialError(common.link.noAnswer, code, true))
+    givenUp.addEventListener('abort', () => closed(null))
+    // The room's message comes after its state: a browser that cannot read that one has thrown by then.
+    let hasLobby = false
+    wire = dial(
+      TRIAL_PLACE.roomId,
+      { role: 'student', name: named.name },
+      {
+        lobby: state => (hasLobby = lobbyView(state, 0, null).phase === 'lobby'),
+        message: () => (hasLobby ? heard() : failed(new Error(common.link.refused))),
+        closed,
+        lineWaits: () => undefined,
+      },
+      givenUp,
+    )
+    wire.catch(failed)
+  }).finally(
+    () =>
+      void wire?.then(
+        opened => opened.close(),
+        () => undefined,
+      ),
+  )
+  await Promise.all(Object.keys(missions).slice(0, 1).map(loadMission))
+}
+
+/** Joins by the game's own way in. Gives what was seen so far, and a way to stop. */
+export function tryJoin(): { seen(): JoinSeen; stop(): void } {
+  const mine = new AbortController(),
+    late = setTimeout(() => mine.abort(), joinMsMax)
+  let seen: JoinSeen = { state: 'joining', why: '', lacks: lacking(), keepsNothing: keepsNothing() }
+  join(mine.signal).then(
+    () => (seen = { ...seen, state: 'joined' }),
+    (error: Error) => {
+      const state = error instanceof ProxyError ? 'proxy' : error instanceof DialError ? 'unreached' : 'failed'
+      seen = { ...seen, state, why: error.message }
+    },
+  )
+  return {
+    seen: () => seen,
+    stop() {
+      clearTimeout(late)
+      mine.abort()
+    },
+  }
+}

@@ -1,0 +1,13 @@
+import type { texts as english } from '../en/boot.ts'
+import type { Words } from '../language.ts'
+
+export const texts: Words<typeof english> = {
+  lacks: names => `A este navegador le falta lo que Netsplit necesita: ${names}.`,
+  take: (chrome, firefox, safari) =>
+    `Usa Chrome o Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, o uno más nuevo.`,
+  failed:
+    'Algo ha fallado en esta página. Vuelve a cargarla: conservas tu puesto o tu clase. Si falla otra vez, enseña esto a quien dirige:',
+  missing: 'Un archivo de esta página no ha llegado. Revisa tu red y vuelve a cargar la página.',
+  reload: 'Volver a cargar',
+  close: 'Cerrar',
+}
