@@ -31,8 +31,8 @@ const FLAGS = [
   '--font-render-hinting=slight',
 ]
 /** Starts a browser of the caller's own, who closes it: one without windows where there is one. */
-export function launch(): Promise<Browser> {
-  return chromium.launch({ executablePath: findBrowser(browsers.headless) ?? browserPath('chromium'), args: FLAGS })
+export function launch(executablePath = findBrowser(browsers.headless) ?? browserPath('chromium')): Promise<Browser> {
+  return chromium.launch({ executablePath, args: FLAGS })
 }
 
 let ours: Promise<Browser> | null = null

@@ -51,6 +51,7 @@ const PREFERENCES: Record<string, string | number | boolean> = {
   'browser.shell.checkDefaultBrowser': false,
   'browser.sessionstore.resume_from_crash': false,
   'browser.tabs.warnOnClose': false,
+  'marionette.port': 0,
   'geo.enabled': false,
   'media.gmp-manager.updateEnabled': false,
   'dom.max_script_run_time': 0,
@@ -58,8 +59,11 @@ const PREFERENCES: Record<string, string | number | boolean> = {
 /** Of what Firefox says while it runs, in characters: the end explains most. */
 const WORDS_MAX = 2_000
 
-/** Starts Firefox on an address. It is in a group of its own, so that its children end with it. */
-export async function openFirefox(url: string): Promise<Opened> {
+/**
+ * Starts Firefox on an address. It is in a group of its own, so that its children end with it. `driven`: the path
+ * of a Firefox that is to take commands. It writes its port into its `profile`.
+ */
+export async function openFirefox(url: string, driven?: string): Promise<Opened & { profile: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-firefox-'))
   writeFileSync(
     join(folder, 'user.js'),
@@ -68,7 +72,8 @@ export async function openFirefox(url: string): Promise<Opened> {
       .join(''),
   )
   const grouped = process.platform !== 'win32'
-  const child = spawn(browserPath('firefox'), ['--headless', '--no-remote', '--profile', folder, url], {
+  const flags = ['--headless', '--no-remote', '--profile', folder, ...(driven === undefined ? [] : ['--marionette'])]
+  const child = spawn(driven ?? browserPath('firefox'), [...flags, url], {
     detached: grouped,
     stdio: ['ignore', 'ignore', 'pipe'],
     // As root it wants a home that is root's own, and it leaves things there.
@@ -94,6 +99,7 @@ export async function openFirefox(url: string): Promise<Opened> {
   process.once('exit', kill)
   return {
     ended,
+    profile: folder,
     async close() {
       process.off('exit', kill)
       kill()

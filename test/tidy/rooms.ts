@@ -27,7 +27,9 @@ const stacks: { readonly [folder: string]: readonly (readonly string[])[] } = {
     ['components'],
     ['model'],
     ['link', 'localized', 'stage'],
-    ['workers', 'texts', 'sound', 'style'],
+    ['workers'],
+    ['boot'],
+    ['texts', 'sound', 'style'],
   ],
   'server/': [['.'], ['socket'], ['http'], ['ownership'], ['class'], ['round'], ['store'], ['infra']],
 }
@@ -128,6 +130,7 @@ const isEntry = (path: string): boolean =>
   /^test\/.*\.(test|soak)\.tsx?$/.test(path) ||
   /^test\/bench\/[^/]+\.bench\.ts$/.test(path) ||
   path === 'test/bench/page/stage/index.html' ||
+  path === 'client/boot/main.ts' ||
   path === 'test/shots/shots.ts' ||
   path === 'test/attack/run.ts' ||
   path === 'test/tools/all.ts' ||

@@ -61,3 +61,12 @@ export function tooMany(files: readonly SourceFile[]): string[] {
     .filter(([folder, many]) => many > filesMax && !crowded.has(folder))
     .map(([folder, many]) => `${folder} has ${many} files, more than ${filesMax}`)
 }
+
+/** Links and requests that begin at the top of the site. Below a school's path they lead nowhere: see `pathTo`. */
+export function pathsFromTop({ path, text }: SourceFile): string[] {
+  if (!/^client\/.*\.tsx?$/.test(path)) return []
+  const found = withoutComments(text).matchAll(
+    /(?:href=\{?|(?:fetch|assign|location\.replace|open|showAddress)\()\s*['"`]\//g,
+  )
+  return [...found].map(([start]) => `${path} has ${start} without pathTo`)
+}

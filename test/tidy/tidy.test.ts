@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { deadFiles, forbiddenImports, importCircles } from './rooms.ts'
-import { impurities, switchedOffTests, tooLong, tooMany, tooWide } from './rules.ts'
+import { impurities, pathsFromTop, switchedOffTests, tooLong, tooMany, tooWide } from './rules.ts'
 import type { SourceFile } from './source-file.ts'
 import { wordsOutside } from './words.ts'
 import { sourceFiles } from '../tools/sources.ts'
@@ -17,12 +17,17 @@ describe('the tree keeps its rules', () => {
   test('no file is dead', () => expect(deadFiles(files)).toEqual([]))
   test('no files import each other in a circle', () => expect(importCircles(files)).toEqual([]))
   test('no comment is too wide', () => expect(files.flatMap(tooWide)).toEqual([]))
+  test('no page leaves the path below which it is served', () => expect(files.flatMap(pathsFromTop)).toEqual([]))
   test('no folder is crowded', () => expect(tooMany(files)).toEqual([]))
   test('no page has words that stand in no catalogue', () => expect(files.flatMap(wordsOutside)).toEqual([]))
 })
 
 describe('each rule catches a planted fault', () => {
   const planted = (path: string, text: string): SourceFile => ({ path, text })
+
+  test.each(['<a href="/solo">', 'fetch(`/api/${id}`)'])('a path from the top: %s', text =>
+    expect(pathsFromTop(planted('client/a.tsx', text))).toHaveLength(1),
+  )
 
   test.each([
     ['shared/sim/engine/context.ts', `import { x } from '../../faults/index.ts'`],

@@ -123,7 +123,7 @@ describe('asking the server', () => {
   afterEach(() => vi.unstubAllGlobals())
   const answers = (status: number, body: unknown): void => {
     vi.stubGlobal('fetch', () =>
-      Promise.resolve(new Response(typeof body === 'string' ? body : JSON.stringify(body), { status })),
+      Promise.resolve(typeof body === 'string' ? new Response(body, { status }) : Response.json(body, { status })),
     )
   }
   const found = { code: 'ABC234', title: 'Day 1', here: 2, seats: 84, phase: 'lobby' }
@@ -135,7 +135,8 @@ describe('asking the server', () => {
     expect(await glance('ABC234')).toBeNull()
     for (const [status, body, said] of [
       [500, found, 'does not answer'],
-      [200, '<html>', /./],
+      [200, '<html>', 'A proxy'],
+      [404, '<html>', 'A proxy'],
       [200, { ...found, phase: 'dinner' }, 'does not answer'],
       [429, { error: 'Wait.' }, 'Wait.'],
     ] as const) {
@@ -176,11 +177,11 @@ describe('the built join page', () => {
       const text = readFileSync(file, 'utf8')
       sizes.set(name, gzipSync(text).length)
       const names = name.endsWith('.html')
-        ? text.matchAll(/(?:src|href)="\/([^"]+)"/g)
+        ? text.matchAll(/(?:src|href)="\.\/([^"]+)"/g)
         : name.endsWith('.css')
-          ? text.matchAll(/url\(\/?([^)]+?)\)/g)
+          ? text.matchAll(/url\(\.\/([^)]+?)\)/g)
           : text.matchAll(/(?:from|import)\s*["']\.\/([^"']+)["']/g)
-      for (const [, found = ''] of names) open.push(name.endsWith('.js') ? `assets/${found}` : found)
+      for (const [, found = ''] of names) open.push(name.endsWith('.html') ? found : `assets/${found}`)
     }
     return sizes
   }

@@ -47,7 +47,7 @@ function server(...answers: readonly { status: number; body?: unknown }[]): Aske
   vi.stubGlobal('fetch', async (url: string, { method = 'GET', headers }: RequestInit = {}) => {
     asked.push({ url, method, authorization: new Headers(headers).get('authorization') })
     const { status, body } = answers[asked.length - 1] ?? { status: 500 }
-    return new Response(body === undefined ? null : JSON.stringify(body), { status })
+    return body === undefined ? new Response(null, { status }) : Response.json(body, { status })
   })
   return asked
 }
@@ -117,6 +117,15 @@ describe('what the server tells of a recording', () => {
       throw new TypeError('no network')
     })
     expect(await askAbout('id')).toBeNull()
+  })
+
+  test('[KEY-3] the first of forty classes keeps its key, which still opens its rounds and their links', async () => {
+    for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
+    const own = { ...told, viewer: 'instructor', classCode: 'CODE0' },
+      asked = server({ status: 200, body: told }, { status: 200, body: own })
+    expect(await askAbout('id')).toEqual(own)
+    await listShares('id')
+    expect(asked.map(({ authorization }) => authorization?.includes('CODE0.secret0'))).toEqual([false, true, true])
   })
 
   test('[SHARE-24] links are listed, made and revoked, and a refusal is said', async () => {

@@ -10,10 +10,11 @@ import {
   pictureFinding,
   reportOf,
 } from '../../../client/pages/preflight/findings.ts'
-import type { ClockSeen, LineSeen, PictureSeen } from '../../../client/pages/preflight/findings.ts'
+import type { ClockSeen, JoinSeen, LineSeen, PictureSeen } from '../../../client/pages/preflight/findings.ts'
 import { numberOf, questionOf } from '../../../shared/wire/preflight.ts'
 
 const line: LineSeen = { state: 'open', roundTripsMs: [12, 9, 40], waitsMs: 0, openMs: 45_000, cutAfterMs: null }
+const join: JoinSeen = { state: 'joined', why: '', lacks: [], keepsNothing: false }
 const picture: PictureSeen = { renderer: 'webgl', framesPerSecond: 60, failed: false }
 const clock: ClockSeen = { aheadMs: 400, jumpedMs: 3, heldUpMs: 20, wasAway: false }
 
@@ -59,11 +60,11 @@ describe('what the test of a laptop makes of what it saw', () => {
 
   test('nothing is called good before the end, and what is bad at once', () => {
     expect(overallOf(findingsOf(NOTHING_SEEN, 'h', false))).toBeNull()
-    expect(overallOf(findingsOf({ line, picture, clock }, 'h', false))).toBeNull()
-    expect(overallOf(findingsOf({ line: { ...line, state: 'shut' }, picture, clock }, 'h', false))).toBe('bad')
-    expect(overallOf(findingsOf({ line, picture, clock }, 'h', true))).toBe('good')
+    expect(overallOf(findingsOf({ line, join, picture, clock }, 'h', false))).toBeNull()
+    expect(overallOf(findingsOf({ line: { ...line, state: 'shut' }, join, picture, clock }, 'h', false))).toBe('bad')
+    expect(overallOf(findingsOf({ line, join, picture, clock }, 'h', true))).toBe('good')
     expect(
-      overallOf(findingsOf({ line: { ...line, state: 'busy', roundTripsMs: [] }, picture, clock }, 'h', true)),
+      overallOf(findingsOf({ line: { ...line, state: 'busy', roundTripsMs: [] }, join, picture, clock }, 'h', true)),
     ).toBe('untested')
   })
 
@@ -117,7 +118,7 @@ describe('what the test of a laptop makes of what it saw', () => {
   test('as text it says all of it, with the server and the browser', () => {
     expect(
       reportOf(
-        findingsOf({ line: { ...line, state: 'shut', roundTripsMs: [] }, picture, clock }, 'school:2567', true),
+        findingsOf({ line: { ...line, state: 'shut', roundTripsMs: [] }, join, picture, clock }, 'school:2567', true),
         'school:2567',
         'Browser 1',
         new Date(0),
@@ -129,6 +130,7 @@ describe('what the test of a laptop makes of what it saw', () => {
         '',
         'Connection: does not work. Pages arrive, but this network blocks the WebSocket connection that the game needs.',
         "  Ask your network's administrator to allow WebSocket connections to school:2567. If this laptop uses a VPN, switch it off first.",
+        'Joining: good. This browser can join a class.',
         'Picture: good. The picture moves smoothly. (60 frames a second, by the graphics card (WebGL))',
         "Clock: good. The clock is right and runs evenly. (0 s from the server's clock)",
         '',
@@ -136,4 +138,17 @@ describe('what the test of a laptop makes of what it saw', () => {
       ].join('\n'),
     )
   })
+})
+
+test.each([
+  [{ lacks: ['Worker'] }, 'bad', 'lacks what Netsplit needs: Worker'],
+  [{ state: 'failed', why: 'Intl.Segmenter is not a constructor' }, 'bad', 'Intl.Segmenter'],
+  [{ state: 'proxy', why: 'A proxy changes the address' }, 'bad', 'A proxy changes the address'],
+  [{ state: 'unreached' }, 'bad', 'joining fails'],
+  [{ state: 'joining' }, 'untested', 'Test again'],
+  [{ keepsNothing: true }, 'fair', 'keeps nothing'],
+] as const)('a laptop with a good line is not ready when its join is %j', (seen, verdict, words) => {
+  const findings = findingsOf({ line, join: { ...join, ...seen }, picture, clock }, 'school.example', true)
+  expect(overallOf(findings)).toBe(verdict)
+  expect(reportOf(findings, 'school.example', '', new Date(0))).toContain(words)
 })

@@ -9,6 +9,14 @@ export type Lines = 'open' | 'refused' | 'swallowed'
 /** A proxy as schools have them: pages pass, and WebSocket connections do as it is told. */
 export class BlockingProxy {
   lines: Lines
+  /** It serves only what lies below this path, and takes the path off. */
+  path = ''
+  /** What it says as `Host`; null: what it was told. */
+  saysHost: string | null = null
+  /** The status with which it answers a join by itself; null: it passes joins on. */
+  answersJoins: number | null = null
+  /** What was asked outside of `path`. */
+  readonly astray: string[] = []
   readonly #port: number
   readonly #server = createServer()
   readonly #sockets = new Set<Socket>()
@@ -17,7 +25,15 @@ export class BlockingProxy {
     this.#port = port
     this.lines = lines
     this.#server.on('request', (request, response) => {
-      const { method, url: path, headers } = request
+      const { method, url = '' } = request,
+        path = url.slice(this.path.length),
+        headers = { ...request.headers, host: this.saysHost ?? request.headers.host }
+      if (!url.startsWith(`${this.path}/`)) {
+        this.astray.push(url)
+        return void response.writeHead(404).end()
+      }
+      if (this.answersJoins !== null && path.startsWith('/matchmake/'))
+        return void response.writeHead(this.answersJoins, { 'content-type': 'text/html' }).end('<h1>Proxy</h1>')
       const passed = ask({ host: '127.0.0.1', port, method, path, headers }, answer => {
         response.writeHead(answer.statusCode ?? 502, answer.headers)
         answer.pipe(response)
@@ -34,7 +50,7 @@ export class BlockingProxy {
       const on = connect(this.#port, '127.0.0.1')
       on.on('error', () => socket.destroy())
       on.write(
-        `GET ${request.url} HTTP/1.1\r\n${request.rawHeaders.map((part, at) => part + (at % 2 === 0 ? ': ' : '\r\n')).join('')}\r\n`,
+        `GET ${request.url?.slice(this.path.length)} HTTP/1.1\r\n${request.rawHeaders.map((part, at) => part + (at % 2 === 0 ? ': ' : '\r\n')).join('')}\r\n`,
       )
       on.pipe(socket).pipe(on)
       socket.on('close', () => on.destroy())

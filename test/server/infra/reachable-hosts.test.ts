@@ -17,3 +17,15 @@ test.each(['0.0.0.0', '::'])(
     for (const one of await reachableHosts(host)) expect(one).toMatch(/^(?!127\.)\d+\.\d+\.\d+\.\d+$/)
   },
 )
+
+test.each([
+  ["a Mac's virtual machine", { bridge100: '192.168.64.1', en0: '10.20.3.4' }, null],
+  ['a virtual network of any name', { 'Ethernet 2': '192.168.56.1', WLAN: '10.20.3.4' }, null],
+  ["a cable to the lab's own switch", { eth0: '192.168.0.7', wlan0: '10.20.3.4' }, '10.20.3.4'],
+  ['a VPN that takes the default route', { utun4: '192.168.9.8', en0: '10.20.3.4' }, '192.168.9.8'],
+  ['the network of WSL', { 'vEthernet (WSL)': '192.168.80.2', 'vEthernet (External)': '10.20.3.4' }, '10.20.3.4'],
+])("[ADDRESS-2] the school's network comes before %s", async (_, addresses, routed) => {
+  const rest = { family: 'IPv4', netmask: '255.255.255.0', mac: '', internal: false, cidr: null } as const,
+    interfaces = Object.fromEntries(Object.entries(addresses).map(([name, address]) => [name, [{ ...rest, address }]]))
+  expect((await reachableHosts('0.0.0.0', interfaces, () => Promise.resolve(routed)))[0]).toBe('10.20.3.4')
+})

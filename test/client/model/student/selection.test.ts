@@ -12,6 +12,7 @@ import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { Level } from '../../../../shared/sim/model/types.ts'
 import { start } from '../../../../shared/sim/simulation.ts'
 import { draws } from '../../../draws.ts'
+import { latinKey } from '../../../../client/model/student/digit-key.ts'
 
 const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9],
   ROUND_MS = 120_000,
@@ -139,3 +140,13 @@ test('[VERB-8] who hammers on a key through a pause and its end acts once', asyn
   }
   expect(sent).toEqual([{ kind: 'stand' }])
 })
+
+test.each([
+  ['KeyX', 'ч', 'x'],
+  ['KeyZ', 'ζ', 'z'],
+  // A German keyboard has its Y where others have Z.
+  ['KeyZ', 'y', 'y'],
+  ['KeyM', '?', '?'],
+])('the key at %s that writes %s is %s', (code, key, latin) =>
+  expect(latinKey({ code, key, shiftKey: false })).toBe(latin),
+)

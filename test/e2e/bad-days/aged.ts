@@ -1,0 +1,52 @@
+import { createRequire } from 'node:module'
+import type { CompatData, Identifier } from '@mdn/browser-compat-data'
+import type { BrowserContext } from 'playwright-core'
+import { OLDEST } from '../../../client/boot/oldest.ts'
+
+/** Whether one of the oldest browsers lacks a feature altogether. */
+const isTooNew = ({ __compat }: Identifier): boolean =>
+  __compat !== undefined &&
+  (Object.keys(OLDEST) as (keyof typeof OLDEST)[]).some(
+    browser =>
+      ![__compat.support[browser] ?? []]
+        .flat()
+        .some(
+          ({ version_added: since, flags, prefix }) =>
+            !flags && !prefix && parseFloat(String(since).replace('≤', '')) <= OLDEST[browser],
+        ),
+  )
+
+/** Paths such as `['Intl', 'Segmenter']`, of objects and their members. */
+const tooNewIn = (features: Identifier, above: string[] = []): string[][] =>
+  Object.entries(features).flatMap(([name, feature]) => {
+    if (name === '__compat') return []
+    const path = [...above, name.replace(/_static$/, '')]
+    return isTooNew(feature as Identifier) ? [path] : above.length === 0 ? tooNewIn(feature as Identifier, path) : []
+  })
+
+/** Runs in the browser. */
+function takeAway(paths: string[][]): void {
+  const all = globalThis as unknown as Record<string, { prototype?: object } | undefined>
+  const owners = (name: string): unknown[] =>
+    name === 'Window'
+      ? [all]
+      : name === 'TypedArray'
+        ? [Object.getPrototypeOf(Int8Array.prototype)]
+        : [all[name], all[name]?.prototype]
+  for (const [name = '', member] of paths)
+    for (const owner of member === undefined ? [all] : owners(name)) Reflect.deleteProperty(owner ?? {}, member ?? name)
+}
+
+/**
+ * Takes from pages and their workers every object and method that one of the oldest browsers lacks, by MDN's tables.
+ * Syntax is the build's business, and styles are not touched.
+ */
+export async function age(context: BrowserContext): Promise<void> {
+  const { api, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData,
+    script = `(${String(takeAway)})(${JSON.stringify([api, javascript['builtins']!].flatMap(one => tooNewIn(one)))});`
+  await context.addInitScript(script)
+  await context.route('**/assets/*-worker-*.js', async route => {
+    const response = await route.fetch()
+    await route.fulfill({ contentType: 'text/javascript', body: script + (await response.text()) })
+  })
+}

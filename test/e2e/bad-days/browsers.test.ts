@@ -1,0 +1,142 @@
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { needs } from '../../needs.ts'
+import { classOf, done, openAt, startRound } from '../../server/harness/classroom.ts'
+import { site } from '../browser.ts'
+import { ownLaptop } from './own-laptop.ts'
+import { annAt } from '../student/ann.ts'
+import { BlockingProxy } from '../student/blocking-proxy.ts'
+import { age } from './aged.ts'
+import { byPlaywright } from './driven.ts'
+import { wholeRound } from './whole-round.ts'
+
+/** Runs in a page. As a translator does, it puts nodes of its own in place of the texts that it may touch, for good. */
+function translate(): void {
+  const again = (): void => {
+    for (const element of document.querySelectorAll<HTMLElement>('#app :not(font)'))
+      for (const node of element.translate ? [...element.childNodes] : [])
+        if (node instanceof Text)
+          node.replaceWith(Object.assign(document.createElement('font'), { textContent: node.data }))
+  }
+  again()
+  new MutationObserver(again).observe(document.body, { subtree: true, childList: true })
+}
+
+describe.skipIf(needs('chromium'))('browsers that are old, broken or translating', () => {
+  const at = site('browsers'),
+    ann = annAt(at)
+
+  test('[OLD-1] a whole round with only what the oldest browsers have, below the path of a proxy', async () => {
+    const page = await ownLaptop(at.browser),
+      proxy = await BlockingProxy.before(at.served.url, 'open')
+    onTestFinished(() => proxy.stop())
+    // Six letters, as a code has.
+    proxy.path = '/course'
+    await age(page.context())
+    await wholeRound(byPlaywright(page), proxy.url + proxy.path)
+    expect(await page.evaluate(() => ['Segmenter' in Intl, 'any' in AbortSignal])).toEqual([false, false])
+    await page.goto(`${proxy.url}/course/`)
+    expect(await page.getByLabel('Code on the wall').inputValue()).toBe('')
+    expect(proxy.astray).toEqual([])
+  })
+
+  test('[OLD-2] the first page names what the browser lacks, and /preflight does not call it ready', async () => {
+    const page = await ownLaptop(at.browser, () => void Reflect.deleteProperty(window, 'Worker'))
+    await page.goto(`${at.served.url}/?lang=es`)
+    expect(await page.locator('.trouble').innerText()).toMatch(/necesita: Worker\..*Firefox 115/)
+    await page.goto(`${at.served.url}/preflight?lang=en`)
+    await page.getByRole('heading', { name: 'The game does not work here yet.' }).waitFor()
+  })
+
+  test('[OLD-3] what no list foresaw is told by the page that fails, and found by /preflight', async () => {
+    const { code } = await openAt(at.served.url),
+      page = await ownLaptop(at.browser),
+      spoil = (): void => void Reflect.deleteProperty(String.prototype, 'normalize')
+    await page.goto(`${at.served.url}/${code}`)
+    await page.locator('.join-found b').waitFor()
+    await page.evaluate(spoil)
+    await page.getByRole('button', { name: 'Join the class' }).click()
+    expect(await page.locator('.trouble').innerText()).toMatch(/has failed.*normalize/)
+    await page.addInitScript(spoil)
+    await page.goto(`${at.served.url}/preflight`)
+    await page.getByText('The game fails in this browser.').waitFor()
+    await page.route('**/assets/index-*.js', route => route.abort())
+    await page.goto(at.served.url)
+    expect(await page.locator('.trouble').innerText()).toContain('did not arrive')
+  })
+
+  test('[OLD-4] in a browser without :has(), the twin of each rule finds the same elements', async () => {
+    const { opened, host } = await classOf(at.served.url, 1),
+      page = await ownLaptop(at.browser, () => {
+        CSS.supports = (asked: string) => !asked.includes(':has(')
+      })
+    const compared = (): Promise<number[]> =>
+      page.evaluate(() => {
+        const all = (rule: CSSRule | CSSStyleSheet): string[] =>
+          rule instanceof CSSStyleRule ? [rule.selectorText] : 'cssRules' in rule ? [...rule.cssRules].flatMap(all) : []
+        const selectors = [...document.styleSheets].flatMap(all),
+          [native, twins] = [':has(', 'data-has'].map(part => selectors.filter(one => one.includes(part)).join())
+        return [`:is(${native}):not(${twins}), :is(${twins}):not(${native})`, '.active-faults[data-has*="chip"]'].map(
+          selector => document.querySelectorAll(selector).length,
+        )
+      })
+    await startRound(host)
+    await page.goto(`${at.served.url}/host#${opened.code}.${opened.secret}`)
+    await done(
+      host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['B'] }, durationMs: null }),
+    )
+    await expect.poll(compared).toEqual([0, 1])
+    await done(host.command({ kind: 'halt', cluster: null }))
+    await expect.poll(compared).toEqual([0, 0])
+    await done(host.command({ kind: 'end' }))
+  })
+
+  test('[TRANSLATED-1] a translated round says what a fresh page says, and its rules are translated', async () => {
+    const { page, host } = await ann(),
+      shown = (): Promise<string[]> => page.locator('.plate, .dock .key, .side h2').allTextContents()
+    await page.evaluate(translate)
+    await page.getByRole('button', { name: /Start an election|Stand/ }).click()
+    await done(host.command({ kind: 'speed', speed: 4 }))
+    await page.locator('.slip').first().waitFor()
+    await page
+      .locator('.dock')
+      .getByText(/[2-5] of \d/)
+      .first()
+      .waitFor()
+    await done(host.command({ kind: 'pause' }))
+    await page.getByText('has stopped the world').first().waitFor()
+    expect(await page.locator('.rules-list font').count()).toBeGreaterThan(3)
+    const translated = await shown()
+    await page.reload()
+    await expect.poll(shown).toEqual(translated)
+    await done(host.command({ kind: 'end' }))
+  })
+
+  test('[TRANSLATED-2] a paragraph is translated, and so is each sentence that takes its place', async () => {
+    const page = await at.visit('/'),
+      error = page.locator('.join-error')
+    await page.getByRole('button', { name: 'Join the class' }).click()
+    await page.evaluate(translate)
+    const sentence = await error.locator('font').innerText()
+    await page.getByLabel('Code on the wall').fill('A')
+    await expect.poll(() => error.textContent()).toBe('')
+    await page.keyboard.press('Enter')
+    await expect.poll(() => error.locator('font').allTextContents()).toEqual([sentence])
+  })
+
+  test('[CODE-1] a code is put together by a Japanese keyboard; of a Russian one the page says so', async () => {
+    const { code } = await openAt(at.served.url),
+      page = await at.visit('/'),
+      field = page.getByLabel('Code on the wall'),
+      keyboard = await page.context().newCDPSession(page),
+      wide = code.toLowerCase().replace(/./g, one => String.fromCharCode(one.charCodeAt(0) + 0xfee0))
+    await field.pressSequentially('ж')
+    await page.getByText('Your keyboard writes another script (ж).').waitFor()
+    for (let n = 1; n <= wide.length; n++)
+      await keyboard.send('Input.imeSetComposition', { text: wide.slice(0, n), selectionStart: n, selectionEnd: n })
+    await keyboard.send('Input.insertText', { text: wide })
+    await page.locator('.join-found b').waitFor()
+    await expect.poll(() => field.inputValue()).toBe(code)
+    await page.goto(`${at.served.url}/${wide}`)
+    await page.locator('.join-found b').waitFor()
+  })
+})

@@ -1,0 +1,89 @@
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { connect } from 'node:net'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { openFirefox } from '../../engines/firefox.ts'
+import { insist } from '../../server/harness/classroom.ts'
+import { laptop } from '../laptops.ts'
+
+/** The little that a walk needs of a browser, so that it can be one that Playwright cannot drive. */
+export interface Driven {
+  goto(url: string): Promise<unknown>
+  /** The text of all that a selector finds, a line each. */
+  read(selector: string): Promise<string>
+  click(selector: string): Promise<unknown>
+  press(key: string): Promise<unknown>
+  /** As PNG. */
+  picture(): Promise<Buffer>
+}
+
+const read = (selector: string): string =>
+  [...document.querySelectorAll(selector)].map(one => one.textContent || one.tagName).join('\n')
+
+export const byPlaywright = (page: Page): Driven => ({
+  goto: url => page.goto(url),
+  read: selector => page.evaluate(read, selector),
+  click: selector => page.locator(selector).first().click(),
+  press: key => page.keyboard.press(key),
+  picture: () => page.screenshot(),
+})
+
+/**
+ * Starts a Firefox of any age and drives it by its own protocol: WebDriver's commands as `LENGTH:JSON`.
+ * https://firefox-source-docs.mozilla.org/testing/marionette/Protocol.html
+ */
+export async function byMarionette(program: string): Promise<Driven & { close(): Promise<void> }> {
+  const firefox = await openFirefox('about:blank', program)
+  const socket = await insist(
+    'Firefox to listen',
+    async () => {
+      const tried = connect(Number(readFileSync(join(firefox.profile, 'MarionetteActivePort'), 'utf8')), '127.0.0.1')
+      await once(tried, 'connect')
+      return tried
+    },
+    90_000,
+  )
+  const parts = socket[Symbol.asyncIterator]()
+  let unread = Buffer.alloc(0),
+    sent = 0
+  async function next(): Promise<unknown> {
+    for (;;) {
+      const start = unread.indexOf(':') + 1,
+        end = start + Number(unread.toString('ascii', 0, start - 1))
+      if (start > 0 && unread.length >= end) {
+        const text = unread.toString('utf8', start, end)
+        unread = unread.subarray(end)
+        return JSON.parse(text)
+      }
+      unread = Buffer.concat([unread, (await parts.next()).value as Buffer])
+    }
+  }
+  async function ask<T>(command: string, parameters: object): Promise<T> {
+    const text = JSON.stringify([0, ++sent, `WebDriver:${command}`, parameters])
+    socket.write(`${Buffer.byteLength(text)}:${text}`)
+    const [, , error, result] = (await next()) as [1, number, Error | null, { value: T }]
+    if (error !== null) throw new Error(`${command}: ${error.message}`)
+    return result.value
+  }
+  await next()
+  await ask('NewSession', {})
+  await ask('SetWindowRect', laptop)
+  return {
+    goto: url => ask('Navigate', { url }),
+    read: selector => ask('ExecuteScript', { script: `return (${String(read)})(arguments[0])`, args: [selector] }),
+    async click(value) {
+      const [id] = Object.values(await ask<Record<string, string>>('FindElement', { using: 'css selector', value }))
+      await ask('ElementClick', { id })
+    },
+    press: value =>
+      ask('PerformActions', {
+        actions: [{ type: 'key', id: 'keys', actions: ['keyDown', 'keyUp'].map(type => ({ type, value })) }],
+      }),
+    picture: async () => Buffer.from(await ask<string>('TakeScreenshot', { full: false }), 'base64'),
+    close() {
+      socket.destroy()
+      return firefox.close()
+    },
+  }
+}

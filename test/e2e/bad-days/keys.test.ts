@@ -1,0 +1,68 @@
+import type { Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { needs } from '../../needs.ts'
+import { classOf, openAt } from '../../server/harness/classroom.ts'
+import { site } from '../browser.ts'
+import { blockStorage, ownLaptop } from './own-laptop.ts'
+
+describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them', () => {
+  const at = site('keys')
+  const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click(),
+    greeted = (page: Page, name: string): Promise<void> => page.getByText(`${name}, meet your node`).waitFor(),
+    inCockpit = (page: Page): Promise<void> => page.getByRole('button', { name: 'Brief the class' }).waitFor()
+  async function sits(page: Page, code: string, name: string): Promise<Page> {
+    await page.goto(`${at.served.url}/play?code=${code}#name=${name}`)
+    await page.waitForURL(/seat=/)
+    return page
+  }
+
+  test('[SEAT-1] a pasted address asks first, puts nobody out, and leaves a browser its own seat', async () => {
+    const { code } = await openAt(at.served.url),
+      ana = await sits(await at.laptop(), code, 'Ana'),
+      ben = await at.laptop()
+    await ben.goto(ana.url())
+    await ben.getByRole('heading', { name: 'Are you Ana, on another laptop?' }).waitFor()
+    await press(ben, 'Join with your own name')
+    await ben.getByLabel('Your name for today').fill('Ben')
+    await press(ben, 'Join the class')
+    await greeted(ben, 'Ben')
+    await ben.evaluate(address => location.assign(address), ana.url())
+    await press(ben, 'Back to your seat, Ben')
+    await greeted(ben, 'Ben')
+    await greeted(ana, 'Ana')
+    await ben.evaluate(address => location.assign(address), ana.url())
+    await press(ben, 'Yes, I am Ana')
+    await ana.getByText('opened in another tab').waitFor()
+  })
+
+  test('[KEY-1] where storage is blocked the instructor is warned, and class and seat outlive a reload', async () => {
+    const page = await ownLaptop(at.browser, blockStorage)
+    await page.goto(`${at.served.url}/host`)
+    await page.getByText('This browser keeps nothing').waitFor()
+    await press(page, 'Open the class')
+    await inCockpit(page)
+    await page.reload()
+    await inCockpit(page)
+    const address = page.url()
+    await sits(page, new URL(address).hash.slice(1, 7), 'Ana')
+    await page.reload()
+    await greeted(page, 'Ana')
+    await page.goto(address)
+    await inCockpit(page)
+  })
+
+  test("[KEY-2] a link with a wrong key, or the co-instructor's, does not replace the host's", async () => {
+    const {
+        opened: { code, secret },
+        host,
+      } = await classOf(at.served.url, 0),
+      page = await at.visit(`/host#${code}.${secret}`)
+    await inCockpit(page)
+    for (const key of ['x'.repeat(secret.length), 'x'.repeat(999), (await host.first('hostWelcome')).links?.co]) {
+      await page.goto('about:blank')
+      await page.goto(`${at.served.url}/host#${code}.${key}`)
+      await inCockpit(page)
+      expect(await page.evaluate(() => localStorage.getItem('netsplit-host-classes'))).toContain(secret)
+    }
+  })
+})

@@ -1,0 +1,93 @@
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { needs } from '../../needs.ts'
+import { classOf, done, openAt, serve, startRound, until } from '../../server/harness/classroom.ts'
+import { site } from '../browser.ts'
+import { ownLaptop } from './own-laptop.ts'
+import { top } from '../../tools/top.ts'
+import { BlockingProxy } from '../student/blocking-proxy.ts'
+
+/** The built pages as after an update: every script has another name. */
+function updated(dist: string): string {
+  const renamed = (text: string): string => text.replace(/(-[\w-]{8})\.js\b/g, '$1-new.js')
+  cpSync(join(top, 'dist'), dist, { recursive: true, filter: path => !path.endsWith('.gz') })
+  for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(one => /\.(js|html)$/.test(one))) {
+    const text = readFileSync(join(dist, file), 'utf8')
+    rmSync(join(dist, file))
+    writeFileSync(join(dist, renamed(file)), renamed(text))
+  }
+  return dist
+}
+
+describe.skipIf(needs('chromium'))('servers that change, and proxies that are set up badly', () => {
+  const at = site('servers')
+
+  test('[UPDATE-1] tabs that were open during an update load themselves anew, and keep seat and keys', async () => {
+    const {
+        opened: { code, secret },
+        host,
+      } = await classOf(at.served.url, 0),
+      student = await at.visit(`/play?code=${code}#name=Ana`),
+      cockpit = await at.visit(`/host#${code}.${secret}`),
+      wall = await at.visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall}`)
+    await student.waitForURL(/seat=/)
+    await cockpit.locator('.join-code').waitFor()
+    await wall.locator('.wall-join').waitFor()
+    await at.served.stop()
+    at.served = await serve({ folder: at.folder, port: at.served.running.port, dist: updated(join(at.folder, 'dist')) })
+    for (const page of [student, cockpit, wall])
+      await page.locator('script[type="module"][src$="-new.js"]').waitFor({ state: 'attached' })
+    await wall.getByText('1 of 5 here').waitFor()
+    await cockpit.getByRole('button', { name: 'Brief the class' }).click()
+    await student.locator('.briefing-text').waitFor()
+  })
+
+  test('[UPDATE-2] a page that misses a file loads itself anew, once', async () => {
+    const page = await ownLaptop(at.browser)
+    let loads = 0
+    page.on('request', request => void (loads += Number(request.isNavigationRequest())))
+    await page.route('**/assets/mount-*', route => route.fulfill({ status: 404 }))
+    await page.goto(`${at.served.url}/solo`, { waitUntil: 'commit' })
+    await until('the reload', () => loads > 1)
+    await page.waitForResponse('**/api/addresses')
+    await page.waitForTimeout(500)
+    expect(loads).toBe(2)
+  })
+
+  test('[ADDRESS-1] a cockpit follows its laptop into another network, also after a reload in a round', async () => {
+    const { opened, host } = await classOf(at.served.url, 1),
+      page = await at.laptop(),
+      addresses = ['10.20.3.4']
+    await startRound(host)
+    await page.route('**/api/addresses', route => route.fulfill({ json: { addresses } }))
+    await page.goto(`${at.served.url}/host#${opened.code}.${opened.secret}`)
+    await page.locator('.bar-code').click()
+    const link = (): Promise<string> => page.getByRole('dialog').locator('input').first().inputValue()
+    await expect.poll(link).toContain('//10.20.3.4:')
+    addresses[0] = '192.168.43.17'
+    await expect.poll(link).toContain('//192.168.43.17:')
+    await done(host.command({ kind: 'end' }))
+  })
+
+  test("[PROXY-1] a proxy's fault is named as such, and costs no seat", async () => {
+    const { code } = await openAt(at.served.url),
+      page = await ownLaptop(at.browser),
+      proxy = await BlockingProxy.before(at.served.url, 'open')
+    onTestFinished(() => proxy.stop())
+    await page.goto(`${proxy.url}/play?code=${code}#name=Ana`)
+    await page.waitForURL(/seat=/)
+    const seat = page.url()
+    proxy.answersJoins = 401
+    proxy.cut()
+    await page.getByText('answers in place of the server (401)').waitFor()
+    proxy.answersJoins = null
+    await page.locator('.play-banner').waitFor({ state: 'detached' })
+    expect(page.url()).toBe(seat)
+    proxy.saysHost = 'inner:2567'
+    for (const address of [`${proxy.url}/preflight`, seat]) {
+      await page.goto(address)
+      await page.getByText(`A proxy changes the address ${proxy.host} to inner:2567`).waitFor()
+    }
+  })
+})

@@ -1,0 +1,64 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect } from 'vitest'
+import { classOf, done, startRound, until } from '../../server/harness/classroom.ts'
+import { WAIT_MS } from '../laptops.ts'
+import type { Driven } from './driven.ts'
+
+/**
+ * A student joins, stands for election, sees the reveal with par, and replays the round with its futures; then the
+ * report, the wall and the cockpit are opened. No page may report trouble. With `pictures`, a folder, each stop is kept
+ * there.
+ */
+export async function wholeRound(browser: Driven, url: string, pictures?: string): Promise<void> {
+  const {
+    opened: { code, secret },
+    host,
+  } = await classOf(url, 0)
+  let stops = 0
+  const sees = async (selector: string, words = /./, meanwhile?: () => Promise<unknown>): Promise<void> => {
+    const look = async (): Promise<string> => {
+      const seen = await browser.read(`${selector}, .trouble`)
+      if (!words.test(seen)) await meanwhile?.()
+      return seen
+    }
+    try {
+      await expect.poll(look, { message: selector, timeout: 2 * WAIT_MS, interval: 300 }).toMatch(words)
+      expect(await browser.read('.trouble')).toBe('')
+    } finally {
+      if (pictures !== undefined) writeFileSync(join(pictures, `${++stops}.png`), await browser.picture())
+    }
+  }
+  await browser.goto(`${url}/${code}`)
+  await sees('.join-found b')
+  await browser.click('[type="submit"]')
+  await sees('main', /meet your node/)
+  await done(host.command({ kind: 'stand-in', afterS: 0 }))
+  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+  await done(host.command({ kind: 'brief' }))
+  await sees('.briefing-text')
+  await done(host.command({ kind: 'start', chaos: false }))
+  // However slow this browser is, its student hears of no leader before the key is pressed.
+  await done(host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }))
+  await sees('.stage-host canvas')
+  await sees('.plate', /Candidate/, () => browser.press('5'))
+  await done(host.command({ kind: 'halt', cluster: null }))
+  await done(host.command({ kind: 'speed', speed: 4 }))
+  await sees('.slip')
+  await done(host.command({ kind: 'end' }))
+  await sees('.reveal:not(.is-lifting) .result', /par\D*\d/i)
+
+  const id = await until('the recording', () => host.all('recordings').at(-1)?.recordings[0]?.id)
+  await browser.goto(`${url}/replay/${id}#t=1000`)
+  await sees('.stage-host canvas')
+  await browser.press('w')
+  await sees('.what-if', /of 100/)
+  await browser.goto(`${url}/report/${id}`)
+  await sees('main table')
+  await browser.goto(`${url}/wall#${code}.${(await host.first('hostWelcome')).links?.wall}`)
+  await sees('.true-map, .par-cluster')
+  await startRound(host, 3)
+  await browser.goto(`${url}/host#${code}.${secret}`)
+  await sees('.stage-host canvas')
+  await done(host.command({ kind: 'end' }))
+}

@@ -1,0 +1,28 @@
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { top } from '../../tools/top.ts'
+
+test('[FOLDER-1] a folder of any name builds the same pages, and what cannot run there names the character', () => {
+  const outer = mkdtempSync(join(tmpdir(), 'netsplit-folder-')),
+    folder = join(outer, "#1 Año 100% (Ana's) [a] $&", 'net'),
+    run = (verb: string) =>
+      spawnSync(process.execPath, [join(folder, 'server/tools/run.mjs'), verb], { encoding: 'utf8' })
+  onTestFinished(() => rmSync(outer, { recursive: true }))
+  for (const part of [
+    'client',
+    'shared',
+    'server/tools',
+    'package.json',
+    'package-lock.json',
+    'tsconfig.json',
+    'vite.config.ts',
+  ])
+    cpSync(join(top, part), join(folder, part), { recursive: true })
+  symlinkSync(join(top, 'node_modules'), join(folder, 'node_modules'), 'junction')
+  expect(run('build')).toMatchObject({ status: 0, stderr: 'Building the pages ...\n' })
+  expect(readdirSync(join(folder, 'dist/assets'))).toEqual(readdirSync(join(top, 'dist/assets')))
+  expect(run('dev').stderr).toContain(`${folder} has "#" in its path`)
+})

@@ -1,0 +1,56 @@
+import { request } from 'node:http'
+import { text } from 'node:stream/consumers'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { journal } from '../../../server/infra/journal.ts'
+import { classOf, serve } from '../harness/classroom.ts'
+import type { Served } from '../harness/classroom.ts'
+
+let served: Served
+beforeAll(async () => {
+  served = await serve({ basePath: '/cs/netsplit' })
+})
+afterAll(() => served.stop())
+
+/** Opens a class with headers that `fetch` would not send. Gives status and body. */
+const open = (headers: Record<string, string>): Promise<string> =>
+  new Promise((resolve, reject) => {
+    request(`${served.url}/api/classes`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', ...headers },
+    })
+      .on('response', answer => resolve(text(answer).then(body => `${answer.statusCode} ${body}`)))
+      .on('error', reject)
+      .end('{"title":"x"}')
+  })
+
+test.each([
+  ['school.example:80', 'http://school.example', 201],
+  ['school.example:443', 'https://school.example', 201],
+  ['School.Example', 'https://school.example', 201],
+  ['[::1]:80', 'http://[::1]', 201],
+  ['school.example:443', 'http://school.example', 403],
+  ['school.example', 'http://school.example:8080', 403],
+  ['school.example@evil.example', 'http://evil.example', 403],
+])('[PROXY-2] asked as %s by a page of %s: %i', async (host, origin, status) =>
+  expect(parseInt(await open({ host, origin }))).toBe(status),
+)
+
+test('[PROXY-3] a changed Host is named, to the asker and once to the journal; X-Forwarded-Host mends it', async () => {
+  const warn = vi.spyOn(journal, 'warn').mockImplementation(() => {}),
+    headers = { host: 'inner:2567', origin: 'https://school.example', 'sec-fetch-site': 'same-origin' }
+  for (let n = 0; n < 2; n++) expect(await open(headers)).toMatch(/^403 .*school\.example.*inner:2567.*proxy.*Host/)
+  expect(warn.mock.calls).toEqual([[{}, expect.stringContaining('change the Host header')]])
+  warn.mockRestore()
+  expect(await open({ ...headers, 'x-forwarded-host': 'school.example:443, middle' })).toMatch(/^201/)
+})
+
+test('[PROXY-4] below BASE_PATH a class is joined and pages find their files, with the path taken off or not', async () => {
+  expect((await classOf(`${served.url}/cs/netsplit`, 1)).students).toHaveLength(1)
+  for (const path of ['/cs/netsplit', '/cs/netsplit?code=ABC234', '/cs/netsplit/replay/x/', '/replay/x']) {
+    const html = await (await fetch(served.url + path)).text(),
+      files = [...html.matchAll(/(?:src|href)="(?!data:)([^"]*)"/g)].map(found => found[1] ?? '')
+    expect(files.filter(file => !file.startsWith('/cs/netsplit/'))).toEqual([])
+    expect((await fetch(served.url + files[0])).headers.get('content-type')).toContain('javascript')
+  }
+  expect((await fetch(`${served.url}/cs/netsplitplay`)).status).toBe(404)
+})

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { cleanCode, leftOut, readCode } from '../../../shared/classroom/class-code.ts'
+
+test.each([
+  'ＨＴ５ＭＱＭ',
+  'ｈｔ５\u3000ｍｑｍ',
+  'ht5–mqm',
+  'ht5ーmqm',
+  'HT٥MQM',
+  'HT۵MQM',
+  'HT५MQM',
+  '\u200eHT5\u00a0MQM\u200f',
+])('[CODE-2] %s is HT5MQM, to page and server alike', typed =>
+  expect([readCode(typed), cleanCode(typed), leftOut(typed)]).toEqual(['HT5MQM', 'HT5MQM', null]),
+)
+
+test('[CODE-3] the figures of every numbering system are read as Intl writes them', () => {
+  const written = Intl.supportedValuesOf('numberingSystem')
+    .map(numberingSystem => (234_789).toLocaleString('en', { numberingSystem, useGrouping: false }))
+    .filter(figures => /^\p{Nd}+$/u.test(figures))
+  expect(written.length).toBeGreaterThan(50)
+  expect(written.filter(figures => readCode(figures) !== '234789')).toEqual([])
+})
+
+test.each(['http://10.20.3.4:2567/?code=HT5MQM', 'school.example/netsplit/ht5mqm/'])('[CODE-4] %s is pasted', pasted =>
+  expect([cleanCode(pasted), leftOut(pasted)]).toEqual(['HT5MQM', null]),
+)
+
+test.each([
+  ['НТ5', '5', 'otherScript', 'НТ'],
+  ['aß', 'A', 'otherScript', 'ß'],
+  ['a０l', 'A', 'lookAlike', '0L'],
+])('[CODE-5] of %s is left %s, and the page can say why', (typed, code, why, letters) =>
+  expect([cleanCode(typed), leftOut(typed)]).toEqual([code, { why, letters }]),
+)
