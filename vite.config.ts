@@ -203,7 +203,7 @@ function prettyPaths(): Plugin {
 
 export default defineConfig(({ command }) => ({
   root: client,
-  // One build serves below any path: the server writes the way to the top into each page (`server/http/pages.ts`).
+  // One build serves below any path: the server writes the way to the top into each page (`server/http/site/pages.ts`).
   base: './',
   appType: 'mpa',
   plugins: [choosePhaserParts(), withoutSdkStorage(), prettyPaths(), compressAssets(), sayWhatIsMissing(), bootFirst()],

@@ -5,7 +5,7 @@ import { KEEP_DAYS_MAX, KEEP_DAYS_USUAL } from './ownership/retention.ts'
 import { startServer } from './start.ts'
 import type { Running } from './start.ts'
 import { StoreError } from './store/types.ts'
-import { isTaken } from './http/pages.ts'
+import { isTaken } from './http/site/pages.ts'
 
 /** The program: reads its settings, serves, says where, and stops in order. */
 

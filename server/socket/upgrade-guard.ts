@@ -5,7 +5,7 @@ import { PREFLIGHT_PATH, TRIAL_PLACE } from '../../shared/wire/preflight.ts'
 import { isPlain } from './msgpack-guard.ts'
 import { PreflightLines } from './preflight.ts'
 import type { Trust } from '../infra/proxies.ts'
-import { isOurs } from '../http/same-origin.ts'
+import { isOurs } from '../http/site/same-origin.ts'
 
 /**
  * What may reach the rooms' sockets: exactly what our pages send. Everything else is turned away before a library tries

@@ -1,6 +1,6 @@
 import type { Request, RequestHandler } from 'express'
-import { journal } from '../infra/journal.ts'
-import type { Trust } from '../infra/proxies.ts'
+import { journal } from '../../infra/journal.ts'
+import type { Trust } from '../../infra/proxies.ts'
 import { isOurs } from './same-origin.ts'
 
 /**

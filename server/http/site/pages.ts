@@ -4,8 +4,8 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Express, Request, Response } from 'express'
 import sirv from 'sirv'
-import { looksLikeCode } from '../../shared/classroom/class-code.ts'
-import { refuse } from './errors.ts'
+import { looksLikeCode } from '../../../shared/classroom/class-code.ts'
+import { refuse } from '../errors.ts'
 
 /** An asset carries its hash in its name: a year. */
 const ASSETS_KEPT_S = 31_536_000
