@@ -1,7 +1,8 @@
 import { no, yes } from './class-record.ts'
 import type { Change, ClassRecord } from './class-record.ts'
 import { STUDENTS_MAX } from './limits.ts'
-import { cleanName, distinctName } from './names.ts'
+import { distinctName } from './distinct-name.ts'
+import { cleanName } from './names.ts'
 import { seatOf, takeSeat, withSeat } from './seats.ts'
 
 /** The list of a class: who comes, who is called what, who goes. */

@@ -12,6 +12,7 @@ import { hungUp } from './rows/http/hung-up.ts'
 import { madeUpNames } from './rows/class/made-up-names.ts'
 import { malformed } from './rows/socket/malformed.ts'
 import { manyAnswers } from './rows/class/many-answers.ts'
+import { lookAlikes } from './rows/seats/look-alikes.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -53,6 +54,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   unfolding: unfoldingFrame,
   pollution,
   texts,
+  'look-alikes': lookAlikes,
   formulas,
   paths,
   origins,

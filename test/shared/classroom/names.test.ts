@@ -1,14 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import {
-  cleanName,
-  CLUSTER_NAMES,
-  distinctName,
-  lengthOf,
-  NAME_LENGTH_MAX,
-  proposeName,
-} from '../../../shared/classroom/names.ts'
+import { cleanName, CLUSTER_NAMES, NAME_LENGTH_MAX, proposeName } from '../../../shared/classroom/names.ts'
 import { runs } from '../../draws.ts'
+import { distinctName } from '../../../shared/classroom/distinct-name.ts'
+import { charactersOf } from '../../../shared/classroom/legible.ts'
 
 const cleaned = (raw: string): string | null => {
   const result = cleanName(raw)
@@ -26,6 +21,13 @@ describe('names', () => {
     ['twenty characters that take more units', '\u{1f600}'.repeat(20), '\u{1f600}'.repeat(20)],
     ['other alphabets', 'Søren Ünal 王', 'Søren Ünal 王'],
     ['a letter under a tower of marks', `a${'\u0316'.repeat(50)}`, 'a\u0316\u0316'],
+    ['marks that nobody sees', 'A\u034fd\ufe0fa\u17b4\u{e0100}\u180b', 'Ada'],
+    ['joiners and tags that shape nothing', 'A\u200dd\u200ca\u{e0067}', 'Ada'],
+    ['a row of joiners', 'علی\u200c\u200c\u200cرضا', 'علی\u200cرضا'],
+    ['a Thai tower', `ก${'\u0e49'.repeat(30)}`, 'ก\u0e49\u0e49'],
+    ['accents heaped on a Burmese letter', 'က\u0300\u0301\u0302\u0303', 'က\u0300\u0301'],
+    ['a tower with joiners in it', `ب${'\u064e\u200d'.repeat(30)}`, 'ب\u064e\u200d\u064e\u064e'],
+    ['marks on nothing', '\u0301Ada \u0301', 'Ada'],
     ['a lone half of a pair', 'Ada\ud800', 'Ada'],
   ])('[NAME-1] %s', (_what, raw, name) => {
     expect(cleaned(raw)).toBe(name)
@@ -38,6 +40,7 @@ describe('names', () => {
     ['blank letters', '\u3164\u2800\u115f'],
     ['marks alone', '\u0301\u0302'],
     ['twenty-one characters', 'x'.repeat(21)],
+    ['emoji joined without end', '😀\u200d'.repeat(100)],
     ['a page of text', 'x'.repeat(100_000)],
   ])('[NAME-2] refused: %s', (_what, raw) => {
     expect(cleanName(raw)).toEqual({
@@ -53,8 +56,8 @@ describe('names', () => {
         raw => {
           const name = cleaned(raw)
           if (name === null) return
-          expect(lengthOf(name)).toBeLessThanOrEqual(NAME_LENGTH_MAX)
-          expect(name).not.toMatch(/[\p{Cc}\p{Cf}\p{Co}\p{Cn}\p{Cs}]|^ | $| {2}/u)
+          expect(charactersOf(name).length).toBeLessThanOrEqual(NAME_LENGTH_MAX)
+          expect(name).not.toMatch(/[\p{Cc}\p{Bidi_Control}\p{Co}\p{Cn}\p{Cs}]|^ | $| {2}/u)
           expect(cleaned(name)).toBe(name)
         },
       ),
@@ -62,12 +65,51 @@ describe('names', () => {
     )
   })
 
+  test.each([
+    ['Burmese', 'ကျော်', 1],
+    ['Burmese with five marks', 'လျှော့', 1],
+    ['Tibetan', 'བསྒྲུབས', 4],
+    ['Thai', 'สมศักดิ์', 5],
+    ['Marathi', 'सुर्\u200dया', 3],
+    ['Sinhala', 'ශ්\u200dරී', 2],
+    ['Malayalam', 'രാമന്\u200d', 3],
+    ['Persian', 'علی\u200cرضا', 6],
+    ['Hebrew', 'ש\u05b8\u05bc\u05c1ל', 2],
+    ['Mongolian', 'ᠨᠠᠷ\u180eᠠ', 4],
+    ['Japanese', '葛\u{e0100}城', 2],
+    ['Yoruba', 'Ọ\u0300ṣun', 4],
+    ['joined emoji', '👩🏽\u200d💻🏳\ufe0f\u200d🌈👨\u200d👩\u200d👧\u200d👦', 3],
+    ['flags and keys', '🇪🇸1\ufe0f\u20e3🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}', 3],
+  ])('[NAME-7] %s stays as it was written', (_script, name, length) => {
+    expect([cleaned(name), charactersOf(name).length]).toEqual([name, length])
+  })
+
+  test.each([
+    ['Ada', '\u0410d\u0430'],
+    ['Ada', '\u0391da'],
+    ['Ada', 'Ａｄａ'],
+    ['Ada', '𝖠𝖽𝖺'],
+    ['Ian', 'lan'],
+    ['Ian', 'ian'],
+    ['Tom', '\u0422\u041e\u041c'],
+    ['Mia', 'Mi\u0307a'],
+    ['Zoë', 'Zo\u0451'],
+    ['رضا', 'ر\u200cضا'],
+  ])('[NAME-8] beside %s, its double %s gets a number', (first, second) => {
+    expect(distinctName(second, [first])).toBe(`${second} 2`)
+  })
+
+  test('[NAME-9] names that a reader tells apart get none', () => {
+    const names = ['Jose', 'José', 'Ada', 'Ада', 'Eli', 'Ell', 'ကျော်', 'ကျေ', '王', '玉']
+    expect(names.map((name, at) => distinctName(name, names.slice(0, at)))).toEqual(names)
+  })
+
   test('[NAME-4] no two names are the same, however long and however many', () => {
     const taken: string[] = []
     for (let n = 0; n < 84; n++)
       taken.push(distinctName(n % 2 === 0 ? 'Maximilian Alexander' : 'MAXIMILIAN ALEXANDER', taken))
     expect(new Set(taken.map(name => name.toLowerCase())).size).toBe(84)
-    expect(taken.every(name => lengthOf(name) <= NAME_LENGTH_MAX)).toBe(true)
+    expect(taken.every(name => charactersOf(name).length <= NAME_LENGTH_MAX)).toBe(true)
     expect(taken.slice(0, 3)).toEqual(['Maximilian Alexander', 'MAXIMILIAN ALEXAND 2', 'Maximilian Alexand 3'])
   })
 

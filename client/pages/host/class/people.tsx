@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { NOTICE_LENGTH_MAX } from '../../../../shared/wire/messages.ts'
 import { STAND_IN_S } from '../../../../shared/classroom/limits.ts'
-import { NAME_LENGTH_MAX } from '../../../../shared/classroom/names.ts'
+import { NAME_UNITS_MAX } from '../../../../shared/classroom/names.ts'
 import { Button, NodeGlyph, Segmented, Sheet } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '../../../texts/direct.ts'
@@ -145,7 +145,7 @@ function Student({
           <input
             class="field"
             value={name}
-            maxLength={NAME_LENGTH_MAX}
+            maxLength={NAME_UNITS_MAX}
             onInput={event => setName(event.currentTarget.value)}
           />
         </label>

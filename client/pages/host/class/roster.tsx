@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { Button, NodeGlyph } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { NAME_LENGTH_MAX } from '../../../../shared/classroom/names.ts'
+import { NAME_UNITS_MAX } from '../../../../shared/classroom/names.ts'
 import { texts } from '../../../texts/host.ts'
 import type { Session } from '../state/session.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
@@ -112,7 +112,7 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
         id="roster-name"
         class="field"
         value={name}
-        maxLength={NAME_LENGTH_MAX}
+        maxLength={NAME_UNITS_MAX}
         autoFocus
         onInput={event => setName(event.currentTarget.value)}
       />
