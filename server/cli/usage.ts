@@ -57,3 +57,11 @@ export function oneOf<T extends string>(option: string, text: string, names: rea
     throw new UsageError(`--${option} must be one of ${names.join(', ')}; not ${JSON.stringify(text)}.`)
   return found
 }
+
+/** The locale that `--locale` names, or this machine's. Throws `UsageError` for one that is not known. */
+export function localeOf(text: string | undefined): string {
+  if (text === undefined) return new Intl.NumberFormat().resolvedOptions().locale
+  if (/^[a-z]{2,3}(?:-[a-z]{2}|-\d{3})?$/i.test(text) && Intl.NumberFormat.supportedLocalesOf(text).length > 0)
+    return text
+  throw new UsageError(`--locale must be a language such as en, es or es-MX, not ${JSON.stringify(text)}.`)
+}

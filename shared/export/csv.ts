@@ -2,26 +2,25 @@ import { factWords } from '../describe/facts.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import { clockText } from '../i18n/format.ts'
-import { onOneLine, partsOf } from './format.ts'
+import { csvParts, dialectOf } from './csv-dialect.ts'
+import type { Cell, Dialect } from './csv-dialect.ts'
 import type { Format } from './format.ts'
 
-/**
- * A table for spreadsheets, one fact a row, as RFC 4180 has it: commas, quotes where they are needed, lines that end
- * with CR and LF.
- */
+/** A table for spreadsheets, one fact a row. */
 export const csv: Format = {
   title: 'a table for spreadsheets, one fact a row',
   byKey: false,
-  write: ({ facts, scenario }) => ({ ok: true, parts: partsOf(rows(facts, scenario), '\r\n') }),
+  write({ facts, scenario }, { locale = 'en' }) {
+    const dialect = dialectOf(locale)
+    return { ok: true, parts: csvParts(rows(facts, scenario, dialect), dialect) }
+  },
 }
 
-type Cell = string | number | null
-
 /** The columns and what stands in them. */
-const columns: { readonly [name: string]: (fact: Fact, scenario: Scenario) => Cell } = {
+const columns: { readonly [name: string]: (fact: Fact, scenario: Scenario, dialect: Dialect) => Cell } = {
   fact: ({ n }) => n,
   at_ms: ({ atMs }) => atMs,
-  time: ({ atMs }) => clockText(atMs, 'mm:ss.ttt'),
+  time: ({ atMs }, _, { point }) => clockText(atMs, 'mm:ss.ttt').replace('.', point),
   node: ({ node }) => node,
   kind: ({ kind }) => kind,
   what: whatOf,
@@ -71,23 +70,7 @@ function whatOf(fact: Fact): Cell {
   }
 }
 
-function* rows(facts: readonly Fact[], scenario: Scenario): Generator<string, void, void> {
-  yield rowText(Object.keys(columns))
-  for (const fact of facts) yield rowText(Object.values(columns).map(cell => cell(fact, scenario)))
-}
-
-/** A row without its end. */
-export const rowText = (cells: readonly Cell[]): string => cells.map(cellText).join(',')
-
-/**
- * A cell on one line. Spreadsheets carry out text that begins with `=`, `+`, `-` or `@`, or some with their wide forms,
- * as far as they see it: such text gets an apostrophe in front, by which they know it for text. So does what follows a
- * semicolon: where a comma stands in numbers, as in Spanish, it is semicolons that part the cells. Quotes stand where a
- * comma, a quote or a blank at an end would be misread.
- */
-function cellText(cell: Cell): string {
-  if (cell === null) return ''
-  if (typeof cell === 'number') return String(cell)
-  const text = onOneLine(cell).replace(/(^|;)(?=\s*[=+\-@\uff1d\uff0b\uff0d\uff20])/g, "$1'")
-  return /[",]|^\s|\s$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
+function* rows(facts: readonly Fact[], scenario: Scenario, dialect: Dialect): Generator<Cell[], void, void> {
+  yield Object.keys(columns)
+  for (const fact of facts) yield Object.values(columns).map(cell => cell(fact, scenario, dialect))
 }

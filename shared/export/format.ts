@@ -17,6 +17,8 @@ export interface Round {
 /** Narrows what is written. `key`: only what is done to this object, told as if there were no other. */
 export interface Choice {
   key: string | null
+  /** Of the spreadsheet that opens a table, as a tag of BCP 47; absent: English. */
+  locale?: string
 }
 
 /**

@@ -1,5 +1,5 @@
-import { partsOf } from '../export/format.ts'
-import { rowText } from '../export/csv.ts'
+import { csvParts, dialectOf } from '../export/csv-dialect.ts'
+import type { Cell, Dialect } from '../export/csv-dialect.ts'
 import { clockText } from '../i18n/format.ts'
 import { figureGroups, seatLines } from './lines.ts'
 import type { Line } from './lines.ts'
@@ -14,27 +14,22 @@ import type { ReportWords } from './words.ts'
  * Names and sentences that a spreadsheet would carry out are made harmless.
  */
 
-type Row = readonly (string | number | null)[]
+type Row = readonly Cell[]
 
-/** By this a spreadsheet knows the text for UTF-8. */
-const MARK = '\ufeff'
-
-/** At least one report, all of one mission. `title`: of the mission. */
-export function reportCsv(all: readonly Named[], title: string, words: ReportWords): Iterable<string> {
-  return partsOf(lines(all, title, words), '\r\n')
-}
-
-function* lines(all: readonly Named[], title: string, words: ReportWords): Generator<string, void, void> {
-  const tables: [string, Row[]][] = [
-    [words.tables.clusters, clusterRows(all, title, words)],
-    [words.tables.seats, seatRows(all, words)],
-    [words.tables.breaches, breachRows(all, words)],
+/** At least one report, all of one mission. `title`: of the mission. `locale`: of the spreadsheet (`dialectOf`). */
+export function reportCsv(all: readonly Named[], title: string, words: ReportWords, locale: string): Iterable<string> {
+  const dialect = dialectOf(locale)
+  const rows = [
+    [words.tables.clusters],
+    ...clusterRows(all, title, words),
+    [],
+    [words.tables.seats],
+    ...seatRows(all, words),
+    [],
+    [words.tables.breaches],
+    ...breachRows(all, words, dialect),
   ]
-  for (const [at, [name, rows]] of tables.entries()) {
-    yield at === 0 ? `${MARK}${rowText([name])}` : rowText([name])
-    for (const row of rows) yield rowText(row)
-    if (at < tables.length - 1) yield ''
-  }
+  return csvParts(rows, dialect)
 }
 
 /** The same in every language. */
@@ -111,7 +106,7 @@ function seatRows(all: readonly Named[], words: ReportWords): Row[] {
   ]
 }
 
-function breachRows(all: readonly Named[], words: ReportWords): Row[] {
+function breachRows(all: readonly Named[], words: ReportWords, { point }: Dialect): Row[] {
   const { head } = words,
     hasParts = !all.some(isStudents)
   return [
@@ -128,7 +123,7 @@ function breachRows(all: readonly Named[], words: ReportWords): Row[] {
     ...all.flatMap(({ report }) =>
       report.breaches.map(breach => [
         report.cluster,
-        clockText(breach.atMs),
+        clockText(breach.atMs).replace('.', point),
         breach.atMs,
         breach.claim,
         words.severities[breach.severity],

@@ -32,6 +32,7 @@ import { reportWords as englishFigures } from '../../shared/report/words.ts'
 import { sentences } from '../../client/texts/es/said.ts'
 import { inWordsOf } from '../../client/texts/translate.ts'
 import { top } from '../tools/top.ts'
+import { spreadsheetLocale } from '../../client/localized/spreadsheet-locale.ts'
 
 /** Where the room's sentences to pages are made. */
 const speakers = [
@@ -179,6 +180,15 @@ describe('which language a page speaks', () => {
     [['xx', undefined, 'ES-mx'], 'es'],
     [[], 'en'],
   ] as const)('of %j it is %s', (wishes, language) => expect(languageOf(wishes)).toBe(language))
+
+  test.each([
+    ['es', ['en-US'], 'es'],
+    ['es', ['en-US', 'es-MX'], 'es-MX'],
+    ['en', ['de-DE', 'en'], 'de-DE'],
+    ['en', ['en-US@posix'], 'en-US'],
+  ] as const)('in %s, where the browser has %j, tables are for %s', (spoken, wishes, locale) =>
+    expect(spreadsheetLocale(spoken, wishes)).toBe(locale),
+  )
 })
 
 describe('what the server says, in Spanish', () => {

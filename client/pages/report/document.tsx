@@ -14,6 +14,7 @@ import { ClassView } from './class.tsx'
 import type { Loaded } from './load-report.ts'
 import { SeatView } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
+import { spreadsheetLocale } from '../../localized/spreadsheet-locale.ts'
 
 /** What is shown: the cluster, the class, or one of its nodes. */
 export type View = 'cluster' | 'class' | { node: NodeId }
@@ -69,7 +70,11 @@ export function Document({ loaded }: { loaded: Loaded }) {
             <Button
               icon="save"
               onClick={() =>
-                saveFile(`${stem}-report.csv`, [...reportCsv(shown, loaded.scenario.title, reportWords)], 'text/csv')
+                saveFile(
+                  `${stem}-report.csv`,
+                  [...reportCsv(shown, loaded.scenario.title, reportWords, spreadsheetLocale())],
+                  'text/csv',
+                )
               }
             >
               {texts.csv}

@@ -6,11 +6,11 @@ import { missionOf, readRecording, replay } from '../../../shared/recording/repl
 import { fromWhereTheUserIs, readText, writeParts } from '../files.ts'
 import { notesOf } from '../judged.ts'
 import { count, indented, table } from '../print.ts'
-import { oneOf, parse, UsageError } from '../usage.ts'
+import { localeOf, oneOf, parse, UsageError } from '../usage.ts'
 
 const names = Object.keys(formats) as FormatName[]
 
-export const exportHelp = `netsplit export FILE --format FORMAT [--key KEY] [--out FILE]
+export const exportHelp = `netsplit export FILE --format FORMAT [--key KEY] [--out FILE] [--locale TAG]
 
 Runs a recording again and writes what happened in a form that other tools read. No student's name is in it.
 
@@ -19,6 +19,7 @@ Runs a recording again and writes what happened in a form that other tools read.
 ${indented(indented(table(names.map(name => [name, formats[name].title])))).join('\n')}
   --key KEY       only the operations on this object, told as if there were no other: Knossos knows no keys (jepsen)
   --out FILE      where to write; without it, to stdout
+  --locale TAG    of the spreadsheet: en has commas, es semicolons and decimal commas; without it, this machine's (csv)
 
 jepsen, elle  A customer whose operation nobody answered goes on as another process. Faults are what the nemesis does.
               A request that reached no node is left out: it did nothing, and no fact says what it was. One that a node kept waiting
@@ -43,6 +44,7 @@ export function runExport(
     {
       format: { type: 'string' },
       key: { type: 'string' },
+      locale: { type: 'string' },
       out: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
     },
@@ -57,13 +59,14 @@ export function runExport(
     throw new UsageError(`--key is for ${names.filter(name => formats[name].byKey).join(', ')}.`)
   if (values.out !== undefined && fromWhereTheUserIs(values.out) === fromWhereTheUserIs(file))
     throw new UsageError('--out names the recording itself, which would be lost.')
+  const locale = localeOf(values.locale)
   const read = readRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
   const done = replay(read.recording, read.damage)
   const { header } = read.recording
   const written = format.write(
     { header, scenario: missionOf(header), facts: done.facts, endMs: done.endMs, damage: done.damage },
-    { key: values.key ?? null },
+    { key: values.key ?? null, locale },
   )
   if (!written.ok) throw new UsageError(`${file}: ${written.error}`)
   const notes = notesOf(done)

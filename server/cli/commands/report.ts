@@ -10,12 +10,12 @@ import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { fromWhereTheUserIs, readText, writeParts } from '../files.ts'
 import { notesOf, objectiveText } from '../judged.ts'
 import { count, figureText, indented, table } from '../print.ts'
-import { oneOf, parse, UsageError } from '../usage.ts'
+import { localeOf, oneOf, parse, UsageError } from '../usage.ts'
 import { clockText } from '../../../shared/i18n/format.ts'
 
 const forms = ['text', 'json', 'csv'] as const
 
-export const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE]
+export const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--locale TAG]
 
 Runs a recording again and reports on the round and on each node: what customers got and how soon, errors by cause, queues, replication
 lag, missed heartbeats, clocks, time without a leader, the mission's figures, breaches, and how good the decisions were that students took.
@@ -27,6 +27,7 @@ No student's name is in it: a recording holds none.
                   csv: three tables for a spreadsheet, for the cluster, its nodes and its breaches. Text that a spreadsheet would
                   carry out begins with an apostrophe.
   --output FILE   where to write; without it, to stdout. --out is the same.
+  --locale TAG    of the spreadsheet: en has commas, es semicolons and decimal commas; without it, this machine's (csv)
 
 Percentiles are by nearest rank over all answers of the round. What waits at a node is letters that nobody has handled and requests.
 A live leader is a node that takes itself for the leader and is neither crashed nor paused; whether it held a lease is the mission's own figure.
@@ -43,6 +44,7 @@ export function runReport(
     {
       format: { type: 'string' },
       output: { type: 'string' },
+      locale: { type: 'string' },
       out: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
     },
@@ -57,6 +59,7 @@ export function runReport(
   const form = oneOf('format', values.format ?? 'text', forms)
   if (to !== undefined && fromWhereTheUserIs(to) === fromWhereTheUserIs(file))
     throw new UsageError('--output names the recording itself, which would be lost.')
+  const locale = localeOf(values.locale)
   const read = readRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
   const done = replay(read.recording, read.damage),
@@ -67,7 +70,7 @@ export function runReport(
     named = { report, about: null }
   const parts =
     form === 'csv'
-      ? reportCsv([named], scenario.title, words)
+      ? reportCsv([named], scenario.title, words, locale)
       : form === 'json'
         ? [`${reportJson(named)}\n`]
         : textLines(report, scenario).map(line => `${line}\n`)

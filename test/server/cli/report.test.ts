@@ -54,9 +54,18 @@ describe('netsplit report', () => {
     ).toBeLessThan(110)
   })
 
+  test('csv for a Spanish spreadsheet has the same cells between semicolons, with decimal commas', async () => {
+    const table = async (locale: string, separator: string): Promise<string[]> =>
+      readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', locale)).out, separator).flat()
+    const english = await table('en', ','),
+      spanish = await table('es', ';')
+    expect(spanish).not.toEqual(english)
+    expect(spanish).toEqual(english.map(cell => cell.replace(/^(-?[\d:]+)\.(\d+)$/, '$1,$2')))
+  })
+
   test('[REPORT-21] json is the report itself, csv is three tables', async () => {
     expect(JSON.parse((await reported('round.jsonl', '--format', 'json')).out)).toEqual(own())
-    const rows = readCsv((await reported('round.jsonl', '--format', 'csv')).out)
+    const rows = readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', 'en')).out)
     expect(rows.filter(row => row.length === 1).map(([title]) => title)).toEqual([
       '\ufeffClusters',
       '',
@@ -106,6 +115,7 @@ describe('netsplit report', () => {
       [['nowhere.jsonl'], /there is no such file/],
       [[], /Which recording\?/],
       [['round.jsonl', '--format', 'pdf'], /one of text, json, csv/],
+      [['round.jsonl', '--locale', 'es_ES'], /such as en, es or es-MX/],
       [['round.jsonl', '--out', 'a', '--output', 'b'], /give one/],
     ] as const) {
       const { status, err } = await reported(...args)

@@ -1,13 +1,13 @@
 /** Reads a table by the grammar of RFC 4180, and throws where it is broken. */
-export function readCsv(text: string): string[][] {
+export function readCsv(text: string, separator = ','): string[][] {
   const rows: string[][] = []
-  const cell = /(?:"((?:[^"]|"")*)"|([^",\r\n]*))(,|\r\n)/y
+  const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^"${separator}\r\n]*))(${separator}|\r\n)`, 'y')
   for (let row: string[] = []; cell.lastIndex < text.length;) {
     const at = cell.lastIndex
     const found = cell.exec(text)
     if (found === null) throw new Error(`no cell at ${JSON.stringify(text.slice(at, at + 30))}`)
     row.push(found[1]?.replaceAll('""', '"') ?? found[2] ?? '')
-    if (found[3] === ',') continue
+    if (found[3] === separator) continue
     rows.push(row)
     row = []
   }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { formats } from '../../../shared/export/index.ts'
-import { rowText } from '../../../shared/export/csv.ts'
+import { dialectOf, rowText } from '../../../shared/export/csv-dialect.ts'
 import { partsOf, plainJson } from '../../../shared/export/format.ts'
 import { edn } from '../../../shared/export/edn.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
@@ -14,13 +14,19 @@ import { runs } from '../../draws.ts'
 const election = scenarios['election'] as Scenario
 
 describe('a CSV table', () => {
-  test('has one row a fact, with as many cells as columns, read back by the grammar', () => {
+  test.each([
+    ['en', ',', /^00:\d\d\.\d{3}$/],
+    ['es', ';', /^00:\d\d,\d{3}$/],
+  ])('in %s has one row a fact, with as many cells as columns', (locale, separator, start) => {
     for (const round of [wildRound(election, 6, 60_000), wildRound(shop, 6)]) {
-      const [head = [], ...rows] = readCsv(textOf(formats.csv.write(round, { key: null })))
+      const text = textOf(formats.csv.write(round, { key: null, locale }))
+      expect(text[0]).toBe('\ufeff')
+      const [head = [], ...rows] = readCsv(text.slice(1), separator)
       expect(rows).toHaveLength(round.facts.length)
       expect(rows.filter(row => row.length !== head.length)).toEqual([])
       const column = (name: string): (string | undefined)[] => rows.map(row => row[head.indexOf(name)])
       expect(column('fact')).toEqual(round.facts.map(({ n }) => String(n)))
+      expect(column('time')[0]).toMatch(start)
       expect(column('node')).toEqual(round.facts.map(({ node }) => node ?? ''))
       expect(column('before')).toEqual(round.facts.map(({ before }) => before.join(' ')))
       expect(column('words').every(words => words !== '')).toBe(true)
@@ -57,7 +63,7 @@ describe('a CSV table', () => {
       fc.property(
         fc.array(fc.oneof(hostile, fc.integer(), fc.constant(null)), { minLength: 1, maxLength: 5 }),
         cells => {
-          const row = rowText(cells)
+          const row = rowText(cells, dialectOf('en'))
           expect(row).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
           const [read] = readCsv(`${row}\r\n`)
           expect(read).toHaveLength(cells.length)
@@ -73,9 +79,14 @@ describe('a CSV table', () => {
     )
   })
   test('text that is harmless stays as it is', () =>
-    expect(rowText(['A sends to B.', 'a,b', 'say "x"', "C's timer", -5, null])).toBe(
+    expect(rowText(['A sends to B.', 'a,b', 'say "x"', "C's timer", -5, null], dialectOf('en'))).toBe(
       'A sends to B.,"a,b","say ""x""",C\'s timer,-5,',
     ))
+  test.each([
+    ['es-ES', '-1,5;v1.2;"a;b"'],
+    ['de', '-1,5;v1.2;"a;b"'],
+    ['es-MX', '-1.5,v1.2,"a;b"'],
+  ])('in %s a row reads %s', (locale, row) => expect(rowText([-1.5, 'v1.2', 'a;b'], dialectOf(locale))).toBe(row))
   test('a broken table is found by the reader', () => expect(() => readCsv('a,"b\r\n')).toThrow('no cell'))
 })
 

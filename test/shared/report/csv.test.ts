@@ -25,7 +25,7 @@ const about = (viewer: AboutViewer, names: readonly (string | null)[] = ATTACKS,
   clusters: [],
   seats: report.nodes.map((node, at) => ({ node, name: names[at] ?? null, own: at === own })),
 })
-const csv = (all: readonly Named[], words = english): string => [...reportCsv(all, mission.title, words)].join('')
+const csv = (all: readonly Named[], words = english): string => [...reportCsv(all, mission.title, words, 'en')].join('')
 
 describe('a report as a table', () => {
   const rows = readCsv(csv([{ report, about: about('instructor') }]))

@@ -6,6 +6,7 @@ import { Sheet } from '../../../components/sheet.tsx'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
+import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 
 const texts = all.save
 /** How a file of each form is called, after the round's own name, and its media type. */
@@ -42,7 +43,7 @@ export function Export({
           endMs: replayed.endMs,
           damage: replayed.damage,
         },
-        { key: null },
+        { key: null, locale: spreadsheetLocale() },
       ),
       [ending, type] = files[form]
     setRefused(written.ok ? null : written.error)

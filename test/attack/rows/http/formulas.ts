@@ -7,9 +7,10 @@ import { done, joinAt, openAt, startRound } from '../../../server/harness/classr
 import { about, ask } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
+import { readCsv } from '../../../shared/export/csv-reader.ts'
 
 /** Spreadsheets carry these out; the last ones where a semicolon parts the cells, as in Spanish. */
-const NAMES = ['=1+1', '+1+1', '-1+1', '@SUM(1)', '\t=1+1', '\uff1d1+1', 'Ada;=1+1;']
+const NAMES = ['=1+1', '+1+1', '-1+1', '@SUM(1)', '\t=1+1', '\uff1d1+1', 'Ada;=1+1;,=1+1,']
 
 /** The cells as a spreadsheet takes them whose cells are parted by this. */
 const cellsOf = (text: string, by: string): string[] =>
@@ -18,7 +19,7 @@ const cellsOf = (text: string, by: string): string[] =>
     .flatMap(line => line.split(by))
     .map(cell => cell.replace(/^"|"$/g, ''))
 const isFormula = (cell: string): boolean =>
-  /^\s*[=+\-@\uff1d\uff0b\uff0d\uff20]/.test(cell) && !/^-?\d+(\.\d+)?$/.test(cell)
+  /^\s*[=+\-@\uff1d\uff0b\uff0d\uff20]/.test(cell) && !/^-?\d+([.,]\d+)?$/.test(cell)
 
 export const formulas: Attack = {
   tried: "formulas as names and titles, for the instructor's spreadsheet",
@@ -36,11 +37,13 @@ export const formulas: Attack = {
       mission = scenarios['election']
     if (!read.ok || mission === undefined) throw new Error('the recording cannot be read')
     const named = { report: reportOf(replay(read.recording), mission), about: (await about(url, id, secret)).body }
-    const text = [...reportCsv([named], mission.title, reportWords)].join('')
-    foiled(text.includes('SUM(1)') && text.includes('Ada;'), 'the names are not in the table at all')
-    for (const by of [',', ';', '\t']) {
-      const found = cellsOf(text, by).filter(isFormula)
-      foiled(found.length === 0, `where ${JSON.stringify(by)} parts the cells, one is the formula ${found[0]}`)
+    for (const [locale, separator] of Object.entries({ en: ',', es: ';' })) {
+      const text = [...reportCsv([named], mission.title, reportWords, locale)].join('')
+      foiled(text.includes('SUM(1)') && text.includes('Ada;'), 'the names are not in the table at all')
+      for (const by of [',', ';', '\t']) {
+        const found = (by === separator ? readCsv(text, by).flat() : cellsOf(text, by)).filter(isFormula)
+        foiled(found.length === 0, `where ${JSON.stringify(by)} parts the cells, one is the formula ${found[0]}`)
+      }
     }
     return `${NAMES.length} names stand there as text, in either kind of spreadsheet`
   },
