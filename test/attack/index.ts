@@ -13,6 +13,7 @@ import { madeUpNames } from './rows/class/made-up-names.ts'
 import { malformed } from './rows/socket/malformed.ts'
 import { manyAnswers } from './rows/class/many-answers.ts'
 import { lookAlikes } from './rows/seats/look-alikes.ts'
+import { ranges } from './rows/http/ranges.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -55,6 +56,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   pollution,
   texts,
   'look-alikes': lookAlikes,
+  ranges,
   formulas,
   paths,
   origins,

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import express from 'express'
 import type { Express, Request, Response } from 'express'
 import sirv from 'sirv'
 import { looksLikeCode } from '../../../shared/classroom/class-code.ts'
@@ -52,8 +53,14 @@ export function pageRoutes(
   }
 
   // A server without pages, as in tests of the room, has no such folder.
-  if (existsSync(join(dist, 'assets')))
-    web.use('/assets', sirv(join(dist, 'assets'), { gzip: true, immutable: true, maxAge: ASSETS_KEPT_S }))
+  if (existsSync(join(dist, 'assets'))) {
+    const whole = sirv(join(dist, 'assets'), { gzip: true, immutable: true, maxAge: ASSETS_KEPT_S })
+    // sirv misreads ranges, and throws at one that runs backwards.
+    const part = express.static(join(dist, 'assets'), { index: false, redirect: false })
+    web.use('/assets', (request, response, next) =>
+      (request.headers.range === undefined ? whole : part)(request, response, next),
+    )
+  }
   web.get(['/', '/index.html'], (request, response) => send('index', request, response))
   web.get(PAGE, (request, response) =>
     send(String(request.params[0] ?? request.params[1]).toLowerCase(), request, response),
