@@ -1,5 +1,4 @@
-import { BlockList, isIPv6 } from 'node:net'
-import type { Express, Request } from 'express'
+import type { Express } from 'express'
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 import type { Classes } from '../ownership/classes.ts'
 import { fits, hashOf } from '../infra/secrets.ts'
@@ -18,26 +17,9 @@ import type { Store } from '../store/types.ts'
 const STORE_MS_MAX = 2_000,
   ANSWER_KEPT_MS = 1_000
 
-/** This machine, and networks that no address from outside leads into. */
-const near = new BlockList()
-for (const [net, prefix] of [
-  ['127.0.0.0', 8],
-  ['10.0.0.0', 8],
-  ['172.16.0.0', 12],
-  ['192.168.0.0', 16],
-  ['169.254.0.0', 16],
-] as const)
-  near.addSubnet(net, prefix, 'ipv4')
-for (const [net, prefix] of [
-  ['::1', 128],
-  ['fc00::', 7],
-  ['fe80::', 10],
-] as const)
-  near.addSubnet(net, prefix, 'ipv6')
-
 /**
- * `metricsToken`: with one, `/metrics` is for whoever sends it, from anywhere, and for nobody else; '' for the private
- * networks alone.
+ * `metricsToken`: `/metrics` is for whoever sends it; '' for nobody. The figures tell when an instructor acts, and no
+ * address is free of students: they sit in private networks, and through a tunnel they come from this very machine.
  */
 export function operationRoutes(
   web: Express,
@@ -78,37 +60,23 @@ export function operationRoutes(
     tokenHash = hashOf(metricsToken)
   web.get('/metrics', async (request, response) => {
     const network = networkOf(request.ip)
-    if (metricsToken === '' && !isNear(request))
+    if (metricsToken === '') return refuse(response, 403, 'Set METRICS_TOKEN on the server to read the figures.')
+    if (failures.isOver(network, performance.now()))
+      return refuse(response, 429, 'Too many wrong tokens came from this network. Wait five minutes.')
+    const token = /^Bearer (\S{1,200})$/.exec(request.headers.authorization ?? '')?.[1] ?? ''
+    if (!fits(token, tokenHash)) {
+      failures.note(network, performance.now())
       return refuse(
-        response,
-        403,
-        'The figures are told to private networks only. Set METRICS_TOKEN on the server to read them from elsewhere.',
+        response.setHeader('WWW-Authenticate', 'Bearer'),
+        401,
+        'The figures need the token that METRICS_TOKEN has on the server, as "Authorization: Bearer TOKEN".',
       )
-    if (metricsToken !== '') {
-      if (failures.isOver(network, performance.now()))
-        return refuse(response, 429, 'Too many wrong tokens came from this network. Wait five minutes.')
-      const token = /^Bearer (\S{1,200})$/.exec(request.headers.authorization ?? '')?.[1] ?? ''
-      if (!fits(token, tokenHash)) {
-        failures.note(network, performance.now())
-        return refuse(
-          response.setHeader('WWW-Authenticate', 'Bearer'),
-          401,
-          'The figures need the token that METRICS_TOKEN has on the server, as "Authorization: Bearer TOKEN".',
-        )
-      }
     }
     response
       .setHeader('Cache-Control', 'no-store')
       .type(counted.contentType)
       .send(await figures())
   })
-}
-
-/** Whether a request comes from a private network by itself: what a proxy hands on may come from anywhere. */
-function isNear({ socket, headers }: Request): boolean {
-  const address = (socket.remoteAddress ?? '').replace(/^::ffff:/, '')
-  const isHandedOn = ['forwarded', 'x-forwarded-for', 'x-real-ip', 'via'].some(name => headers[name] !== undefined)
-  return !isHandedOn && near.check(address, isIPv6(address) ? 'ipv6' : 'ipv4')
 }
 
 /** Asks once for all who ask within a while. */

@@ -14,6 +14,7 @@ import { malformed } from './rows/socket/malformed.ts'
 import { manyAnswers } from './rows/class/many-answers.ts'
 import { lookAlikes } from './rows/seats/look-alikes.ts'
 import { ranges } from './rows/http/ranges.ts'
+import { metrics } from './rows/leaks/metrics.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -57,6 +58,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   texts,
   'look-alikes': lookAlikes,
   ranges,
+  metrics,
   formulas,
   paths,
   origins,

@@ -10,8 +10,8 @@ Serves everything on one port, as npm start does, and prints the addresses to op
   --data FOLDER   where classes and recordings are kept (NETSPLIT_DATA, or ./data)
 
 DATABASE_URL, such as postgres://USER:PASSWORD@HOST:5432/DATABASE, keeps them in PostgreSQL instead, unless --data is given.
-LOG_LEVEL (debug, info, warn, error, silent) is the least that it tells on stderr. /metrics has figures for Prometheus, for private
-networks; with METRICS_TOKEN set, for whoever sends that token, and for nobody else.
+LOG_LEVEL (debug, info, warn, error, silent) is the least that it tells on stderr. /metrics has figures for Prometheus, for whoever
+sends the token that METRICS_TOKEN has, and for nobody else.
 KEEP_DAYS says how many days after its last use a class is deleted (30), unless its instructor keeps it.
 
 Exit status: 0 stopped by a signal, 2 bad arguments, a port in use, or a folder or database that cannot be used.`

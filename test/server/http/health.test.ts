@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { once } from 'node:events'
 import express from 'express'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { Classes } from '../../../server/ownership/classes.ts'
 import { operationRoutes } from '../../../server/http/health.ts'
 import { memoryStore } from '../../../server/store/memory.ts'
@@ -22,7 +22,9 @@ const store: Store = {
 
 let served: Served
 beforeAll(async () => {
+  vi.stubEnv('METRICS_TOKEN', 'the-token')
   served = await serve({ store })
+  vi.unstubAllEnvs()
 })
 afterAll(() => served.stop())
 
@@ -30,9 +32,9 @@ afterAll(() => served.stop())
 const forgotten = (): Promise<void> => wait(1_100)
 
 /** The figures by name and labels, as Prometheus reads them. */
-async function figures(headers: { [name: string]: string } = {}): Promise<{ text: string; of(name: string): number }> {
+async function figures(): Promise<{ text: string; of(name: string): number }> {
   await forgotten()
-  const text = await (await fetch(`${served.url}/metrics`, { headers })).text()
+  const text = await (await fetch(`${served.url}/metrics`, { headers: { authorization: 'Bearer the-token' } })).text()
   return {
     text,
     of: name =>
@@ -74,9 +76,9 @@ describe('the figures', () => {
     expect((await figures()).of(cuts)).toBe((before.of(cuts) || 0) + 1)
   })
 
-  test('[OPS-2] what a proxy hands on may come from anywhere, and is told nothing without a token', async () => {
-    const answer = await fetch(`${served.url}/metrics`, { headers: { 'x-forwarded-for': '192.168.1.7' } })
-    expect(answer.status).toBe(403)
+  test('[OPS-2] whoever comes without the token is told what is missing', async () => {
+    const answer = await fetch(`${served.url}/metrics`)
+    expect(answer.status).toBe(401)
     expect(await answer.json()).toMatchObject({ error: expect.stringContaining('METRICS_TOKEN') })
   })
 })
