@@ -55,3 +55,7 @@ export function whoShows(row: ClassRow, keys: readonly ShownKey[]): { asker: Ask
   }
   return { asker, wrong }
 }
+
+/** Whether an Authorization header has the key of an instructor or a student of this class; null is no class. */
+export const isOfClass = (row: ClassRow | null, authorization: string | undefined): boolean =>
+  row !== null && whoShows(row, keysShown(authorization) ?? []).asker.role !== 'anyone'

@@ -1,15 +1,30 @@
 import type { Express } from 'express'
+import { withoutTypedWords } from '../../shared/recording/anonymise.ts'
 import { encodeRecording } from '../../shared/recording/format.ts'
 import type { Entry, Header } from '../../shared/recording/format.ts'
 import { aboutFor, aboutThrough } from './recording-info.ts'
 import { askerOf, findRecording } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
+import { isOfClass } from './bearer-keys.ts'
 import { refuse } from './errors.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { Recording } from '../store/types.ts'
 
 /** Of recordings that were read once for several who asked. */
-const texts = new WeakMap<Recording, string>()
+const texts = { whole: new WeakMap<Recording, string>(), anonymous: new WeakMap<Recording, string>() }
+
+function textOf(stored: Recording, form: keyof typeof texts): string {
+  const known = texts[form].get(stored)
+  if (known !== undefined) return known
+  // What stands in the store was written by this program; whoever replays the text checks it line by line.
+  const entries = stored.records.map(({ body }) => body as Entry)
+  const text = encodeRecording({
+    header: stored.header as Header,
+    entries: form === 'whole' ? entries : entries.map(withoutTypedWords()),
+  })
+  texts[form].set(stored, text)
+  return text
+}
 
 /**
  * What a page is given of a recording: its text, its kept facts, and what is told besides. Its id may be a link's: then
@@ -22,11 +37,9 @@ export function recordingRoutes(web: Express, ports: RecordingPorts): void {
     const found = await findRecording(ports, request.params.id, response)
     if (found === null) return
     const { stored, share } = found
-    // What stands in the store was written by this program; whoever replays the text checks it line by line.
-    const text =
-      texts.get(stored) ??
-      encodeRecording({ header: stored.header as Header, entries: stored.records.map(({ body }) => body as Entry) })
-    texts.set(stored, text)
+    // A question may name a student: its words are for the class, and for a link with names.
+    const isWhole = share?.names ?? isOfClass(await store.readClass(stored.classId), request.headers.authorization)
+    const text = textOf(stored, isWhole ? 'whole' : 'anonymous')
     response
       .setHeader('Cache-Control', share === null ? 'private, no-cache' : 'no-store')
       .type('text/plain; charset=utf-8')

@@ -15,6 +15,7 @@ import { manyAnswers } from './rows/class/many-answers.ts'
 import { lookAlikes } from './rows/seats/look-alikes.ts'
 import { ranges } from './rows/http/ranges.ts'
 import { metrics } from './rows/leaks/metrics.ts'
+import { typedNames } from './rows/leaks/typed-names.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -59,6 +60,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'look-alikes': lookAlikes,
   ranges,
   metrics,
+  'typed-names': typedNames,
   formulas,
   paths,
   origins,

@@ -306,7 +306,7 @@ export const texts = {
     close: 'Close',
     recording: 'The recording',
     recordingNote: 'One file from which the round plays again, here and elsewhere, with your bookmarks.',
-    noNames: "No student's name is in any of these, unless you wrote one into a bookmark.",
+    noNames: "No student's name is in any of these, unless one was typed into a question or a bookmark.",
     forms: {
       csv: ['Table', 'One fact a row, for spreadsheets. Text that a spreadsheet would carry out is made harmless.'],
       shiviz: ['ShiViz', 'A log with vector clocks, for the space-time diagrams of ShiViz.'],
@@ -355,7 +355,7 @@ export const texts = {
     file: 'One file',
     download: 'Download as one file (gzip)',
     fileWords:
-      "For mail or a lesson without this server: it opens on any replay page and on the command line. Your bookmarks are in it, and no student's name unless you wrote one there.",
+      "For mail or a lesson without this server: it opens on any replay page and on the command line. Your bookmarks are in it, and no student's name unless one was typed there or into a question.",
   },
   spaceTime: {
     label: 'Messages over time: a lane for each node, a line for each message',

@@ -297,7 +297,7 @@ export const texts: Words<typeof english> = {
     close: 'Cerrar',
     recording: 'La grabación',
     recordingNote: 'Un archivo con el que la ronda se juega de nuevo, aquí y en otra parte, con tus marcas.',
-    noNames: 'En ninguno hay nombres de estudiantes, salvo que hayas escrito uno en una marca.',
+    noNames: 'En ninguno hay nombres de estudiantes, salvo que se haya escrito uno en una pregunta o en una marca.',
     forms: {
       csv: [
         'Tabla',
@@ -348,7 +348,7 @@ export const texts: Words<typeof english> = {
     file: 'Un archivo',
     download: 'Descargar como un archivo (gzip)',
     fileWords:
-      'Para el correo o una lección sin este servidor: se abre en cualquier página de repetición y en la línea de órdenes. Lleva tus marcas, y ningún nombre de estudiante salvo que lo hayas escrito ahí.',
+      'Para el correo o una lección sin este servidor: se abre en cualquier página de repetición y en la línea de órdenes. Lleva tus marcas, y ningún nombre de estudiante salvo que se haya escrito ahí o en una pregunta.',
   },
   spaceTime: {
     label: 'Mensajes en el tiempo: un carril por nodo, una línea por mensaje',

@@ -6,6 +6,7 @@ import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harn
 import type { Served, TestPage } from '../harness/classroom.ts'
 import { dropFrames, framesOf, keepFrames } from '../harness/frames.ts'
 import { Programs } from '../harness/program.ts'
+import { ask } from '../harness/shared-class.ts'
 
 beforeAll(keepFrames)
 afterAll(dropFrames)
@@ -72,7 +73,7 @@ describe('freeze and ask', () => {
   })
 
   test('[ASK-2] the recording holds who answered what', async () => {
-    const { host, students } = await classOf(served.url, 1)
+    const { opened, host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     await done(host.command({ kind: 'ask', text: 'What will B answer?', options: ['blue', 'nothing'] }))
     await until('the question', () => lastQuestion(students[0]!)?.open === true)
@@ -80,7 +81,7 @@ describe('freeze and ask', () => {
     await done(answer(students[0]!, 1, n, 1, 95))
     await done(host.command({ kind: 'end' }))
     const { recordings } = await host.first('recordings')
-    const text = await (await fetch(`${served.url}/api/recordings/${recordings[0]!.id}`)).text()
+    const { text } = await ask(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
     const inputs = text.split('\n').filter(line => line.includes('"prediction"'))
     expect(inputs).toHaveLength(1)
     expect(JSON.parse(inputs[0]!)).toMatchObject([

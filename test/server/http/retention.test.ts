@@ -323,7 +323,7 @@ describe('names that are taken out of a class', () => {
     for (const page of [host, ...students])
       expect((await until('the line to end', () => page.closed)).reason).toBe('This class has ended.')
 
-    const after = (await ask(served.url, `/api/recordings/${id}`)).text
+    const after = (await ask(served.url, `/api/recordings/${id}`, { keys: [opened.secret] })).text
     expect(replayed(after)).toEqual(before)
     expect(after).toContain('"question":"Question 1","answer":"Answer 2"')
     for (const shown of [link.id, id])
