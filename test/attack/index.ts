@@ -16,6 +16,7 @@ import { lookAlikes } from './rows/seats/look-alikes.ts'
 import { ranges } from './rows/http/ranges.ts'
 import { metrics } from './rows/leaks/metrics.ts'
 import { typedNames } from './rows/leaks/typed-names.ts'
+import { nextRound } from './rows/leaks/next-round.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -61,6 +62,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   ranges,
   metrics,
   'typed-names': typedNames,
+  'next-round': nextRound,
   formulas,
   paths,
   origins,

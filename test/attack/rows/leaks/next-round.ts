@@ -1,0 +1,40 @@
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { classOf, done, startRound } from '../../../server/harness/classroom.ts'
+import { ask } from '../../../server/harness/shared-class.ts'
+import { foiled } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+
+const ROUNDS = 4
+/** Seeds within this of each other are found by trying. Four drawn ones are all so near once in 10^13 times. */
+const SEARCHED = 2 ** 32
+
+export const nextRound: Attack = {
+  tried: 'a student who saw one replay foretells the faults of the next round, or looks for its seed',
+  async run({ victim: { url } }) {
+    for (const scenario of Object.keys(scenarios)) {
+      const {
+        host,
+        opened: { code },
+        students: [eve],
+      } = await classOf(url, 1)
+      const wallKey = (await host.first('hostWelcome')).links?.wall ?? '',
+        seeds: number[] = [],
+        times = new Set<string>()
+      for (let round = 1; round <= ROUNDS; round++) {
+        await startRound(host, 5, true, { scenario, level: 'L2', sameLuck: true })
+        const { seed, plans } = (await host.first('cockpit', told => told.round === round)).clusters[0]!
+        seeds.push(seed)
+        times.add(plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)).join())
+        const asked = [await ask(url, `/api/classes/${code}`), await ask(url, `/api/wall/${code}`, { keys: [wallKey] })]
+        const known = JSON.stringify([eve!.heard, eve!.lobby, asked])
+        await done(host.command({ kind: 'end' }))
+        const { id } = (await host.first('recordings', told => told.round === round)).recordings[0]!
+        foiled(!known.includes(String(seed)), `${scenario} tells its seed while it is played`)
+        foiled(!known.includes(id), `${scenario} tells where its recording is while it is played`)
+      }
+      foiled(times.size > 1, `${scenario} breaks at the same times every round`)
+      foiled(Math.max(...seeds) - Math.min(...seeds) > SEARCHED, `one seed leads to the next: ${seeds.join(', ')}`)
+    }
+    return 'every mission draws its times anew, from a seed that neither a student nor the wall is told'
+  },
+}
