@@ -132,18 +132,18 @@ export class ClassSession implements Commandable {
 
   // Coming and going.
 
-  /** Whether somebody may come in from a network, without changing anything. */
-  admits(options: JoinOptions, network = ''): Admission {
+  /** Whether somebody may come in, without changing anything. */
+  admits(options: JoinOptions): Admission {
     return admits(this.record, this.#parts.hostSecretHash, options, {
       absent: this.absent,
-      makesRoom: () => this.newcomers.givesWay(this.record, network) !== null,
+      makesRoom: () => this.newcomers.givesWay(this.record) !== null,
       isElsewhere: (student, load) => this.connections.isElsewhere(student, load),
     })
   }
 
   /** Lets somebody in and tells them where they are. Throws `JoinRefused`. */
   async join(options: JoinOptions, page: Page): Promise<Who> {
-    const admission = this.admits(options, page.network)
+    const admission = this.admits(options)
     if (!admission.ok) throw new JoinRefused(admission.code, admission.reason)
     const { who } = admission
     if (who.role === 'host') await this.#seatHost(who, page, options.role === 'host' ? options.secret : '')
@@ -181,11 +181,10 @@ export class ClassSession implements Commandable {
   }
 
   async #seatNewcomer(name: string, page: Page): Promise<Who> {
-    const network = page.network ?? ''
-    const listed = await this.newcomers.join(name, network)
+    const listed = await this.newcomers.join(name, page.network ?? '')
     if (!listed.ok) {
       // Somebody else may have had the last seat meanwhile; if not, it was the disk.
-      const now = this.admits({ role: 'student', name }, network)
+      const now = this.admits({ role: 'student', name })
       throw new JoinRefused(now.ok ? REFUSED.unavailable : now.code, listed.reason)
     }
     const { id, token, gaveWay } = listed

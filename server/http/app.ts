@@ -146,7 +146,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     const code = readCode(request.params.code)
     const options = parseJoin(request.body)
     const session = code === null ? null : classes.find(code)
-    const admission = session === null || !options.ok ? null : session.admits(options.value, network)
+    const admission = session === null || !options.ok ? null : session.admits(options.value)
     // Who proves that they belong here comes in, however many others of their network guessed wrong. So does whoever is
     // new where the class sits: there its code stands on the wall, and one student who guesses would else lock out all
     // others, who share one address.

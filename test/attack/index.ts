@@ -17,6 +17,7 @@ import { ranges } from './rows/http/ranges.ts'
 import { metrics } from './rows/leaks/metrics.ts'
 import { typedNames } from './rows/leaks/typed-names.ts'
 import { nextRound } from './rows/leaks/next-round.ts'
+import { pushedOut } from './rows/seats/pushed-out.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -63,6 +64,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   metrics,
   'typed-names': typedNames,
   'next-round': nextRound,
+  'pushed-out': pushedOut,
   formulas,
   paths,
   origins,

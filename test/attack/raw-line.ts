@@ -1,5 +1,6 @@
 import { connect } from 'node:net'
 import type { Socket } from 'node:net'
+import { networkInterfaces } from 'node:os'
 import { Protocol } from '@colyseus/core'
 import type { JoinOptions } from '../../shared/wire/messages.ts'
 import { until } from '../server/harness/classroom.ts'
@@ -16,6 +17,14 @@ export const studentAs = (name: string, token: string | undefined): JoinOptions 
   name,
   ...(token === undefined ? {} : { token }),
 })
+
+/** Another address of this machine, as another laptop of the room has one. macOS knows one alone. */
+export const OTHER_LAPTOP =
+  process.platform === 'darwin'
+    ? Object.values(networkInterfaces())
+        .flat()
+        .find(one => one?.family === 'IPv4' && !one.internal)?.address
+    : '127.0.0.2'
 
 /** What the door gives whoever may come in. */
 export interface Place {

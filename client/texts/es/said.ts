@@ -59,6 +59,8 @@ export const sentences: Sayings = {
   'A title needs at least one letter.': 'Un título necesita al menos una letra.',
   "This is not the instructor's key of this class.": 'Esta no es la clave de quien dirige esta clase.',
   // To whoever directs
+  'The list of this class is full. If names are invented, remove the first one and all like it.':
+    'La lista de esta clase está llena. Si hay nombres inventados, quita el primero y todos los parecidos.',
   '{0} failed because of a mistake in Netsplit. The round stands still; end it to go on.':
     '{0} falló por un error de Netsplit. La ronda está parada; acábala para seguir.',
   '{0} students do not fit into {1} clusters of {2}. Choose larger clusters.':

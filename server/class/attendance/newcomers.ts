@@ -6,11 +6,6 @@ import type { ToClient } from '../../../shared/wire/messages.ts'
 import type { ClassContext } from '../context.ts'
 import { hashOf, newSeatToken } from '../../infra/secrets.ts'
 
-/**
- * One network may have so many more names than the newcomer's before one of them gives way: several students may share
- * a laptop's connection. With more, the last of forty students would find a list that one laptop filled shut.
- */
-const MORE_NAMES = 5
 /** Whoever was here for less only passed by. Longer than the server takes to notice that a line is dead. */
 const PASSED_BY_MS = 20_000
 /** So long a name is kept for whoever was here for longer: their network is back by then, or a page is loaded again. */
@@ -28,7 +23,7 @@ interface Stay {
   hasPlayed: boolean
 }
 
-type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'absent'>
+type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'absent' | 'connections'>
 
 /** A new name on the list, with the token of its student. `gaveWay`: who is not on it any more. */
 type Listed = { ok: true; id: string; token: string; gaveWay: string | null } | { ok: false; reason: string }
@@ -40,12 +35,12 @@ type Listed = { ok: true; id: string; token: string; gaveWay: string | null } | 
  * no place: so names are taken as they come, and a full list, which no real class has, makes room for the next one.
  *
  * Whoever only passed by gives way to the next who finds no place, on the list or in a round. On a full list so does
- * whoever has been away for a minute, or else the newest name of the network with the most, if it has many more than
- * the newcomer's own. Whoever has made a single move stays on the list, and so does everybody who was here before a
- * restart; their seat in a round a latecomer may have once a bot plays it, and who comes back then takes another one.
+ * whoever has been away for a minute. Nobody who is here gives way: the network with the most names may be the school.
+ * Whoever has made a single move stays on the list, and so does everybody who was here before a restart; their seat in
+ * a round a latecomer may have once a bot plays it, and who comes back then takes another one.
  *
- * What is left: behind one shared address, names with a line each look like students. The instructor sees them, and
- * takes one off with all that came after it (`alike`).
+ * What is left: names with a line each look like students. The instructor is told that the list is full, and takes one
+ * off with all that came after it (`alike`).
  */
 export class Newcomers {
   readonly #context: Needs
@@ -57,29 +52,21 @@ export class Newcomers {
     this.#now = now
   }
 
-  /** Who makes room on the list for somebody who comes from this network; null for nobody. */
-  givesWay(record: ClassRecord, network: string): string | null {
+  /** Who makes room on the list for somebody new; null for nobody. */
+  givesWay(record: ClassRecord): string | null {
     const isFull = record.students.length >= STUDENTS_MAX,
-      needsSeat = !hasSeat(record, this.#context.absent),
-      names = new Map<string, number>()
+      needsSeat = !hasSeat(record, this.#context.absent)
     if (!isFull && !needsSeat) return null
     const all = record.students.flatMap(({ id }) => {
       const stay = this.#stays.get(id)
       if (stay === undefined || stay.hasPlayed) return []
-      names.set(stay.network, (names.get(stay.network) ?? 0) + 1)
       return needsSeat && seatOf(record, id) === null ? [] : [{ id, ...stay }]
     })
     const away = all.filter(
       ({ isHere, hereMs, sinceMs }) =>
         !isHere && (hereMs < PASSED_BY_MS || (isFull && this.#now() - sinceMs >= COMES_BACK_MS)),
     )
-    if (away.length > 0) return away.reduce((least, one) => (one.hereMs < least.hereMs ? one : least)).id
-    // A real class may have a student in every seat, most of them from one address: there nobody who is here gives way.
-    if (!isFull) return null
-    const most = Math.max(0, ...names.values())
-    return most <= (names.get(network) ?? 0) + MORE_NAMES
-      ? null
-      : (all.findLast(one => names.get(one.network) === most)?.id ?? null)
+    return away.length === 0 ? null : away.reduce((least, one) => (one.hereMs < least.hereMs ? one : least)).id
   }
 
   /** A student with all who came after them from the same network and have not played: what one hand typed in. */
@@ -108,13 +95,18 @@ export class Newcomers {
       { recordStore } = this.#context
     let gaveWay: string | null = null
     const kept = await recordStore.change((record): Change => {
-      gaveWay = this.givesWay(record, network)
+      gaveWay = this.givesWay(record)
       const room = gaveWay === null ? null : removeStudent(record, gaveWay)
       return joinClass(room?.ok === true ? room.record : record, id, name, hashOf(token), this.#context.absent)
     })
     if (!kept.ok) return kept
     // Somebody stands at the door, though not yet in the class.
     this.#stays.set(id, { network, isHere: true, sinceMs: this.#now(), hereMs: 0, hasPlayed: false })
+    if (gaveWay === null && kept.record.students.length === STUDENTS_MAX)
+      this.#context.connections.tellHost({
+        text: 'The list of this class is full. If names are invented, remove the first one and all like it.',
+        kind: 'warning',
+      })
     return { ok: true, id, token, gaveWay }
   }
 

@@ -5,7 +5,6 @@ import type { Who } from '../../../server/class/attendance/admission.ts'
 import { lobbyClusters } from '../../../server/class/lobby.ts'
 import type { Page } from '../../../server/round/page.ts'
 import { remove } from '../../../server/class/commands/roster.ts'
-import { CLOSED } from '../../../shared/wire/messages.ts'
 import { STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
 import { sessionOf } from '../harness/session.ts'
 
@@ -121,14 +120,10 @@ describe('a class that is full of names', () => {
     expect([names().includes('Name 5'), names().includes('Name 6')]).toEqual([true, false])
   })
 
-  test('[NAMES-3] of a laptop that has many more names than others the newest goes, and it pushes out nobody', async () => {
-    await fill(SCHOOL, 2)
-    await fill(EVE)
-    await join('Late', SCHOOL)
-    expect(names()).not.toContain(`Name ${STUDENTS_MAX - 1}`)
-    expect([...closed]).toEqual([[`Name ${STUDENTS_MAX - 1}`, CLOSED.gaveWay]])
-    await expect(join('Eve again', EVE)).rejects.toThrow('This class is full')
-    expect(names().slice(0, 2)).toEqual(['Name 0', 'Name 1'])
+  test('[NAMES-3] nobody who is here gives way, however many more names their network has', async () => {
+    await fill(SCHOOL)
+    await expect(join('Eve', EVE)).rejects.toThrow('This class is full')
+    expect([...closed]).toEqual([])
   })
 
   test('[NAMES-9] the instructor sees every name, also when more came than fit into clusters of the size that is set', async () => {
@@ -136,13 +131,6 @@ describe('a class that is full of names', () => {
       await fill(SCHOOL, most)
       expect(lobbyClusters(session).flatMap(({ seats }) => seats.filter(who => who !== null))).toHaveLength(most)
     }
-  })
-
-  test('[NAMES-10] from a third address, too, an invented name goes and not the student who came last', async () => {
-    await fill(EVE, 50)
-    await fill(SCHOOL)
-    await join('Phone', '10.0.0.99')
-    expect([...closed.keys()]).toEqual(['Name 49'])
   })
 
   test('[NAMES-4] the instructor takes a name off with all that came after it from the same network', async () => {

@@ -1,21 +1,13 @@
-import { networkInterfaces } from 'node:os'
 import { STUDENTS_MAX } from '../../../../shared/classroom/limits.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { RawLine, studentAs } from '../../raw-line.ts'
+import { OTHER_LAPTOP, RawLine, studentAs } from '../../raw-line.ts'
 
 const STUDENTS = 40
 /** More than a class holds, so that the later ones push at the door while the class comes in. */
 const NAMES = STUDENTS_MAX + 16
-/** Another address of this machine, as another laptop of the room has one. macOS knows one alone. */
-const OTHER_LAPTOP =
-  process.platform === 'darwin'
-    ? Object.values(networkInterfaces())
-        .flat()
-        .find(one => one?.family === 'IPv4' && !one.internal)?.address
-    : '127.0.0.2'
 
 /** Forty students join one after the other, all from one address; says how many found the door shut. */
 async function joinAll(url: string, code: string): Promise<{ pages: TestPage[]; refused: number }> {
@@ -58,24 +50,27 @@ export const madeUpNames: Attack = {
         if (line.isOver) pushed++
         if (!keepsLines) line.end()
       }
+      // Names with a line look like students: the instructor is told, and takes them off in one step.
+      if (keepsLines) {
+        await host.first('notice', ({ text }) => text.startsWith('The list of this class is full.'))
+        const first = [...host.lobby.clusters]
+          .flatMap(({ seats }) => [...seats])
+          .find(({ name }) => name === 'Nobody 1')
+        foiled(first !== undefined, 'the instructor does not see the invented names')
+        await done(host.command({ kind: 'remove', student: first.student, alike: true }))
+      }
       const { pages, refused } = await joinAll(url, code)
       foiled(
         refused === 0,
         `${refused} of ${STUDENTS} students found the class full of names ${keepsLines ? 'with' : 'without'} a line`,
       )
-      // The instructor takes the rest off in one step, and the class plays.
-      const first = [...host.lobby.clusters]
-        .flatMap(({ seats }) => [...seats])
-        .find(({ name }) => name.startsWith('Nobody'))
-      foiled(first !== undefined || !keepsLines, 'the instructor does not see the invented names')
-      if (first !== undefined) await done(host.command({ kind: 'remove', student: first.student, alike: true }))
       await until('the invented names to be gone', () => host.lobby.here === STUDENTS)
       foiled(
         pages.every(({ closed }) => closed === null),
-        'a student was taken off with them',
+        'a student was pushed out',
       )
       for (const line of lines) line.end()
     }
-    return `all ${STUDENTS} students found a place all the same, twice; ${pushed} names more found none`
+    return `all ${STUDENTS} students found a place twice, once after a step of the instructor; ${pushed} names more found none`
   },
 }
