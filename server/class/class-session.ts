@@ -141,24 +141,29 @@ export class ClassSession implements Commandable {
     })
   }
 
-  /** Lets somebody in and tells them where they are. Throws `JoinRefused`. */
-  async join(options: JoinOptions, page: Page): Promise<Who> {
+  /** As whom somebody comes in now. Asked again after every wait: they may have been removed meanwhile. */
+  #admitted(options: JoinOptions): Extract<Admission, { ok: true }>['who'] {
     const admission = this.admits(options)
     if (!admission.ok) throw new JoinRefused(admission.code, admission.reason)
-    const { who } = admission
-    if (who.role === 'host') await this.#seatHost(who, page, options.role === 'host' ? options.secret : '')
-    else if (who.role === 'student')
-      await this.#seatStudent(who.id, page, options.role === 'student' ? (options.token ?? '') : '')
+    return admission.who
+  }
+
+  /** Lets somebody in and tells them where they are. Throws `JoinRefused`. */
+  async join(options: JoinOptions, page: Page): Promise<Who> {
+    const who = this.#admitted(options)
+    if (who.role === 'host') await this.#seatHost(who, page, options)
+    else if (who.role === 'student') await this.#seatStudent(who.id, page, options)
     else return this.#seatNewcomer(who.name, page)
     return who
   }
 
-  async #seatHost(who: Extract<Who, { role: 'host' }>, page: Page, secret: string): Promise<void> {
-    const links = who.rank === 'host' ? keysOf(secret) : null
+  async #seatHost(who: Extract<Who, { role: 'host' }>, page: Page, options: JoinOptions): Promise<void> {
+    const links = who.rank === 'host' && options.role === 'host' ? keysOf(options.secret) : null
     if (links !== null && this.record.keys === undefined)
       await this.recordStore.change(record =>
         yes({ ...record, keys: { coHash: hashOf(links.co), wallHash: hashOf(links.wall) } }),
       )
+    this.#admitted(options)
     const before = this.connections.hosts.get(who.device)
     if (before !== undefined) this.round?.leaveCockpit(before)
     this.connections.enter(who, page)
@@ -189,15 +194,17 @@ export class ClassSession implements Commandable {
     }
     const { id, token, gaveWay } = listed
     if (gaveWay !== null) this.dismiss(gaveWay, 'gaveWay')
-    await this.#seatStudent(id, page, token, true)
+    await this.#seatStudent(id, page, { role: 'student', name, token }, true)
     return { role: 'student', id }
   }
 
-  async #seatStudent(id: string, page: Page, token: string, isNewcomer = false): Promise<void> {
+  async #seatStudent(id: string, page: Page, options: JoinOptions, isNewcomer = false): Promise<void> {
+    const token = options.role === 'student' ? (options.token ?? '') : ''
     const hadSeat = seatOf(this.record, id) !== null
     // Refused when every seat is taken: then there is none in this round, and the page is told so by hearing of none.
     if (!hadSeat && this.record.clusters.length > 0)
       await this.recordStore.change(record => takeSeat(record, id, this.absent))
+    this.#admitted(options)
     this.connections.enter({ role: 'student', id }, page)
     this.newcomers.enter(id)
     page.send('welcome', { token, student: id, nextSeq: this.log.nextSeq(authorOf(id)) })

@@ -67,9 +67,10 @@ export const hasSeat = (record: ClassRecord, absent = NOBODY): boolean =>
 
 /**
  * Seats a student who has none, in a bot's seat or in that of somebody who is gone. Nothing changes for one who has a
- * seat, or before clusters are formed.
+ * seat, or before clusters are formed. Refused for one who is not on the list.
  */
 export function takeSeat(record: ClassRecord, student: string, absent = NOBODY): Change {
+  if (!record.students.some(one => one.id === student)) return no('That student is not in this class.')
   if (record.clusters.length === 0 || seatOf(record, student) !== null) return yes(record)
   const found = seated(record, student, absent)
   if (found !== null) return yes(found)

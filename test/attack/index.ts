@@ -18,6 +18,7 @@ import { metrics } from './rows/leaks/metrics.ts'
 import { typedNames } from './rows/leaks/typed-names.ts'
 import { nextRound } from './rows/leaks/next-round.ts'
 import { pushedOut } from './rows/seats/pushed-out.ts'
+import { slippingBack } from './rows/seats/slipping-back.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -65,6 +66,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'typed-names': typedNames,
   'next-round': nextRound,
   'pushed-out': pushedOut,
+  'slipping-back': slippingBack,
   formulas,
   paths,
   origins,

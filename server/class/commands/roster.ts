@@ -33,12 +33,16 @@ export async function remove(context: Listed, by: Commanded, student: string, al
     )
   })
   if (refusal !== null) return refusal
-  for (const { id, at } of gone) {
+  // All lines end before the first wait: a disk that fails must leave nobody in.
+  for (const { id } of gone) {
     context.dismiss(id)
     context.seats.standIns.delete(id)
+  }
+  for (const { at } of gone) {
     const { round } = context
     if (at === null || round === null || context.record.phase !== 'round') continue
-    round.seatPages.leave(at.cluster, at.seat)
+    // A latecomer may have the seat by now.
+    if (context.record.clusters[at.cluster]?.seats[at.seat] === null) round.seatPages.leave(at.cluster, at.seat)
     await context.seats.handOver(at)
   }
   return null

@@ -1,0 +1,28 @@
+import { classOf, done, until } from '../../../server/harness/classroom.ts'
+import { foiled } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+import { placeAt, RawLine, studentAs } from '../../raw-line.ts'
+
+const NAMES = 30
+
+export const slippingBack: Attack = {
+  tried: 'students without a seat knock in the moment in which the instructor removes them',
+  long: true,
+  async run({ victim: { url } }) {
+    const { host, opened, students } = await classOf(url, NAMES + 1),
+      away = students.slice(1),
+      welcomes = await Promise.all(away.map(page => page.first('welcome')))
+    await Promise.all(away.map(page => page.leave()))
+    await until('them to be away', () => host.lobby.here === 1)
+    await done(host.command({ kind: 'brief' }))
+    const places = await Promise.all(welcomes.map(({ token }) => placeAt(url, opened.code, studentAs('', token))))
+    const removed = Promise.all(welcomes.map(({ student }) => done(host.command({ kind: 'remove', student }))))
+    const lines = await Promise.all(places.toReversed().map(place => RawLine.open(url, place)))
+    await removed
+    // This change waits behind all who knocked.
+    await done(host.command({ kind: 'stand-in', afterS: 0 }))
+    foiled(host.lobby.here === 1, `${host.lobby.here - 1} who were removed are in the class`)
+    for (const line of lines) line.end()
+    return `all ${NAMES} stayed out`
+  },
+}

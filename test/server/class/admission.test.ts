@@ -1,0 +1,30 @@
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import type { ClassSession } from '../../../server/class/class-session.ts'
+import { seatOf } from '../../../shared/classroom/seats.ts'
+import { REFUSED } from '../../../shared/wire/messages.ts'
+import { sessionOf, Visitor } from '../harness/session.ts'
+
+let session: ClassSession, host: Visitor, eve: Visitor
+beforeEach(async () => {
+  session = await sessionOf({ now: () => 0 })
+  host = await Visitor.host(session)
+  await Visitor.student(session, 'Ada')
+  eve = await Visitor.student(session, 'Eve')
+  eve.leave()
+  await host.command({ kind: 'brief' })
+})
+afterEach(() => session.dispose())
+
+describe('a student who waits for a seat', () => {
+  test('gets none when they were removed meanwhile', async () => {
+    const removed = host.command({ kind: 'remove', student: eve.id })
+    await expect(eve.comeBack()).rejects.toMatchObject({ code: REFUSED.badToken })
+    expect([await removed, seatOf(session.record, eve.id), session.here.has(eve.id)]).toEqual([null, null, false])
+  })
+
+  test('stays out when the class ended meanwhile', async () => {
+    const closed = host.command({ kind: 'close' })
+    await expect(eve.comeBack()).rejects.toMatchObject({ code: REFUSED.ended })
+    expect(await closed).toBeNull()
+  })
+})
