@@ -19,6 +19,7 @@ import { typedNames } from './rows/leaks/typed-names.ts'
 import { nextRound } from './rows/leaks/next-round.ts'
 import { pushedOut } from './rows/seats/pushed-out.ts'
 import { slippingBack } from './rows/seats/slipping-back.ts'
+import { ranks } from './rows/seats/ranks.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -67,6 +68,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'next-round': nextRound,
   'pushed-out': pushedOut,
   'slipping-back': slippingBack,
+  ranks,
   formulas,
   paths,
   origins,

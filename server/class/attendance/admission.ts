@@ -60,9 +60,10 @@ export function admits(record: ClassRecord, hostSecretHash: string, options: Joi
   if (options.role === 'host') {
     const { secret, device = '' } = options
     const rank = rankOf(record, hostSecretHash, secret)
-    return rank === null
-      ? no(REFUSED.badSecret, "This is not the instructor's key of this class.")
-      : { ok: true, who: { role: 'host', device, rank } }
+    if (rank === null) return no(REFUSED.badSecret, "This is not the instructor's key of this class.")
+    // No page can choose a name with a dash: so neither rank takes the other's place, or uses up its numbers.
+    const who = { role: 'host', device: rank === 'co' ? `co-${device}` : device, rank } as const
+    return { ok: true, who }
   }
   if (options.token !== undefined) {
     const student = studentOf(record, options.token)

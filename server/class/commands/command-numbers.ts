@@ -3,6 +3,10 @@ import type { Commanded } from '../../../shared/classroom/class-record.ts'
 import type { ClassContext } from '../context.ts'
 import type { Refused } from '../../../shared/wire/refused.ts'
 
+/** Names what a command began, a fault or a plan. Its number is not enough: each page counts its own. */
+export const commandName = ({ author, seq }: Commanded): string =>
+  author === HOST ? String(seq) : `${seq}-${author.slice(HOST.length + 1)}`
+
 /**
  * Does each command once, though a page that comes back sends again what was not answered. A command has its number in
  * the log if it is an input of a round, else in the class's record.

@@ -10,6 +10,7 @@ import type { Round } from '../../round/round.ts'
 import type { Asked } from '../../round/round-log.ts'
 import type { Refused } from '../../../shared/wire/refused.ts'
 import { fittedSteps } from '../../../shared/chaos/mission-plan.ts'
+import { commandName } from './command-numbers.ts'
 
 /**
  * Stands before the names of the faults of a class's own plan: those of the mission's plan have nothing before them,
@@ -59,7 +60,14 @@ export async function runPlan(
   const { steps, seed } = plan
   await round.enter(
     clusters,
-    atMs => ({ kind: 'plan', atMs, id: `p${asked.seq}`, steps, seed, ...(instead === true ? { instead } : {}) }),
+    atMs => ({
+      kind: 'plan',
+      atMs,
+      id: `p${commandName(asked)}`,
+      steps,
+      seed,
+      ...(instead === true ? { instead } : {}),
+    }),
     asked satisfies Asked,
   )
   return null

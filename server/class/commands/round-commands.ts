@@ -1,4 +1,3 @@
-import { HOST } from '../../../shared/classroom/class-record.ts'
 import type { Commanded } from '../../../shared/classroom/class-record.ts'
 import { registry } from '../../../shared/faults/index.ts'
 import { wrongStart } from '../../../shared/sim/fault-check.ts'
@@ -10,6 +9,7 @@ import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
 import type { Questions } from '../questions.ts'
+import { commandName } from './command-numbers.ts'
 import { runPlan } from './plan-commands.ts'
 import type { Refused } from '../../../shared/wire/refused.ts'
 
@@ -121,17 +121,12 @@ async function inThisRound(round: Round, command: RoundCommand, asked: Commanded
       const { type, params, durationMs } = command
       await round.enter(
         targets,
-        atMs => ({ kind: 'fault', atMs, id: faultName(asked), type, params, durationMs }),
+        atMs => ({ kind: 'fault', atMs, id: `h${commandName(asked)}`, type, params, durationMs }),
         asked,
       )
       return null
     }
   }
-}
-
-/** Names a fault that was set off by hand: another page counts its commands anew. */
-function faultName({ author, seq }: Commanded): string {
-  return author === HOST ? `h${seq}` : `h${seq}-${author.slice(HOST.length + 1)}`
 }
 
 function targetsOf(round: Round, cluster: number | null): readonly Cluster[] | null {
