@@ -14,6 +14,7 @@ import type { Logged } from '../round/round-log.ts'
 import type { Store, StoredRecord } from '../store/types.ts'
 import { admits, JoinRefused } from './attendance/admission.ts'
 import type { Admission, Who } from './attendance/admission.ts'
+import { Allowances } from './attendance/allowances.ts'
 import { CommandNumbers } from './commands/command-numbers.ts'
 import type { Commandable } from './commands/run-command.ts'
 import { Connections } from './attendance/connections.ts'
@@ -66,6 +67,7 @@ export class ClassSession implements Commandable {
   readonly ownerEpoch: number
   events: ClassEvents = { changed() {}, gone() {} }
   readonly connections = new Connections()
+  readonly allowances = new Allowances()
   readonly questions = new Questions(this)
   readonly scores = new Scores(this)
   readonly failures = new Failures(this)
@@ -136,6 +138,7 @@ export class ClassSession implements Commandable {
   admits(options: JoinOptions): Admission {
     return admits(this.record, this.#parts.hostSecretHash, options, {
       absent: this.absent,
+      devices: [...this.connections.hosts.keys()],
       makesRoom: () => this.newcomers.givesWay(this.record) !== null,
       isElsewhere: (student, load) => this.connections.isElsewhere(student, load),
     })
@@ -164,6 +167,8 @@ export class ClassSession implements Commandable {
         yes({ ...record, keys: { coHash: hashOf(links.co), wallHash: hashOf(links.wall) } }),
       )
     this.#admitted(options)
+    if (!this.allowances.takeOpening(who.rank, performance.now()))
+      throw new JoinRefused(REFUSED.full, 'This class was opened too often. Wait a few seconds, then try again.')
     const before = this.connections.hosts.get(who.device)
     if (before !== undefined) this.round?.leaveCockpit(before)
     this.connections.enter(who, page)
@@ -231,6 +236,7 @@ export class ClassSession implements Commandable {
   /** Ends a student's line, whose seat is not theirs any more. */
   dismiss(id: string, why: keyof typeof DISMISSED = 'removed'): void {
     this.newcomers.forget(id)
+    this.allowances.forget(id)
     this.connections.dismiss(id, why)
     this.changed()
   }

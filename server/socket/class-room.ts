@@ -11,16 +11,12 @@ import { noteCut } from './disconnects.ts'
 import type { CutFor } from './disconnects.ts'
 import { JoinRefused } from '../class/attendance/admission.ts'
 import type { Who } from '../class/attendance/admission.ts'
-import { TokenBucket } from '../infra/rate-limits.ts'
 import { isPageFrame } from './upgrade-guard.ts'
 import { writeLobby } from '../class/lobby.ts'
 import { inputs } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
 import { networkOfLine } from './transport.ts'
 
-/** Messages of one page: so many at once, and so many a second after that. A quick hand clicks five times a second. */
-const MESSAGES_AT_ONCE = 60
-const MESSAGES_PER_SECOND = 20
 /** Messages that were too many before the line is closed. */
 const EXCESS_MAX = 200
 /**
@@ -39,7 +35,6 @@ const TOO_SLOW = 'Your network is too slow for this page.'
 interface Joined {
   page: Page
   who: Who
-  bucket: TokenBucket
   excess: number
 }
 
@@ -106,13 +101,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       // To all at once: a page counts on from the time that it is told, and would count from an old one.
       this.broadcastPatch()
       const who = await session.join(join.value, page)
-      const now = performance.now()
-      this.#joined.set(client.sessionId, {
-        page,
-        who,
-        bucket: new TokenBucket(MESSAGES_AT_ONCE, MESSAGES_PER_SECOND, now),
-        excess: 0,
-      })
+      this.#joined.set(client.sessionId, { page, who, excess: 0 })
       setTimeout(() => {
         if (client.state === ClientState.JOINING) this.#cut(client, 'no-greeting', CODE_COME_BACK, TOO_SLOW)
       }, GREETING_MS_MAX).unref()
@@ -144,8 +133,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     const joined = this.#joined.get(client.sessionId)
     const session = this.#session
     if (joined === undefined || session === null) return
-    const { page, who, bucket } = joined
-    if (!bucket.take(performance.now())) {
+    const { page, who } = joined
+    if (!session.allowances.takeMessage(who, performance.now())) {
       joined.excess++
       inputs.inc({ outcome: 'refused' })
       if (joined.excess > EXCESS_MAX)

@@ -11,6 +11,9 @@ export const TITLE_LENGTH_MAX = 60
 /** Students of one class: twelve clusters of seven. */
 export const STUDENTS_MAX = 84
 
+/** Open pages of the host, and as many of co-instructors: each is sent every fact of every cluster. */
+export const COCKPITS_MAX = 8
+
 export const CLUSTERS_MAX = 12
 
 export const CLUSTER_SIZE_MIN = 3

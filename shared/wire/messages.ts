@@ -341,7 +341,7 @@ export const REFUSED = {
   noClass: 404,
   /** The seat is played on another page, and this one only came back by itself. */
   replaced: 423,
-  /** Every seat is taken. */
+  /** Every seat is taken, or an instructor opens too many pages. */
   full: 409,
   ended: 410,
   /** Too many wrong codes from this network: wait. */

@@ -20,6 +20,8 @@ import { nextRound } from './rows/leaks/next-round.ts'
 import { pushedOut } from './rows/seats/pushed-out.ts'
 import { slippingBack } from './rows/seats/slipping-back.ts'
 import { ranks } from './rows/seats/ranks.ts'
+import { manyCockpits } from './rows/greed/many-cockpits.ts'
+import { comingBack } from './rows/greed/coming-back.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -69,6 +71,8 @@ export const attacks: { readonly [name: string]: Attack } = {
   'pushed-out': pushedOut,
   'slipping-back': slippingBack,
   ranks,
+  'many-cockpits': manyCockpits,
+  'coming-back': comingBack,
   formulas,
   paths,
   origins,

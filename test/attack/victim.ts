@@ -74,6 +74,12 @@ export class Victim {
     }
   }
 
+  /** Lets an attack send in seconds what a patient one sends in an hour. Only for a server of its own. */
+  async liftRateLimits(): Promise<void> {
+    this.#child.send('lift rate limits')
+    await this.health()
+  }
+
   /** Ends the program, at once if it must be. Its data stays, for another to take up. */
   async end(): Promise<void> {
     if (!this.alive) return

@@ -59,6 +59,10 @@ export const sentences: Sayings = {
   'A title needs at least one letter.': 'Un título necesita al menos una letra.',
   "This is not the instructor's key of this class.": 'Esta no es la clave de quien dirige esta clase.',
   // To whoever directs
+  'This class is open on {0} pages with this key. Close one, then try again.':
+    'Esta clase está abierta en {0} páginas con esta clave. Cierra una e inténtalo otra vez.',
+  'This class was opened too often. Wait a few seconds, then try again.':
+    'Esta clase se abrió demasiadas veces. Espera unos segundos e inténtalo otra vez.',
   'The list of this class is full. If names are invented, remove the first one and all like it.':
     'La lista de esta clase está llena. Si hay nombres inventados, quita el primero y todos los parecidos.',
   '{0} failed because of a mistake in Netsplit. The round stands still; end it to go on.':

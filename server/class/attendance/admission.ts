@@ -3,7 +3,7 @@ import { cleanName, proposeName } from '../../../shared/classroom/names.ts'
 import { hasSeat } from '../../../shared/classroom/seats.ts'
 import type { ClassRecord, Student } from '../../../shared/classroom/class-record.ts'
 import { REFUSED } from '../../../shared/wire/messages.ts'
-import { STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
+import { COCKPITS_MAX, STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
 import type { JoinOptions } from '../../../shared/wire/messages.ts'
 import { fits, idOf } from '../../infra/secrets.ts'
 
@@ -27,6 +27,12 @@ export class JoinRefused extends Error {
   }
 }
 
+/**
+ * Stands before the names of a co-instructor's pages. No page can choose a name with a dash: so neither rank takes the
+ * other's place, or uses up its numbers.
+ */
+const CO_PREFIX = 'co-'
+
 const no = (code: number, reason: string): Admission => ({ ok: false, code, reason })
 
 /**
@@ -48,6 +54,8 @@ export function studentOf(record: ClassRecord, token: string): Student | null {
 export interface Inside {
   /** Students who are gone, and whose seat somebody else may have. */
   absent: ReadonlySet<string>
+  /** The names of the instructors' pages. */
+  devices: readonly string[]
   /** Whether somebody would give way in a full class. */
   makesRoom(): boolean
   /** Whether another page than the one so named has a student's place. */
@@ -61,9 +69,11 @@ export function admits(record: ClassRecord, hostSecretHash: string, options: Joi
     const { secret, device = '' } = options
     const rank = rankOf(record, hostSecretHash, secret)
     if (rank === null) return no(REFUSED.badSecret, "This is not the instructor's key of this class.")
-    // No page can choose a name with a dash: so neither rank takes the other's place, or uses up its numbers.
-    const who = { role: 'host', device: rank === 'co' ? `co-${device}` : device, rank } as const
-    return { ok: true, who }
+    const name = rank === 'co' ? CO_PREFIX + device : device
+    const others = inside.devices.filter(one => one !== name && one.startsWith(CO_PREFIX) === (rank === 'co'))
+    if (others.length >= COCKPITS_MAX)
+      return no(REFUSED.full, `This class is open on ${COCKPITS_MAX} pages with this key. Close one, then try again.`)
+    return { ok: true, who: { role: 'host', device: name, rank } }
   }
   if (options.token !== undefined) {
     const student = studentOf(record, options.token)

@@ -230,11 +230,12 @@ describe('what comes from a page', () => {
   test('[ROOM-44] frames that are no messages end that one line at most', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
+    const { token } = await (await joinAt(served.url, opened.code, { role: 'student', name: 'Eve' })).first('welcome')
     // Every first byte that the protocol may have, with what does not belong behind it.
     let seed = 1
     const next = () => (seed = (seed * 48_271) % 2_147_483_647)
     for (let n = 0; n < 60; n++) {
-      const eve = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret }).then(page => page)
+      const eve = await joinAt(served.url, opened.code, { role: 'student', name: 'Eve', token })
       const { connection } = eve.room
       const frame = new Uint8Array(1 + (next() % 24)).map(() => next() % 256)
       frame[0] = n < 40 ? n : next() % 256

@@ -1,17 +1,18 @@
 import { setTimeout as rest } from 'node:timers/promises'
+import { COCKPITS_MAX } from '../../../../shared/classroom/limits.ts'
 import { classOf, done } from '../../../server/harness/classroom.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine } from '../../raw-line.ts'
 
 /** A class as large as any, at ten times its pace; that many pages of its instructor ask as often as a line may. */
 const STUDENTS = 84,
-  PAGES = 10,
+  PAGES = COCKPITS_MAX - 1,
   PLAYED_MS = 4_000,
   ASKED = 36,
   ASK_EVERY_MS = 55
 
 export const everythingAgain: Attack = {
-  tried: 'somebody opens a large class of their own, and ten cockpits that ask for everything again and again',
+  tried: 'somebody opens a large class of their own, and all its cockpits ask for everything again and again',
   async run({ victim }) {
     const {
         host,

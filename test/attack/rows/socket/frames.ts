@@ -8,7 +8,7 @@ import { frameOf, OPCODE, RawLine, studentAs } from '../../raw-line.ts'
 import { madeUpMessage, madeUpNoise } from '../../made-up.ts'
 import type { Victim } from '../../victim.ts'
 
-/** A page may say so much at once before it is told to slow down: then another comes. */
+/** A line says so much: then another comes. */
 const PER_LINE = 60
 /** One of them is an instructor's, the others have a seat each. */
 const LINES = 8,
@@ -25,6 +25,8 @@ export const frames: Attack = {
     const victim = await another(),
       endMs = performance.now() + TIME_MS_MAX,
       each = Math.ceil(wanted / CLASSES)
+    // What is refused as too much is not read, and would try nothing.
+    await victim.liftRateLimits()
     const heaps: number[] = []
     let lines = 0,
       answered = 0

@@ -1,0 +1,31 @@
+import { COCKPITS_MAX } from '../../../../shared/classroom/limits.ts'
+import { REFUSED } from '../../../../shared/wire/messages.ts'
+import { classOf, joinAt } from '../../../server/harness/classroom.ts'
+import { foiled } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+
+const TRIES = 60
+
+export const manyCockpits: Attack = {
+  tried: 'a co-instructor opens cockpits by the dozen, and then one of them again and again',
+  async run({ victim: { url } }) {
+    const { host, opened } = await classOf(url, 0),
+      co = (await host.first('hostWelcome')).links?.co ?? ''
+    const opens = (secret: string, device: string): Promise<boolean> =>
+      joinAt(url, opened.code, { role: 'host', secret, device }).then(
+        () => true,
+        (error: Error & { code?: number }) => {
+          foiled(error.code === REFUSED.full && error.message.endsWith('try again.'), `a page read: ${error.message}`)
+          return false
+        },
+      )
+    const tries = await Promise.all(Array.from({ length: TRIES }, (_, n) => opens(co, `page${n}`))),
+      open = tries.filter(Boolean).length
+    foiled(open === COCKPITS_MAX, `${open} cockpits are open`)
+    let again = 0
+    while (again < TRIES && (await opens(co, `page${tries.indexOf(true)}`))) again++
+    foiled(again > 0 && again < TRIES, `a cockpit came back ${again} times`)
+    foiled(await opens(opened.secret, 'tablet'), 'the host is shut out')
+    return `${open} came in, one came back ${again} times, the rest were told why not; the host still came in`
+  },
+}
