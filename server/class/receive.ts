@@ -1,4 +1,5 @@
 import { seatOf } from '../../shared/classroom/seats.ts'
+import { assert } from '../../shared/sim/model/assert.ts'
 import type { FromPage } from '../../shared/wire/parse.ts'
 import type { Page } from '../round/page.ts'
 import type { Who } from './attendance/admission.ts'
@@ -15,7 +16,9 @@ interface Receiving extends Commandable {
   readonly idle: IdleStudents
 }
 
-/** Does what a page asks, and answers it. */
+const UNCHECKED = 'a forbidden message was let through'
+
+/** Does what a page asks, and answers it. What is `forbidden` to its sender was refused before. */
 export async function receive(session: Receiving, who: Who, page: Page, message: FromPage): Promise<void> {
   switch (message.type) {
     case 'ping':
@@ -27,12 +30,12 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
       return
     case 'act': {
       const { seq, action } = message.body
-      if (who.role !== 'student') return page.send('nack', { seq, reason: 'Only a student has a node to act on.' })
+      assert(who.role === 'student', UNCHECKED)
       return answer(page, seq, () => act(session, who.id, seq, action))
     }
     case 'play': {
       const { seq } = message.body
-      if (who.role !== 'student') return page.send('nack', { seq, reason: 'Only a student has a node to act on.' })
+      assert(who.role === 'student', UNCHECKED)
       session.idle.acted(who.id)
       session.seats.takeBack(who.id)
       return answer(page, seq, () => Promise.resolve(null))
@@ -48,17 +51,17 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
       return
     case 'answer': {
       const { seq, ...given } = message.body
-      if (who.role !== 'student') return page.send('nack', { seq, reason: 'Only students answer.' })
+      assert(who.role === 'student', UNCHECKED)
       return answer(page, seq, () => session.questions.answer(who.id, { author: authorOf(who.id), seq }, given))
     }
     case 'bet': {
       const { seq, ...placed } = message.body
-      if (who.role !== 'student') return page.send('nack', { seq, reason: 'Only students answer.' })
+      assert(who.role === 'student', UNCHECKED)
       return answer(page, seq, () => placeBet(session, who.id, seq, placed))
     }
     case 'command': {
       const { seq, command } = message.body
-      if (who.role !== 'host') return page.send('nack', { seq, reason: 'Only the instructor can do this.' })
+      assert(who.role === 'host', UNCHECKED)
       if (who.rank === 'co' && command.kind === 'close')
         return page.send('nack', { seq, reason: 'Only the host can end the class.' })
       const commanded = { author: hostAuthor(who.device), seq }

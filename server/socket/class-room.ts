@@ -11,7 +11,8 @@ import { noteCut } from './disconnects.ts'
 import type { CutFor } from './disconnects.ts'
 import { JoinRefused } from '../class/attendance/admission.ts'
 import type { Who } from '../class/attendance/admission.ts'
-import { isPageFrame } from './upgrade-guard.ts'
+import { forbidden } from '../class/attendance/permissions.ts'
+import { isPageFrame, messageIn } from './upgrade-guard.ts'
 import { writeLobby } from '../class/lobby.ts'
 import { inputs } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
@@ -58,10 +59,12 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       // Whoever was shown out may go on talking until the line is down: nobody listens any more.
       if (socketOf(client).readyState !== WebSocket.OPEN) return
       // A page says once that it is there, and nothing before.
-      if (isPageFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING))
-        read(client, bytes)
-      else
+      const isOurs = isPageFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING)
+      if (isOurs && bytes[0] !== Protocol.ROOM_DATA) return read(client, bytes)
+      const message = isOurs ? messageIn(bytes) : null
+      if (message === null)
         this.#cut(client, 'malformed', CLOSED.flood, 'Your page sent something that is no message. Reload it to go on.')
+      else this.#guard('A message', () => this.#receive(client, message.type, message.body))
     }
   }
 
@@ -82,7 +85,6 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       },
     }
     writeLobby(this.state, session)
-    this.onMessage('*', (client, type, body) => this.#receive(client, type, body))
   }
 
   override async onJoin(client: Client, options: unknown): Promise<void> {
@@ -142,7 +144,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       else page.send('nack', { seq: seqOf(body), reason: 'Too many messages at once. Slow down.' })
       return
     }
-    const message = parseMessage(type, body)
+    const reason = forbidden(who, type),
+      message = reason === null ? parseMessage(type, body) : ({ ok: false, reason } as const)
     if (!message.ok) {
       inputs.inc({ outcome: 'refused' })
       return page.send('nack', { seq: seqOf(body), reason: message.reason })

@@ -14,6 +14,8 @@ const FOLLOWING: { readonly [first: number]: number } = {
 }
 const UNDEFINED = 0x00,
   RECORD = 0x72
+/** Values of one message. A plan has the most: fewer than one for every four of its 7,000 characters. */
+const VALUES_MAX = 2_048
 
 /**
  * Whether bytes are one MessagePack value as our pages write them: plain JSON, `undefined`, and records, which name
@@ -37,11 +39,11 @@ export function isPlain(bytes: Uint8Array): boolean {
           : 0
   }
   let at = 0
-  for (let due = 1; due > 0; due--) {
+  for (let due = 1, read = 0; due > 0; due--, read++) {
     const first = bytes[at],
       text = textAt(at),
       following = first === undefined ? undefined : FOLLOWING[first]
-    if (first === undefined) return false
+    if (first === undefined || read + due > VALUES_MAX) return false
     if (text > 0) at += text
     else if (following !== undefined) at += 1 + following
     else if (first === 0xdc || first === 0xde) {

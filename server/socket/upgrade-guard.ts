@@ -1,5 +1,6 @@
 import type { Server } from 'node:http'
 import { Protocol } from '@colyseus/core'
+import { unpack } from 'msgpackr/unpack-no-eval'
 import type { Forwarder } from '../http/forward-to-owner.ts'
 import { PREFLIGHT_PATH, TRIAL_PLACE } from '../../shared/wire/preflight.ts'
 import { isPlain } from './msgpack-guard.ts'
@@ -66,5 +67,19 @@ export function isPageFrame(bytes: unknown): bytes is Uint8Array {
     }
     default:
       return false
+  }
+}
+
+/**
+ * The type and the body of a message for which `isPageFrame` holds; null when it cannot be unpacked. Colyseus would
+ * compile a reader for each kind of record in it, and one frame can name hundreds.
+ */
+export function messageIn(frame: Uint8Array): { type: string; body: unknown } | null {
+  const bodyAt = 2 + (frame[1] ?? 0) - TEXT_FIRST,
+    type = String.fromCharCode(...frame.subarray(2, bodyAt))
+  try {
+    return { type, body: bodyAt === frame.length ? undefined : unpack(frame.subarray(bodyAt)) }
+  } catch {
+    return null
   }
 }

@@ -31,6 +31,7 @@ export type PlanExpected =
   | { code: 'line'; most: number }
   | { code: 'text'; most: number }
   | { code: 'list'; most: number }
+  | { code: 'fields'; most: number }
   | { code: 'fault-name' }
   | { code: 'claim-name-or-null' }
   | { code: 'mission-name-or-null' }

@@ -3,6 +3,7 @@ import { NODES_MAX, TIME_MS_MAX } from '../sim/model/limits.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import { PLAN_FORMAT } from './plan.ts'
 import type { PlanExpected } from './plan-errors.ts'
+import { boundedList, fewFields, FIELDS_MAX } from './bounded-shapes.ts'
 
 /** The shape of a chaos plan from outside. Each field says what it must be, as a value. */
 
@@ -56,8 +57,7 @@ export function plainValues(
     z.union([plain, list], must({ code: 'plain-values' })),
     must({ code: 'object' }),
   )
-  return z
-    .unknown()
+  return fewFields(must({ code: 'fields', most: FIELDS_MAX }))
     .check(({ value, issues }) => {
       if (value !== null && typeof value === 'object' && Object.hasOwn(value, '__proto__'))
         issues.push({ code: 'unrecognized_keys', keys: ['__proto__'], input: value as { [name: string]: unknown } })
@@ -98,7 +98,7 @@ const step = z.discriminatedUnion(
 )
 
 const STEPS = { code: 'steps', most: PLAN_STEPS_MAX } as const
-const steps: z.ZodType<PlanStep[]> = z.array(step, must(STEPS)).max(PLAN_STEPS_MAX, must(STEPS))
+const steps: z.ZodType<PlanStep[]> = boundedList(step, PLAN_STEPS_MAX, must(STEPS))
 const seed = wholeOrNull(0, Number.MAX_SAFE_INTEGER, '')
 
 /** The steps and the seed of a plan, as a recording holds them. */

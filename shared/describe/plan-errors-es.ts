@@ -18,6 +18,7 @@ const expected: PlanErrorWords['expected'] = {
   'fault-name': () => 'ser el nombre de un fallo',
   'claim-name-or-null': () => 'ser el nombre de una promesa, o null',
   'mission-name-or-null': () => 'ser el nombre de una misión, o null',
+  fields: ({ most }) => `ser un objeto de como mucho ${most} campos`,
   steps: ({ most }) => `ser una lista de como mucho ${most} pasos`,
   object: () => 'ser un objeto',
   'plain-value': () => 'ser un valor simple',

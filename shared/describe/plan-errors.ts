@@ -26,6 +26,7 @@ const expected: PlanErrorWords['expected'] = {
   'fault-name': () => 'be the name of a fault',
   'claim-name-or-null': () => 'be the name of a claim, or null',
   'mission-name-or-null': () => 'be the name of a mission, or null',
+  fields: ({ most }) => `be an object of at most ${most} fields`,
   steps: ({ most }) => `be a list of at most ${most} steps`,
   object: () => 'be an object',
   'plain-value': () => 'be a plain value',

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { planErrorWords } from '../describe/plan-errors.ts'
+import { fewFields, FIELDS_MAX } from '../chaos/bounded-shapes.ts'
 import { readPlan } from '../chaos/validate-plan.ts'
 import type { ChaosPlan } from '../chaos/plan.ts'
 import { NOTICE_LENGTH_MAX, OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX, SPEEDS } from './messages.ts'
@@ -67,7 +68,9 @@ const command = z.discriminatedUnion('kind', [
     clusterSize: z.int().min(1).max(99),
     minutes: z.int().min(1).max(ROUND_MINUTES_MAX).optional(),
     sameLuck: z.boolean().optional(),
-    chosen: z.record(id, z.int()).optional(),
+    chosen: fewFields({ error: `must have at most ${FIELDS_MAX} fields` })
+      .pipe(z.record(id, z.int()))
+      .optional(),
   }),
   z.strictObject({ kind: z.literal('brief') }),
   z.strictObject({ kind: z.literal('plan'), plan: plan.nullable() }),
@@ -206,9 +209,11 @@ function tagged<K extends keyof ToServer>(
   return parsed.ok ? { ok: true, value: { type, body: parsed.value } } : parsed
 }
 
+const numbered = z.object({ seq })
+
 /** The number that an answer to a message would name, if one can be read in it; 0 if not. */
 export function seqOf(body: unknown): number {
-  const found = z.looseObject({ seq }).safeParse(body)
+  const found = numbered.safeParse(body)
   return found.success ? found.data.seq : 0
 }
 

@@ -22,6 +22,7 @@ import { slippingBack } from './rows/seats/slipping-back.ts'
 import { ranks } from './rows/seats/ranks.ts'
 import { manyCockpits } from './rows/greed/many-cockpits.ts'
 import { comingBack } from './rows/greed/coming-back.ts'
+import { slowRefusals } from './rows/greed/slow-refusals.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -73,6 +74,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   ranks,
   'many-cockpits': manyCockpits,
   'coming-back': comingBack,
+  'slow-refusals': slowRefusals,
   formulas,
   paths,
   origins,

@@ -50,6 +50,7 @@ describe('[FRAME-1] a message is read only if it is plain', () => {
     ['bytes', bytes(0xc4, 1, 7)],
     ['nothing', bytes()],
     ['half a text', bytes(0xa5, 65)],
+    ['more values than any plan has', sdk.pack(Array.from({ length: 3_000 }, () => ''))],
     ['two values', bytes(1, 2)],
     ['a list of more than there is', bytes(0xdc, 255, 255, 1)],
     ['a record whose fields are no texts', bytes(0xd4, 0x72, 0x40, 0x91, 0x91, 0x40, 1)],

@@ -578,3 +578,19 @@ describe('damaged plans', () => {
     )
   })
 })
+
+test.each([
+  ['fields', 1, 1_000],
+  ['steps', PLAN_STEPS_MAX, 1],
+])('of a plan with many wrong %s, no more is read than of one with a single mistake', (_, steps, fields) => {
+  const readsOf = (stepCount: number, fieldCount: number): number => {
+    let reads = 0
+    const params = {}
+    for (let n = 0; n < fieldCount; n++)
+      Object.defineProperty(params, `field${n}`, { enumerable: true, get: () => ({ read: ++reads }) })
+    const wrong = Array.from({ length: stepCount }, () => ({ ...cut, params }))
+    expect(readPlan({ format: PLAN_FORMAT, title: 'Wrong', scenario: null, seed: null, steps: wrong }).ok).toBe(false)
+    return reads
+  }
+  expect(readsOf(steps, fields)).toBeLessThanOrEqual(readsOf(1, 1))
+})
