@@ -160,6 +160,8 @@ export class Round {
   async act(cluster: number, seat: number, action: SentAction, asked: Asked): Promise<string | Refused | null> {
     const one = this.clusters[cluster]
     if (one === undefined || one.ended) return 'The round is over.'
+    if (one.isFullFor(seat))
+      return 'The replay is nearly full, and you have made very many moves. Wait a while: the round goes on.'
     const read = actionOf(one, seat, action)
     if (!read.ok) return read.refusal
     await this.enter([one], atMs => ({ kind: 'act', atMs, seat, action: read.action }), asked)

@@ -23,6 +23,7 @@ import { ranks } from './rows/seats/ranks.ts'
 import { manyCockpits } from './rows/greed/many-cockpits.ts'
 import { comingBack } from './rows/greed/coming-back.ts'
 import { slowRefusals } from './rows/greed/slow-refusals.ts'
+import { fullReplay } from './rows/greed/full-replay.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
 import { pages } from './rows/http/pages.ts'
@@ -75,6 +76,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'many-cockpits': manyCockpits,
   'coming-back': comingBack,
   'slow-refusals': slowRefusals,
+  'full-replay': fullReplay,
   formulas,
   paths,
   origins,

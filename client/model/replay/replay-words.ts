@@ -1,5 +1,5 @@
 import { faultTitle } from '../../localized/fact-words.ts'
-import { isVouched, versionsOf } from '../../../shared/recording/replay.ts'
+import { isVouched, REPLAY_FACTS_MAX, versionsOf } from '../../../shared/recording/replay.ts'
 import type { Replayed, Versions } from '../../../shared/recording/replay.ts'
 import { texts } from '../../texts/replay.ts'
 
@@ -28,9 +28,19 @@ export function versionWords({ recorded, here }: Versions): [made: string, here:
 export function warnings(
   replayed: Pick<
     Replayed,
-    'divergedAtFact' | 'digestOk' | 'digestsCompared' | 'damage' | 'version' | 'closed' | 'fromCache' | 'recording'
+    | 'divergedAtFact'
+    | 'digestOk'
+    | 'digestsCompared'
+    | 'damage'
+    | 'version'
+    | 'closed'
+    | 'fromCache'
+    | 'recording'
+    | 'facts'
   >,
 ): string[] {
+  // A full replay stops before its last digests, though nothing is wrong with its recording.
+  if (replayed.facts.length >= REPLAY_FACTS_MAX && replayed.version === 'same') return [texts.full]
   const versions = versionWords(versionsOf(replayed.recording.header))
   return [
     replayed.divergedAtFact === null ? '' : texts.differs(replayed.divergedAtFact),

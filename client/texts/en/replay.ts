@@ -284,6 +284,7 @@ export const texts = {
     `digest ${digest}, ${grouped(facts)} facts; none in the recording to compare with`,
   differs: (fact: number): string =>
     `This replay differs from the recording at fact ${grouped(fact)} or soon after. Do not trust what follows.`,
+  full: 'This replay is full: more happened than it can hold. The end of the round is in the recording, and is not shown.',
   damaged: (damage: string): string => `The recording is damaged. What precedes the damage is shown. ${damage}`,
   /** Versions, for the sentences that compare two. */
   madeWith: (simulation: number, mission: number): string => `simulation ${simulation}, mission ${mission}`,

@@ -276,6 +276,7 @@ export const texts: Words<typeof english> = {
     `huella ${digest}, ${grouped(facts)} hechos; la grabación no tiene ninguna con que comparar`,
   differs: fact =>
     `Esta repetición difiere de la grabación en el hecho ${grouped(fact)} o poco después. No te fíes de lo que sigue.`,
+  full: 'Esta repetición está llena: pasó más de lo que cabe. El final de la ronda está en la grabación y no se muestra.',
   damaged: damage => `La grabación está dañada. Se muestra lo que precede al daño. ${damage}`,
   madeWith: (simulation, mission) => `simulación ${simulation}, misión ${mission}`,
   otherVersion: (made, here) =>

@@ -3,6 +3,8 @@ import type { Sayings } from '../translate.ts'
 /** What the server says, by its English sentence; `{0}` stands for a number or a name. */
 export const sentences: Sayings = {
   // To a student
+  'The replay is nearly full, and you have made very many moves. Wait a while: the round goes on.':
+    'La repetición está casi llena y has hecho muchísimas jugadas. Espera un poco: la ronda sigue.',
   'Your node has crashed. It comes back by itself.': 'Tu nodo ha caído. Vuelve solo.',
   'Only a student has a node to act on.': 'Solo un estudiante tiene un nodo con el que actuar.',
   'Only students answer.': 'Solo contestan los estudiantes.',

@@ -17,6 +17,7 @@ import type { PlanBegun } from '../../../shared/wire/messages.ts'
 import type { OwnPlan } from './cluster-plans.ts'
 import { Digests } from './digests.ts'
 import { PlannedInputs } from './planned-inputs.ts'
+import { hasUsedShare } from './replay-share.ts'
 import { ArrivalDelays, LATE_WALL_MS_MAX } from './arrival-delay.ts'
 import { Pace } from '../../../shared/classroom/sim-clock.ts'
 import { drawnSteps } from '../../../shared/chaos/mission-plan.ts'
@@ -71,6 +72,8 @@ export class Cluster {
   marks: readonly SimMs[] = []
   /** How the decisions of students were, folded on as facts come. */
   readonly quality: QualityWatch
+  /** How many actions students took, by seat. */
+  readonly #moves: number[]
   readonly #delays = new ArrivalDelays()
   /** What was sent since `shown` was last called. */
   #unshown: Sent[] = []
@@ -96,6 +99,7 @@ export class Cluster {
     this.header = header
     this.scenario = scenario
     this.#events = events
+    this.#moves = header.nodes.map(() => 0)
     this.#planned = new PlannedInputs(
       { ...plan, steps: drawnSteps(plan.steps, header.seed) },
       header.settings.durationMs,
@@ -140,6 +144,12 @@ export class Cluster {
     )
   }
 
+  /** Whether more actions of this seat would cost the replay the rest of the round. */
+  isFullFor(seat: number): boolean {
+    const leftMs = this.header.settings.durationMs - this.nowMs
+    return hasUsedShare({ facts: this.facts.length, moves: this.#moves, leftMs }, seat)
+  }
+
   /**
    * Lets the plans look at the cluster at their next time. That depends on nothing but the inputs, so that a restored
    * cluster finds the same.
@@ -152,6 +162,7 @@ export class Cluster {
   #apply(input: Input): void {
     this.sim.submit(input)
     this.#planned.took(input)
+    if (input.kind === 'act') this.#moves[input.seat] = (this.#moves[input.seat] ?? 0) + 1
     if (input.kind === 'bookmark') this.marks = [...this.marks, input.atMs]
   }
 

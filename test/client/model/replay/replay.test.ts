@@ -15,7 +15,7 @@ import { bandRows } from '../../../../client/model/timeline.ts'
 import { digestWords, warnings } from '../../../../client/model/replay/replay-words.ts'
 import { recordRound } from '../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
-import { replay } from '../../../../shared/recording/replay.ts'
+import { replay, REPLAY_FACTS_MAX } from '../../../../shared/recording/replay.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
@@ -198,6 +198,13 @@ describe('what the viewer is told', () => {
     expect(digestWords(sound)).toBe(
       `replayed to the same digest ${'ab'.repeat(8)}, ${facts.length.toLocaleString('en')} facts`,
     )
+  })
+
+  test('a full replay says that it is full, and not that it is damaged', () => {
+    const all = Array.from({ length: REPLAY_FACTS_MAX }, () => facts[0]!)
+    expect(warnings({ ...sound, facts: all, damage: 'It has more facts.', closed: false })).toEqual([
+      expect.stringContaining('This replay is full'),
+    ])
   })
 
   test('divergence, damage, another version and an open end are each said', () => {

@@ -1,0 +1,45 @@
+import { isVouched, playableIn, replay } from '../../../../shared/recording/replay.ts'
+import { classOf, done, joinAt, startRound } from '../../../server/harness/classroom.ts'
+import { ask } from '../../../server/harness/shared-class.ts'
+import { foiled } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+
+/** Far more than a replay holds: each move asks six nodes for their vote. */
+const MOVES_MAX = 40_000,
+  AT_ONCE = 50
+
+export const fullReplay: Attack = {
+  tried: 'a student makes the moves of half an hour at the highest rate, to cut the replay short',
+  long: true,
+  async run({ another }) {
+    const victim = await another(),
+      { url } = victim
+    await victim.liftRateLimits()
+    const {
+      host,
+      opened: { code, secret },
+      students: [eve, ada],
+    } = await classOf(url, 2)
+    await startRound(host, 7, false, { level: 'L2' })
+    await done(host.command({ kind: 'speed', speed: 1 }))
+    // Its page would be sent every fact.
+    await host.leave()
+    let moves = 0,
+      isTold = false
+    for (; moves < MOVES_MAX && !isTold; moves += AT_ONCE) {
+      eve!.forget()
+      const answers = await Promise.all(Array.from({ length: AT_ONCE }, () => eve!.act({ kind: 'stand' })))
+      isTold = answers.some(answer => !answer.ok && answer.reason.startsWith('The replay is nearly full'))
+    }
+    await done(ada!.act({ kind: 'stand' }))
+    const back = await joinAt(url, code, { role: 'host', secret })
+    await done(back.command({ kind: 'end' }))
+    const { recordings } = await ada!.first('recordings'),
+      recording = playableIn((await ask(url, `/api/recordings/${recordings[0]?.id}`)).text)
+    foiled(recording !== null, 'the recording cannot be read')
+    const replayed = replay(recording)
+    foiled(isVouched(replayed), `the replay is cut short: ${replayed.damage}`)
+    foiled(isTold, `nobody stopped ${moves} moves`)
+    return `told to wait after ${moves} moves; a classmate played on, and all ${replayed.facts.length} facts replay`
+  },
+}
