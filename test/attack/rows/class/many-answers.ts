@@ -4,7 +4,7 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine, studentAs } from '../../raw-line.ts'
 
-/** As many as one line may send at once; then the student comes back with the same token. */
+/** So many on a line; then the student comes back with the same token. */
 const ANSWERS = 60,
   LINES = 4,
   FOR_MS = 4_000,
@@ -12,7 +12,11 @@ const ANSWERS = 60,
 
 export const manyAnswers: Attack = {
   tried: 'a student answers the question of a debrief thousands of times, on one line after the other',
-  async run({ victim: { url } }) {
+  async run({ another }) {
+    const victim = await another(),
+      { url } = victim
+    // As many answers as a whole class may send.
+    await victim.liftRateLimits()
     const {
       host,
       students,

@@ -19,13 +19,13 @@ export const manyCockpits: Attack = {
           return false
         },
       )
-    const tries = await Promise.all(Array.from({ length: TRIES }, (_, n) => opens(co, `page${n}`))),
-      open = tries.filter(Boolean).length
+    let open = 0
+    while (open < TRIES && (await opens(co, `page${open}`))) open++
     foiled(open === COCKPITS_MAX, `${open} cockpits are open`)
     let again = 0
-    while (again < TRIES && (await opens(co, `page${tries.indexOf(true)}`))) again++
+    while (again < TRIES && (await opens(co, 'page0'))) again++
     foiled(again > 0 && again < TRIES, `a cockpit came back ${again} times`)
     foiled(await opens(opened.secret, 'tablet'), 'the host is shut out')
-    return `${open} came in, one came back ${again} times, the rest were told why not; the host still came in`
+    return `${open} came in, one came back ${again} times, then each was told why not; the host still came in`
   },
 }
