@@ -43,3 +43,46 @@ export function hashOf(value: Json | undefined): number {
     sum = (sum + mix(hashText(0x165667b1, key), hashOf(one))) | 0
   return sum
 }
+
+/** The only member of a value that JSON has no word for. */
+export const EDN_MARK = '#edn'
+
+/** A value that JSON has no word for, by its text in EDN, e.g. `:a`, `42.0` or `#{1 2}`. */
+export const literal = (text: string): Json => ({ [EDN_MARK]: text })
+
+export type Members = { readonly [name: string]: Json | undefined }
+
+export const isObject = (value: Json | undefined): value is Members =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+/** The text that `literal` was given; null for any other value. */
+export function literalText(value: Json | undefined): string | null {
+  if (!isObject(value)) return null
+  const text = value[EDN_MARK]
+  return typeof text === 'string' && Object.keys(value).length === 1 ? text : null
+}
+
+/** A value for a reader: as JSON, and a literal as its file wrote it, but for characters that move a cursor. */
+export function valueText(value: Json | undefined): string {
+  if (Array.isArray(value)) return `[${value.map(valueText).join(',')}]`
+  if (!isObject(value)) return JSON.stringify(value ?? null)
+  const members = Object.entries(value).map(([name, one]) => `${JSON.stringify(name)}:${valueText(one)}`)
+  return literalText(value)?.replace(/\p{Cc}/gu, '?') ?? `{${members.join(',')}}`
+}
+
+/** A key for a `Map`: two values have the same one exactly when `sameJson` calls them the same. */
+export function identityOf(value: Json | undefined): string | number {
+  if (typeof value === 'number') return value
+  if (Array.isArray(value)) return `[${value.map(identityOf).join(',')}]`
+  if (!isObject(value)) return JSON.stringify(value ?? null)
+  const members = Object.entries(value).map(([name, one]) => `${JSON.stringify(name)}:${identityOf(one)}`)
+  return `{${members.sort().join(',')}}`
+}
+
+/** A total order of values, for sorting: numbers by size, and all others after them. */
+export function compareJson(a: Json, b: Json): number {
+  const left = identityOf(a),
+    right = identityOf(b)
+  if (typeof left !== typeof right) return typeof left === 'number' ? -1 : 1
+  return left < right ? -1 : left > right ? 1 : 0
+}

@@ -59,7 +59,7 @@ export interface Model<S extends Json = Json> {
   amend?(state: S, operation: Operation): Pick<Operation, 'f' | 'arg'> | null
   /**
    * True when all but operations that are still can happen in every state, and all that `sets` knows set always. So a
-   * state of which nothing is ever read again may be any.
+   * state of which nothing is ever read again may be any. Not said of changes that answer what they found.
    */
   readonly total?: boolean
   /**
@@ -77,6 +77,8 @@ export interface ModelKind {
   usualInit: Json
   /** The model from its first state. Throws nothing: `init` was checked before. */
   make(init: Json): Model
+  /** What the `arg` of an operation stands for when a file does not say. Absent: null. */
+  usualArg?(operation: Operation): Json
   /** What `init` should have been, or null if it is right. */
   refuseInit(init: Json): string | null
   /** What `f`, `arg` or `result` should have been, in words, or null if they are right. */

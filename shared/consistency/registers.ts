@@ -2,6 +2,7 @@ import type { Json } from '../sim/model/json.ts'
 import { grouped } from './grouped.ts'
 import type { History, Operation } from './history.ts'
 import { Numbering } from './linearizable/numbering.ts'
+import { answersOld } from './models/replaced.ts'
 
 /** What a read is said to have read before any write: the value at the start. */
 export const INITIAL = -1
@@ -52,6 +53,10 @@ export interface Registers {
  * Why `what` cannot be checked, or null when it can: every operation that may have happened reads or writes a register.
  */
 export function refuseRegisters(history: History, what: string): string | null {
+  const swap = history.operations.find(answersOld)
+  if (swap !== undefined)
+    return `${what} is checked for plain reads and writes only, and operation ${swap.id} is both: it answers the value that it replaced.`
+  if (history.model.type === 'set') return `${what} is checked for registers only, and this is a set.`
   const other = history.operations.find(
     ({ f, status }) => status !== 'fail' && !READS.includes(f) && !WRITES.includes(f),
   )

@@ -4,10 +4,10 @@ import type { Level } from './causal/patterns.ts'
 import { tellCausal } from './causal/words.ts'
 import { grouped } from './grouped.ts'
 import type { History, Operation } from './history.ts'
-import { ofOneClient } from './linearizable/order.ts'
+import { inTime, ofOneClient } from './linearizable/order.ts'
 import { relax } from './linearizable/relax.ts'
 import type { Rules } from './linearizable/relax.ts'
-import { isLinearizable } from './linearizable/search.ts'
+import { decide } from './linearizable/decide/index.ts'
 import { explain } from './linearizable/explain/anomalies.ts'
 import { rulesFor } from './linearizable/useless.ts'
 import type { Model } from './model.ts'
@@ -96,16 +96,22 @@ function witness(here: Case, operations: readonly Operation[]): Witness {
  */
 function againstCausality({ history, spend }: Case): { registers: Registers; found: CausalBreak } | null {
   if (refuseRegisters(history, 'Causality') !== null) return null
-  const decide = (level: Level): CausalVerdict =>
+  const decideAt = (level: Level): CausalVerdict =>
     spend(STEPS_REASONS, meter => decideCausal(history.operations, history.model.init, level, meter))
-  const one = decide('one')
+  const one = decideAt('one')
   if (one.verdict !== 'violated') return null
-  const settled = decide('convergence')
+  const settled = decideAt('convergence')
   return settled.verdict === 'violated' &&
     suspectsOf(settled.registers, settled.found).length < suspectsOf(one.registers, one.found).length
     ? settled
     : one
 }
+
+/** Whether time keeps each client's own order. It does not where an answer and the next call have one time. */
+const timeKeepsClients = (operations: readonly Operation[]): boolean =>
+  [...grouped(operations, ({ client }) => client).values()].every(own =>
+    own.every((one, at) => one.status !== 'ok' || at + 1 === own.length || inTime(one, own[at + 1]!)),
+  )
 
 function run(history: History, budget: Budget): Verdict {
   const { type, init } = history.model
@@ -118,9 +124,9 @@ function run(history: History, budget: Budget): Verdict {
   const here: Case = { history: { ...history, operations: helpful }, model, rules, budget, spend }
   // What is linearizable key by key is so as a whole (Herlihy and Wing's theorem 1), and so sequential.
   const suspects = [...grouped(helpful, one => model.partition(one)).values()].filter(
-    some => spend(STEPS_QUICK, meter => isLinearizable(model, some, meter)) !== 'fine',
+    some => spend(STEPS_QUICK, meter => decide(type, model, some, meter).outcome) !== 'fine',
   )
-  if (suspects.length === 0) return { verdict: 'fine' }
+  if (suspects.length === 0 && timeKeepsClients(helpful)) return { verdict: 'fine' }
   const known = againstCausality(here)
   if (known !== null) return { verdict: 'violated', witness: witness(here, suspectsOf(known.registers, known.found)) }
   for (const some of suspects)

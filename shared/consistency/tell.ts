@@ -1,5 +1,5 @@
 import type { Operation } from './history.ts'
-import { didWords, plainWords, valueWords } from './linearizable/explain/words.ts'
+import { didWords, place, plainWords, valueWords } from './linearizable/explain/words.ts'
 import { valueOf } from './registers.ts'
 
 const LISTED_MAX = 8
@@ -18,7 +18,7 @@ export const tellWrite = (operation: Operation): string =>
   `the ${tellValue(operation)} of ${plainWords.client(operation.client)}`
 
 /** The object, after a word such as `of`; nothing in a history of one object. */
-export const objectOf = ({ key }: Operation, word: string): string => (key === null ? '' : ` ${word} ${key}`)
+export const objectOf = (operation: Operation, word: string): string => place(word, operation)
 
 /**
  * Operations in a row, those of one client after each other together: `client 1 wrote 2 to x and then wrote 3 to y;

@@ -44,23 +44,31 @@ const counterStates: Possible = (operations, from, cut) => {
 }
 
 /**
- * Beginnings of the answers of later gets, made of what was put and appended, later too, so that a sentence about a
+ * Beginnings of the texts answered later, made of what was put and appended, later too, so that a sentence about a
  * text that cannot be made is true of the whole history. As nothing is put after the cut, no other text can lead to any
  * of the answers.
  */
 const textStates: Possible = (operations, from, cut) => {
   const later = operations.filter(one => !isOver(one, cut))
   if (later.some(({ f }) => f === 'put')) return null
-  const answers = later.flatMap(({ f, status, result }) =>
-    f === 'get' && status === 'ok' && typeof result === 'string' ? [result] : [],
-  )
+  const answers = later.flatMap(({ status, result }) => (status === 'ok' && typeof result === 'string' ? [result] : []))
   return answers.length === 0 ? null : [...new Set(answers)].flatMap(answer => textsOnTheWay(answer, operations, from))
+}
+
+/** Free, or held by an owner who may have acquired it more often than it was released for that owner. */
+const holderStates: Possible = (operations, from, cut) => {
+  const held = new Map(from.map(owner => [owner, 1]))
+  for (const one of operations)
+    if (one.f === 'acquire' ? one.call < cut : isOver(one, cut))
+      held.set(one.arg, (held.get(one.arg) ?? 0) + (one.f === 'acquire' ? 1 : -1))
+  return [null, ...[...held].flatMap(([owner, times]) => (times > 0 ? [owner] : []))]
 }
 
 const possible: { readonly [type: string]: Possible } = {
   register: registerStates,
   'cas-register': registerStates,
   mutex: () => [false, true],
+  'owned-mutex': holderStates,
   counter: counterStates,
   kv: textStates,
 }

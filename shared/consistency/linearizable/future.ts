@@ -1,5 +1,6 @@
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
+import { answersOld } from '../models/replaced.ts'
 import type { Problem } from './problem.ts'
 import { Reach } from './reach.ts'
 import type { States } from './states.ts'
@@ -102,7 +103,8 @@ export class Future {
       if (setters.length > SETTERS_MAX) return null
       start[i + 1] = setters.length
     }
-    return new Future(problem, reach, states, nextRead, start, setters, model.total === true ? reach.setBy() : null)
+    const total = model.total === true && !problem.kinds.some(answersOld)
+    return new Future(problem, reach, states, nextRead, start, setters, total ? reach.setBy() : null)
   }
 
   private groupsOf(kind: number): readonly number[] {

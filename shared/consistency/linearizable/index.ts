@@ -4,11 +4,10 @@ import type { Model } from '../model.ts'
 import { models } from '../models/index.ts'
 import type { Budget, Check, Verdict, Witness } from '../verdict.ts'
 import { Meter } from '../verdict.ts'
-import type { Outcome } from './search.ts'
+import { decide } from './decide/index.ts'
 import { inTime } from './order.ts'
 import { isLinearizable } from './search.ts'
 import { linearizableWords, witnessOf } from './explain/witness.ts'
-import { decideByZones } from './zones.ts'
 
 /**
  * Steps that each partition gets at first, and how many times more in each round after: one that is hard does not keep
@@ -16,18 +15,6 @@ import { decideByZones } from './zones.ts'
  */
 const STEPS_FIRST = 20_000,
   STEPS_FACTOR = 8
-
-/** The verdict for one partition, and where it is violated, operations that break it, few if they are known at once. */
-function decide(
-  type: string,
-  model: Model,
-  operations: readonly Operation[],
-  meter: Meter,
-): { outcome: Outcome; broken: readonly Operation[] } {
-  const zones = type === 'register' ? decideByZones(operations, model.init) : null
-  if (zones === null) return { outcome: isLinearizable(model, operations, meter), broken: operations }
-  return { outcome: zones.verdict, broken: zones.verdict === 'violated' ? zones.operations : [] }
-}
 
 /**
  * Steps for one question of those that make a witness smaller, besides two for each operation in it, and for all of

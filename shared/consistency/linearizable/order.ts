@@ -11,6 +11,7 @@ export const inTime: Before = (a, b) => a.status === 'ok' && a.ret !== null && a
 
 /**
  * Sequential consistency: only what one client did is in order (Lamport, "How to make a multiprocessor computer...",
- * 1979). What follows an unanswered operation is not after it.
+ * 1979). What follows an unanswered operation is not after it. The calls tell the order: by a coarse clock a client's
+ * operation may overlap its next.
  */
-export const ofOneClient: Before = (a, b) => a.client === b.client && inTime(a, b)
+export const ofOneClient: Before = (a, b) => a.client === b.client && a.status === 'ok' && a.call < b.call

@@ -2,6 +2,8 @@ import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import { sameJson } from '../json.ts'
 import type { Model } from '../model.ts'
+import { mayAnswerOld } from '../models/replaced.ts'
+import { has } from '../models/set.ts'
 import { Numbering } from './numbering.ts'
 import type { Before } from './order.ts'
 import type { Rules } from './relax.ts'
@@ -33,7 +35,7 @@ export function leaves({ f, arg, result }: Operation): Json | undefined {
 
 /** Which value the register held when it happened, or undefined if it does not say. */
 export function found({ f, arg, result }: Operation): Json | undefined {
-  if (f === 'read' || f === 'get') return result
+  if (f === 'read' || f === 'get' || mayAnswerOld({ f })) return result
   return f === 'cas' && result === true ? (arg as readonly [Json, Json])[0] : undefined
 }
 
@@ -95,7 +97,8 @@ const register: Use = {
 
 /**
  * After a put the text begins with what was put until the next put, and after an append it contains what was appended.
- * So one whose text no get can have met stands where no get follows before the next put, and may be taken out.
+ * So one whose text no get can have met stands where no get follows before the next put, and may be taken out. A put
+ * or an append that answers the text before it is a get, too.
  */
 const keyValue: Use = {
   help: (unanswered, answered, before) =>
@@ -105,7 +108,6 @@ const keyValue: Use = {
         .filter(one =>
           answered.some(
             get =>
-              get.f === 'get' &&
               typeof get.result === 'string' &&
               !before(get, one) &&
               (one.f === 'put' ? get.result.startsWith(one.arg as string) : get.result.includes(one.arg as string)),
@@ -121,6 +123,28 @@ const keyValue: Use = {
 const mutex: Use = {
   help: (unanswered, answered, before) =>
     new Set(unanswered.filter(one => answered.some(other => other.f !== one.f && !before(other, one)))),
+}
+
+/**
+ * With owners an acquire helps only an answered release for its owner; otherwise it is taken out with the release after
+ * it. A release helps only an acquire that stays: where none follows, nothing follows that was answered. It
+ * also stays with an acquire of its owner, or a sentence would say that this owner still held the lock.
+ */
+const ownedMutex: Use = {
+  help(unanswered, answered, before) {
+    const acquires = unanswered.filter(
+      one =>
+        one.f === 'acquire' &&
+        answered.some(next => next.f === 'release' && next.arg === one.arg && !before(next, one)),
+    )
+    const staying = [...acquires, ...answered.filter(({ f }) => f === 'acquire')]
+    return new Set([
+      ...acquires,
+      ...unanswered.filter(
+        one => one.f === 'release' && staying.some(acquire => acquire.arg === one.arg || !before(acquire, one)),
+      ),
+    ])
+  },
 }
 
 /** By how much a counter rises. */
@@ -184,13 +208,37 @@ const queue: Use = {
     ),
 }
 
+/** As for a queue; but no item is in another's way, so a dequeue helps none that names its item. */
+const unorderedQueue: Use = {
+  ...queue,
+  help(unanswered, answered, before) {
+    const nameless = answered.filter(({ f, result }) => f === 'dequeue' && (result ?? null) === null)
+    return queue.help(
+      unanswered.filter(one => one.f === 'enqueue' || nameless.some(next => !before(next, one))),
+      answered,
+      before,
+    )
+  },
+}
+
+/** Every read after an add has its element. So where no read that may follow has it, none follows. */
+const set: Use = {
+  help(unanswered, answered, before) {
+    const reads = answered.filter(({ f }) => f === 'read')
+    return new Set(unanswered.filter(add => reads.some(read => !before(read, add) && has(read.result, add.arg))))
+  },
+}
+
 const uses: { readonly [type: string]: Use } = {
   register,
   'cas-register': register,
   kv: keyValue,
   mutex,
+  'owned-mutex': ownedMutex,
   counter,
   queue,
+  'unordered-queue': unorderedQueue,
+  set,
 }
 
 /**

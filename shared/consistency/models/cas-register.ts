@@ -1,17 +1,18 @@
 import type { Json } from '../../sim/model/json.ts'
-import { hashOf, sameJson } from '../json.ts'
+import { hashOf, sameJson, valueText } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import type { Operation } from '../history.ts'
-import { otherF, saysNothing, takesNothing } from './refusals.ts'
+import { otherF, takesNothing } from './refusals.ts'
+import { describeAccess } from './register.ts'
 
 /** `[from, to]` of a compare-and-set. */
 const pairOf = (arg: Json): readonly [from: Json, to: Json] => arg as readonly [Json, Json]
 
-function describe({ f, arg, result }: Operation): string {
-  if (f === 'write') return `write ${JSON.stringify(arg)}`
-  if (f === 'read') return result === undefined ? 'read' : `read ${JSON.stringify(result)}`
+function describe(operation: Operation): string {
+  const { f, arg, result } = operation
+  if (f !== 'cas') return describeAccess(operation)
   const [from, to] = pairOf(arg)
-  const asked = `cas ${JSON.stringify(from)} to ${JSON.stringify(to)}`
+  const asked = `cas ${valueText(from)} to ${valueText(to)}`
   return result === undefined ? asked : `${asked} (${result === true ? 'done' : 'refused'})`
 }
 
@@ -22,7 +23,7 @@ const pure = ({ f, arg }: Operation): boolean =>
 const make: ModelKind['make'] = (init): Model => ({
   init,
   step(state, { f, arg, result }) {
-    if (f === 'write') return arg
+    if (f === 'write') return result === undefined || sameJson(state, result) ? arg : undefined
     if (f === 'read') return result === undefined || sameJson(state, result) ? state : undefined
     const [from, to] = pairOf(arg)
     const fits = sameJson(state, from)
@@ -53,8 +54,7 @@ const make: ModelKind['make'] = (init): Model => ({
 
 const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
   if (f === 'read') return takesNothing('a read', arg)
-  if (f === 'write')
-    return arg === null ? 'a write needs an arg: the value written, not null' : saysNothing('a write', result)
+  if (f === 'write') return null
   if (f !== 'cas') return otherF('read', 'write', 'cas')
   if (!Array.isArray(arg) || arg.length !== 2) return 'the arg of a cas must be [from, to]'
   return result === undefined || typeof result === 'boolean'

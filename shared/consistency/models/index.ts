@@ -3,8 +3,11 @@ import { casRegister } from './cas-register.ts'
 import { counter } from './counter.ts'
 import { kv } from './kv.ts'
 import { mutex } from './mutex.ts'
+import { ownedMutex } from './owned-mutex.ts'
 import { queue } from './queue.ts'
 import { register } from './register.ts'
+import { set } from './set.ts'
+import { unorderedQueue } from './unordered-queue.ts'
 
 /** All models. A model is one file and one line here; the key is what a history file names. */
 export const models: { readonly [type: string]: ModelKind } = {
@@ -12,6 +15,9 @@ export const models: { readonly [type: string]: ModelKind } = {
   'cas-register': casRegister,
   kv,
   mutex,
+  'owned-mutex': ownedMutex,
   counter,
   queue,
+  'unordered-queue': unorderedQueue,
+  set,
 }

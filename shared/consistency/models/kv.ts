@@ -1,13 +1,15 @@
 import { hashOf } from '../json.ts'
 import type { Operation } from '../history.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { otherF, saysNothing, takesNothing } from './refusals.ts'
+import { otherF, takesNothing } from './refusals.ts'
+import { wasWords } from './replaced.ts'
 
 const textOf = (value: unknown): string => value as string
 
-function describe({ f, key, arg, result }: Operation): string {
+function describe(operation: Operation): string {
+  const { f, key, arg, result } = operation
   const where = JSON.stringify(key ?? '')
-  if (f !== 'get') return `${f} ${JSON.stringify(arg)} ${f === 'put' ? 'at' : 'to'} ${where}`
+  if (f !== 'get') return `${f} ${JSON.stringify(arg)} ${f === 'put' ? 'at' : 'to'} ${where}${wasWords(operation)}`
   return result === undefined ? `get ${where}` : `get ${JSON.stringify(result)} from ${where}`
 }
 
@@ -15,9 +17,10 @@ function describe({ f, key, arg, result }: Operation): string {
 const make: ModelKind['make'] = (init): Model<string> => ({
   init: textOf(init),
   step(state, { f, arg, result }) {
+    if (result !== undefined && state !== result) return undefined
     if (f === 'put') return textOf(arg)
     if (f === 'append') return state + textOf(arg)
-    return result === undefined || state === result ? state : undefined
+    return state
   },
   equal: (a, b) => a === b,
   hash: hashOf,
@@ -34,12 +37,9 @@ const make: ModelKind['make'] = (init): Model<string> => ({
 const refuse: ModelKind['refuse'] = ({ f, key, arg, result }) => {
   if (f !== 'get' && f !== 'put' && f !== 'append') return otherF('get', 'put', 'append')
   if (key === null) return `${f} needs a key`
-  if (f === 'get')
-    return (
-      takesNothing('get', arg) ??
-      (result === undefined || typeof result === 'string' ? null : 'the result of get must be a text, or left out')
-    )
-  return typeof arg === 'string' ? saysNothing(f, result) : `the arg of ${f} must be a text`
+  if (result !== undefined && typeof result !== 'string') return `the result of ${f} must be a text, or left out`
+  if (f === 'get') return takesNothing('get', arg)
+  return typeof arg === 'string' ? null : `the arg of ${f} must be a text`
 }
 
 const refuseInit: ModelKind['refuseInit'] = init =>
@@ -47,6 +47,6 @@ const refuseInit: ModelKind['refuseInit'] = init =>
 
 /**
  * Texts by key: get, put, and append to the end, as in the lab of MIT's course 6.824 whose histories Porcupine
- * publishes.
+ * publishes. A put or an append with a result found that text there.
  */
 export const kv: ModelKind = { title: 'Key-value store', usualInit: '', make, refuseInit, refuse }

@@ -1,17 +1,25 @@
-import { hashOf, sameJson } from '../json.ts'
+import type { Operation } from '../history.ts'
+import { hashOf, sameJson, valueText } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { otherF, saysNothing, takesNothing } from './refusals.ts'
+import { otherF, takesNothing } from './refusals.ts'
+import { wasWords } from './replaced.ts'
+
+/** A read or a write in words. */
+export function describeAccess(operation: Operation): string {
+  const { f, arg, result } = operation
+  if (f === 'write') return `write ${valueText(arg)}${wasWords(operation)}`
+  return result === undefined ? 'read' : `read ${valueText(result)}`
+}
 
 const make: ModelKind['make'] = (init): Model => ({
   init,
   step(state, { f, arg, result }) {
-    if (f === 'write') return arg
-    return result === undefined || sameJson(state, result) ? state : undefined
+    if (result !== undefined && !sameJson(state, result)) return undefined
+    return f === 'write' ? arg : state
   },
   equal: sameJson,
   hash: hashOf,
-  describe: ({ f, arg, result }) =>
-    f === 'write' ? `write ${JSON.stringify(arg)}` : result === undefined ? 'read' : `read ${JSON.stringify(result)}`,
+  describe: describeAccess,
   partition: ({ key }) => key ?? '',
   pure: ({ f }) => f === 'read',
   sets: ({ f, arg }) => (f === 'write' ? { state: arg, always: true } : undefined),
@@ -20,15 +28,13 @@ const make: ModelKind['make'] = (init): Model => ({
   total: true,
 })
 
-const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
+const refuse: ModelKind['refuse'] = ({ f, arg }) => {
   if (f === 'read') return takesNothing('a read', arg)
-  if (f !== 'write') return otherF('read', 'write')
-  // A file that forgot the value would otherwise be judged as if null had been written.
-  return arg === null ? 'a write needs an arg: the value written, not null' : saysNothing('a write', result)
+  return f === 'write' ? null : otherF('read', 'write')
 }
 
 /**
  * One value that is read and written (Lamport, "On interprocess communication", 1986). A read without a result may have
- * read anything.
+ * read anything. A write of null is a delete. A write with a result found that value there.
  */
 export const register: ModelKind = { title: 'Register', usualInit: null, make, refuseInit: () => null, refuse }

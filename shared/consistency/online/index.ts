@@ -82,7 +82,7 @@ export function called(state: OnlineState, model: Model, operation: Operation): 
 /**
  * An operation is answered, or it is known that it never will be (`info`). `ret`: the place of this event, later than
  * all before; `atMs`: when it was, for operations that say when they were called. Throws `AssertionFailed` for one that
- * is not open.
+ * is not open, and for a write that answers the old value: writes are put in order here without a look at the state.
  *
  * The outcome is of this event alone. After an answer that broke its object, that answer is taken as never given (a
  * read is dropped, any other operation may have happened or not), and once, at any time from then on, what would have
@@ -105,6 +105,7 @@ export function answered(
   state.open.splice(at, 1)
   if (object.given !== null) return { verdict: 'unknown', partition: object.partition, why: object.given }
   const waiting = object.waiting.find(one => one.operation.id === id) as Waiting
+  if (waiting.overwrites && result !== undefined) fail(`operation ${id} overwrites, and may answer nothing`)
   const outcome = settle(state, object, model, waiting, status, result, ret, atMs ?? null)
   if (outcome.verdict === 'unknown') return outcome
   advance(object, model, state.limits)

@@ -38,6 +38,9 @@ function ask(
     }
     case 'register':
       return random(2) === 0 ? { f: 'read', arg: null } : { f: 'write', arg: random(values) }
+    case 'set':
+      return random(values) === 0 ? { f: 'read', arg: null } : { f: 'add', arg: serial }
+    case 'unordered-queue':
     case 'queue':
       return random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: random(values) }
     default: {

@@ -5,7 +5,8 @@ import { models } from '../../../shared/consistency/models/index.ts'
 import type { Json } from '../../../shared/sim/model/json.ts'
 import { randomOf, toys } from './random.ts'
 
-const types = Object.keys(models)
+// What an unordered queue answers is not settled by its state: `collections.test.ts` holds it to its definition.
+const types = Object.keys(models).filter(type => type !== 'unordered-queue')
 const kindOf = (type: string): ModelKind => {
   const kind = models[type]
   if (kind === undefined) throw new Error(`no model ${type}`)
@@ -134,8 +135,6 @@ describe('what does not fit a model is refused in words that say what was expect
   test.each([
     ['register', asked('get', null), 'f must be "read" or "write"'],
     ['register', asked('read', 1), 'a read takes no arg'],
-    ['register', asked('write', null, 3), 'a write needs an arg: the value written, not null'],
-    ['register', asked('write', 3, 3), 'a write answers nothing: leave result out'],
     ['cas-register', asked('swap', 1), 'f must be "read", "write" or "cas"'],
     ['cas-register', asked('cas', [1]), 'the arg of a cas must be [from, to]'],
     [
@@ -152,6 +151,9 @@ describe('what does not fit a model is refused in words that say what was expect
     ['counter', asked('add', 1), 'f must be "increment", "decrement" or "read"'],
     ['counter', asked('increment', 1.5), 'the arg of increment must be a whole number, or left out for 1'],
     ['counter', asked('read', null, '3'), 'the result of a read must be a whole number, or left out'],
+    ['owned-mutex', asked('acquire', [1]), 'the arg of acquire must be the owner, a number or a text, or left out'],
+    ['set', asked('remove', 1), 'f must be "add" or "read"'],
+    ['set', asked('read', null, 1), 'the result of a read must be an array of all elements, or left out'],
     ['queue', asked('pop', null), 'f must be "enqueue" or "dequeue"'],
     ['queue', asked('enqueue', null), 'enqueue needs an arg: a value, not null, which stands for an empty queue'],
     ['queue', asked('dequeue', 1), 'dequeue takes no arg'],

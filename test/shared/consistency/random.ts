@@ -96,6 +96,34 @@ export const toys: { readonly [type: string]: Toy } = {
     },
     lie: (random, { f }) => (f === 'dequeue' ? one(random, [null, ...values]) : undefined),
   },
+  'owned-mutex': {
+    inits: [null, null, 0],
+    ask: random => ({ f: one(random, ['acquire', 'release']), arg: random(2) }),
+    act: (holder, { f, arg }) =>
+      holder === (f === 'acquire' ? null : arg) ? { state: f === 'acquire' ? arg : null } : null,
+    lie: () => undefined,
+  },
+  'unordered-queue': {
+    inits: [[], [], [1]],
+    ask: random => (random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: one(random, values) }),
+    act(state, { f, arg }) {
+      const waiting = state as readonly Json[],
+        middle = waiting.length >> 1
+      return f === 'enqueue'
+        ? { state: [...waiting, arg] }
+        : { state: waiting.toSpliced(middle, 1), result: waiting[middle] ?? null }
+    },
+    lie: (random, { f }) => (f === 'dequeue' ? one(random, [null, ...values]) : undefined),
+  },
+  set: {
+    inits: [[], [], [1]],
+    ask: random => (random(2) === 0 ? { f: 'read', arg: null } : { f: 'add', arg: one(random, values) }),
+    act: (state, { f, arg }) =>
+      f === 'read'
+        ? { state, result: state }
+        : { state: [...new Set([...(state as readonly number[]), Number(arg)])].sort((a, b) => a - b) },
+    lie: (random, { f }) => (f === 'read' ? values.filter(() => random(2) === 0) : undefined),
+  },
 }
 
 /** How large a random history is at most. */
@@ -114,8 +142,7 @@ export const sizesMiddle: Sizes = { clientsMax: 5, operationsMin: 6, operationsM
  * made up, which may break it or not. Clients call at random moments, one operation at a time; one whose answer was
  * lost goes on under a new number.
  */
-export function randomHistory(type: string, seed: number, sizes: Sizes = sizesSmall): History {
-  const toy = toys[type]
+export function randomHistory(type: string, seed: number, sizes: Sizes = sizesSmall, toy = toys[type]): History {
   if (toy === undefined) throw new Error(`no toy for the model ${type}`)
   const random = randomOf(seed)
   const clientCount = 2 + random(sizes.clientsMax - 1),

@@ -46,7 +46,7 @@ function meant({ operations }: Told, clause: string): readonly Operation[] {
         return `${one.result === true ? 'did' : 'was refused'} a compare-and-set from ${text(pairOf(one)[0])} to ${text(pairOf(one)[1])}`
       case 'acquire':
       case 'release':
-        return `${one.f}d the lock`
+        return `${one.f}d the lock${one.arg === null || one.arg === one.client ? '' : ` for ${text(one.arg)}`}`
       default:
         return one.f === 'dequeue'
           ? one.result === null
@@ -192,6 +192,18 @@ function leftOver(told: Told, one: Operation, words: Words): boolean {
   )
 }
 
+/** The reads that a clause such as `client 3 read the set with 4 and without 5` may mean. */
+const setReads = ({ operations }: Told, clause: string): readonly Operation[] =>
+  operations.filter(
+    ({ client, result }) =>
+      Array.isArray(result) &&
+      clause.includes(` ${client} read`) &&
+      [...clause.matchAll(/with(out)? (\d+)/g)].every(([, out, v]) => result.includes(Number(v)) !== Boolean(out)),
+  )
+const addsOf = ({ operations }: Told, v: string): readonly Operation[] =>
+  operations.filter(({ arg }) => text(arg) === v)
+
+const SET = '(client \\d+ read the set [^,]*)'
 const V = '(null|-?\\d+|"[^"]*"|\\[[^\\]]*\\])',
   T = '(once|twice|\\d+ times)'
 const readings: readonly (readonly [pattern: string, holds: (told: Told, words: Words) => boolean])[] = [
@@ -510,6 +522,50 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
   [
     `(.*), but (client.*|\\d+ enqueues, .*) (?:was|were) over (?:by then|before anybody began to enqueue ${V}), and (?:nobody had taken .* out|at most (one|\\d+) of them can have been taken out)`,
     (told, words) => meant(told, words[1]!).some(one => leftOver(told, one, words)),
+  ],
+  [
+    '(.*), and after that (.*), but (?:client )?(\\d+) (?:still held it|held it no more)',
+    (told, [, a, b, owner]) =>
+      inTurn(
+        meant(told, a!),
+        meant(told, b!),
+        (first, last) =>
+          text(first.arg) === owner &&
+          told.operations.every(
+            one => one.f === first.f || one.arg !== first.arg || one.call > last.ret! || endOf(one) < first.call,
+          ),
+      ),
+  ],
+  [
+    '(.*), but (?:client )?(\\d+) did not hold it',
+    (told, [, a, owner]) =>
+      meant(told, a!).some(release => {
+        const own = told.operations.filter(({ arg }) => text(arg) === owner)
+        return (
+          own.filter(({ f, call }) => f === 'acquire' && call < release.ret!).length <=
+          own.filter(one => one.f === 'release' && endOf(one) < release.call).length
+        )
+      }),
+  ],
+  [
+    `${SET}, but nobody had added ${V}`,
+    (told, [, a, v]) => setReads(told, a!).length > 0 && addsOf(told, v!).length === 0,
+  ],
+  [
+    `(client \\d+ read the set with ${V}) before anybody began to add it: the first to do so was client (\\d+)`,
+    (told, [, a, v, client]) =>
+      inTurn(setReads(told, a!), addsOf(told, v!).slice(0, 1), (_, add) => String(add.client) === client),
+  ],
+  [`${SET}, but (.*) was over by then`, (told, [, b, a]) => inTurn(named(told, a!), setReads(told, b!), () => true)],
+  [
+    `${SET}, and (after that )?${SET}, but the set only grows`,
+    (told, [, a, after, b]) =>
+      (after === undefined ? pairs : inTurn)(setReads(told, a!), setReads(told, b!), () => true),
+  ],
+  [
+    `${SET}, but (.*) was over before anybody began to add ${V}`,
+    (told, [, b, a, v]) =>
+      setReads(told, b!).length > 0 && inTurn(named(told, a!), addsOf(told, v!).slice(0, 1), () => true),
   ],
 ]
 

@@ -1,7 +1,7 @@
 import { and, capital } from '../../../i18n/format.ts'
 import { grouped } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
-import { firstOf } from './scene.ts'
+import { answered, firstOf } from './scene.ts'
 import type { Scene, Shape, Telling } from './scene.ts'
 import {
   countJump,
@@ -17,6 +17,7 @@ import {
   outOfOrder,
   tooOften,
 } from './objects.ts'
+import { heldNoMore, notHeld, stillHeld } from './owners.ts'
 import {
   cameBack,
   casRefused,
@@ -28,6 +29,15 @@ import {
   staleRead,
   thinAir,
 } from './register.ts'
+import {
+  addOrder,
+  elementBeforeAdd,
+  elementFromThinAir,
+  lostElement,
+  lostFromStart,
+  setsDisagree,
+  setShrank,
+} from './set.ts'
 import {
   appendOrder,
   lostAppend,
@@ -47,6 +57,13 @@ const ofRegister = {
   'new-old-inversion': newOldInversion,
   'came-back': cameBack,
   'reads-disagree': readsDisagree,
+} as const satisfies { [name: string]: Shape }
+
+const ofAnyQueue = {
+  'thin-air': itemFromThinAir,
+  'read-before-write': itemBeforeEnqueue,
+  'double-dequeue': doubleDequeue,
+  'lost-item': lostItem,
 } as const satisfies { [name: string]: Shape }
 
 /**
@@ -77,15 +94,26 @@ export const shapes: { readonly [type: string]: { readonly [name: string]: Shape
     'double-acquire': doubleAcquire,
     'double-release': doubleRelease,
     'held-from-start': heldFromStart,
-    'too-often': tooOften,
+    'too-often': tooOften('acquire', 'release'),
+  },
+  'owned-mutex': {
+    'still-held': stillHeld,
+    'held-no-more': heldNoMore,
+    'not-held': notHeld,
+    'double-acquire': doubleAcquire,
+    'too-often': tooOften('acquire'),
   },
   counter: { 'count-too-low': countTooLow, 'count-too-high': countTooHigh, 'count-jump': countJump },
-  queue: {
-    'thin-air': itemFromThinAir,
-    'read-before-write': itemBeforeEnqueue,
-    'double-dequeue': doubleDequeue,
-    'lost-item': lostItem,
-    'out-of-order': outOfOrder,
+  queue: { ...ofAnyQueue, 'out-of-order': outOfOrder },
+  'unordered-queue': ofAnyQueue,
+  set: {
+    'thin-air': elementFromThinAir,
+    'read-before-write': elementBeforeAdd,
+    'lost-element': lostElement,
+    'lost-from-start': lostFromStart,
+    'set-shrank': setShrank,
+    'sets-disagree': setsDisagree,
+    'add-order': addOrder,
   },
 }
 
@@ -106,13 +134,15 @@ export function find(shape: string, type: string, scene: Scene): Telling | null 
 
 /**
  * A sort of break is looked for among up to so many operations; that takes cubic time at worst, or quadratic for texts
- * and counts.
+ * and counts. Of a set only the answered ones count: the others take linear time.
  */
 const NAMED_MAX = 100,
   NAMED_MAX_OF: { readonly [type: string]: number } = { kv: 1_000, counter: 1_000 }
 
-const namesOf = (type: string, { operations }: Scene): readonly string[] =>
-  operations.length <= (NAMED_MAX_OF[type] ?? NAMED_MAX) ? Object.keys(shapesOf(type)) : []
+function namesOf(type: string, scene: Scene): readonly string[] {
+  const { length } = type === 'set' ? answered(scene) : scene.operations
+  return length <= (NAMED_MAX_OF[type] ?? NAMED_MAX) ? Object.keys(shapesOf(type)) : []
+}
 
 /**
  * Whether a break of that shape is there, as its sentence says. Of `no-order`, which says that no other was found:

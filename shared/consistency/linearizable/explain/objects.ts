@@ -105,9 +105,9 @@ function fewestTooMany(scene: Scene, f: 'acquire' | 'release'): Crowd | null {
 }
 
 /** In some stretch of time more acquired than released, or the other way round, than taking turns allows. */
-export const tooOften: Shape = {
+export const tooOften = (...deeds: readonly ('acquire' | 'release')[]): Shape => ({
   find(scene) {
-    return firstOf(['acquire', 'release'] as const, f => {
+    return firstOf(deeds, f => {
       const crowd = fewestTooMany(scene, f)
       if (crowd === null) return null
       const { many, back, fromStart } = crowd,
@@ -125,7 +125,7 @@ export const tooOften: Shape = {
       }
     })
   },
-}
+})
 
 const reads = (scene: Scene): readonly Operation[] =>
   answered(scene).filter(({ f, result }) => f === 'read' && typeof result === 'number')

@@ -7,10 +7,10 @@ import { atWords, didWords, nounWords, overWords, toDoWords, valueWords } from '
 
 /**
  * Breaks of texts that are put, appended to and got. Between two puts a text only grows; and a put with which an answer
- * does not begin cannot be the last one before it.
+ * does not begin cannot be the last one before it. A change that answers the text before it counts as a get, too.
  */
 const gets = (scene: Scene): { get: Operation; text: string }[] =>
-  answered(scene).flatMap(get => (get.f === 'get' && typeof get.result === 'string' ? [{ get, text: get.result }] : []))
+  answered(scene).flatMap(get => (typeof get.result === 'string' ? [{ get, text: get.result }] : []))
 
 const textOf = ({ arg }: Operation): string => arg as string
 

@@ -77,8 +77,8 @@ export function witnessOf(subject: Subject): Witness {
     operations.filter(({ status }) => status !== 'fail'),
     from,
   )
-  // Texts tell by themselves what came before; to search for the first break takes longer.
-  const text = type === 'kv' ? toldByName(all) : null
+  // Texts and sets tell by themselves what came before; to search for the first break takes longer.
+  const text = type === 'kv' || type === 'set' ? toldByName(all) : null
   const known =
     text !== null || before !== inTime
       ? all

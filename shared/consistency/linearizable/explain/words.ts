@@ -1,6 +1,8 @@
 import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 import { and, clockText } from '../../../i18n/format.ts'
+import { valueText } from '../../json.ts'
+import { answersOld } from '../../models/replaced.ts'
 import { leaves, rise } from '../useless.ts'
 
 /** How a sentence names clients: `client 3`, unless its reader knows them by other names. */
@@ -15,7 +17,7 @@ const SHOWN_MAX = 40
 export function valueWords(value: Json | undefined): string {
   if (typeof value === 'string' && value.length > SHOWN_MAX)
     return `"…${JSON.stringify(value.slice(-SHOWN_MAX)).slice(1)}`
-  const text = JSON.stringify(value ?? null)
+  const text = valueText(value)
   return text.length > 2 * SHOWN_MAX ? `${text.slice(0, 2 * SHOWN_MAX)}…` : text
 }
 
@@ -35,10 +37,15 @@ export function clientsWords(operations: readonly Operation[], words: Words): st
   return and([...new Set(operations.map(({ client }) => words.client(client)))])
 }
 
-const place = (word: string, { key }: Operation): string => (key === null ? '' : ` ${word} ${key}`)
+/** E.g. ` from x`; nothing in a history of one object. */
+export const place = (word: string, { key }: Operation): string => (key === null ? '' : ` ${word} ${key}`)
 
 /** E.g. `the lock of x`. */
 export const lockWords = (one: Operation): string => `the lock${place('of', one)}`
+
+/** ` for "a"`: the owner of a lock, where that is not the client itself. */
+const forWords = ({ arg, client }: Operation): string =>
+  arg === null || arg === client ? '' : ` for ${valueWords(arg)}`
 
 /**
  * What a client does, as a verb with its object: of one that was answered what it did, of one that was not what it
@@ -67,8 +74,9 @@ const deeds: { readonly [f: string]: (operation: Operation) => readonly [did: st
       `compare-and-set${change}`,
     ]
   },
-  acquire: one => [`acquired ${lockWords(one)}`, `acquire ${lockWords(one)}`],
-  release: one => [`released ${lockWords(one)}`, `release ${lockWords(one)}`],
+  acquire: one => [`acquired ${lockWords(one)}${forWords(one)}`, `acquire ${lockWords(one)}${forWords(one)}`],
+  release: one => [`released ${lockWords(one)}${forWords(one)}`, `release ${lockWords(one)}${forWords(one)}`],
+  add: one => [`added ${valueWords(one.arg)}${place('to', one)}`, `add ${valueWords(one.arg)}${place('to', one)}`],
   increment: one => [`added ${rise(one)}${place('to', one)}`, `add ${rise(one)}${place('to', one)}`],
   decrement: one => [`took ${-rise(one)}${place('from', one)}`, `take ${-rise(one)}${place('from', one)}`],
   enqueue: one => [
@@ -91,7 +99,8 @@ export function didWords(operation: Operation, words: Words): string {
     `did ${operation.f} ${valueWords(operation.arg)}`,
     `do ${operation.f} ${valueWords(operation.arg)}`,
   ]
-  return `${words.client(operation.client)} ${operation.status === 'ok' ? deed[0] : `asked to ${deed[1]}`}`
+  const old = answersOld(operation) ? ` where it found ${valueWords(operation.result)}` : ''
+  return `${words.client(operation.client)} ${operation.status === 'ok' ? deed[0] + old : `asked to ${deed[1]}`}`
 }
 
 /** E.g. `write 4`: what it is asked to do. */
@@ -105,6 +114,7 @@ const nouns: { readonly [f: string]: string } = {
   put: 'put of',
   append: 'append of',
   cas: 'compare-and-set to',
+  add: 'add of',
   enqueue: 'enqueue of',
   dequeue: 'dequeue',
 }

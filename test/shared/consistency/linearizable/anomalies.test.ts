@@ -56,6 +56,9 @@ const cas = (client: number, from: Json, to: Json, span: Span, result?: boolean)
   op(client, 'cas', [from, to], span, result)
 const get = (client: number, value: string, span: Span): Operation => op(client, 'get', null, span, value)
 const append = (client: number, value: string, span: Span): Operation => op(client, 'append', value, span)
+const add = (client: number, value: Json, span: Span): Operation => op(client, 'add', value, span)
+const lock = (client: number, span: Span): Operation => op(client, 'acquire', client, span)
+const unlock = (client: number, span: Span): Operation => op(client, 'release', client, span)
 
 /** A break of each shape with its sentence, and scenes that only nearly are one. */
 const told: [
@@ -66,6 +69,76 @@ const told: [
   sentence: string,
   ...nearly: Operation[][],
 ][] = [
+  [
+    'owned-mutex',
+    'still-held',
+    [null],
+    [lock(1, [0, 1]), unlock(2, [2, 3])],
+    'Client 1 acquired the lock, and after that client 2 released the lock, but client 1 still held it.',
+    [lock(1, [0, 1]), op(2, 'release', 1, [2, 3])],
+  ],
+  [
+    'owned-mutex',
+    'held-no-more',
+    ['a'],
+    [op(1, 'release', 'a', [0, 1]), op(2, 'release', 'a', [2, 3])],
+    'Client 1 released the lock for "a", and after that client 2 released the lock for "a", but "a" held it no more.',
+  ],
+  [
+    'owned-mutex',
+    'not-held',
+    [2],
+    [unlock(1, [0, 1])],
+    'Client 1 released the lock, but client 1 did not hold it.',
+    [unlock(2, [0, 1])],
+  ],
+  ['set', 'thin-air', [[]], [read(1, [4], [0, 1])], 'Client 1 read the set with 4, but nobody had added 4.'],
+  [
+    'set',
+    'read-before-write',
+    [[]],
+    [read(1, [4], [0, 1]), add(2, 4, [2, null])],
+    'Client 1 read the set with 4 before anybody began to add it: the first to do so was client 2.',
+    [read(1, [4], [0, 3]), add(2, 4, [2, null])],
+  ],
+  [
+    'set',
+    'lost-element',
+    [[]],
+    [add(1, 4, [0, 1]), read(2, [], [2, 3])],
+    "Client 2 read the set without 4, but client 1's add of 4 was over by then.",
+    [add(1, 4, [0, 4]), read(2, [], [2, 3])],
+  ],
+  [
+    'set',
+    'lost-from-start',
+    [[4]],
+    [read(1, [], [0, 1])],
+    'Client 1 read the set without 4, which was in it at the start.',
+  ],
+  [
+    'set',
+    'set-shrank',
+    [[]],
+    [add(1, 4, [0, null]), read(2, [4], [1, 2]), read(3, [], [3, 4])],
+    'Client 2 read the set with 4, and after that client 3 read the set without 4, but the set only grows.',
+    [add(1, 4, [0, null]), read(2, [4], [1, 5]), read(3, [], [3, 4])],
+  ],
+  [
+    'set',
+    'sets-disagree',
+    [[]],
+    [add(1, 4, [0, null]), add(2, 5, [1, null]), read(3, [4], [2, 4]), read(4, [5], [3, 5])],
+    'Client 3 read the set with 4 and without 5, and client 4 read the set with 5 and without 4, but the set only grows.',
+  ],
+  [
+    'set',
+    'add-order',
+    [[]],
+    [read(1, [5], [0, 5]), add(2, 4, [1, 2]), add(3, 5, [3, null])],
+    "Client 1 read the set with 5 and without 4, but client 2's add of 4 was over before anybody began to add 5.",
+    [read(1, [5], [0, 5]), add(2, 4, [1, 4]), add(3, 5, [3, null])],
+  ],
   [
     'register',
     'thin-air',
@@ -382,9 +455,9 @@ describe('a break is told in a sentence', () => {
     const shown = new Set(told.map(([type, shape]) => `${type} ${shape}`))
     const all = types.flatMap(type => Object.keys(shapes[type]!).map(shape => `${type} ${shape}`))
     // A compare-and-set register tells as a register does; so does a key-value store that nobody appends to.
-    expect(all.filter(name => !shown.has(name) && !shown.has(name.replace(/^(cas-register|kv)/, 'register')))).toEqual(
-      [],
-    )
+    const plainer = (name: string): string =>
+      name.replace(/^(cas-register|kv)/, 'register').replace(/^(owned|unordered)-/, '')
+    expect(all.filter(name => !shown.has(name) && !shown.has(plainer(name)))).toEqual([])
   })
 
   test('with keys, times, and the names of the round', () => {

@@ -179,7 +179,8 @@ describe('what a model says of itself makes a search faster and changes no verdi
 })
 
 describe('a budget that is spent gives unknown, never another verdict', () => {
-  test.each(Object.keys(models))('%s: with every number of steps up to enough', type => {
+  // A set takes no steps.
+  test.each(Object.keys(models).filter(type => type !== 'set'))('%s: with every number of steps up to enough', type => {
     const COUNT = draws({ test: 50, soak: 200 })
     let unknowns = 0
     const wrong: string[] = []

@@ -145,17 +145,17 @@ describe('a fault planted in a copy of the search is found by comparing it with 
     [
       'an unanswered dequeue takes nothing',
       'queue',
-      { file: 'models/queue.ts', from: 'left.get(arg) ?? (unknown ? null : NEVER)', to: 'left.get(arg) ?? NEVER' },
+      { file: 'models/queue.ts', from: 'left.get(item) ?? (unknown ? null : NEVER)', to: 'left.get(item) ?? NEVER' },
     ],
     [
       'values put in twice are told apart',
       'queue',
-      { file: 'models/queue.ts', from: 'put.get(arg) !== 1 || ', to: '' },
+      { file: 'models/queue.ts', from: 'put.get(item) !== 1 || ', to: '' },
     ],
     [
       'values that waited at the start are forgotten',
       'queue',
-      { file: 'models/queue.ts', from: ' || first.has(arg)', to: '' },
+      { file: 'models/queue.ts', from: ' || first.has(item)', to: '' },
     ],
     [
       'a cas without an answer was done',

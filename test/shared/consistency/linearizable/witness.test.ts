@@ -119,7 +119,7 @@ describe('what is left out of a witness explains nothing', () => {
 })
 
 describe('the end of a history breaks only if the history does', () => {
-  const cutting = types.filter(type => type !== 'queue')
+  const cutting = types.filter(type => !['queue', 'unordered-queue', 'set'].includes(type))
   test.each(cutting)('as brute force says: %s', type => {
     const compared = compareCuts(cutOff, type, COUNT)
     expect(compared).toMatchObject({ seed: null })
@@ -267,7 +267,7 @@ describe('a witness breaks alone, from all of its states, is made of the history
   }
   test.each(types)('what its sentence says in words is true of the whole history of up to 45 operations: %s', type => {
     // To make a queue's witness smaller takes longest.
-    const { told, wrong } = sentences(type, type === 'queue' ? LONG / 4 : LONG)
+    const { told, wrong } = sentences(type, type.endsWith('queue') ? LONG / 4 : LONG)
     expect(wrong).toEqual([])
     expect(told).toBeGreaterThan(LONG / 20)
   })

@@ -94,6 +94,9 @@ const further: { readonly [type: string]: readonly Json[] } = {
   mutex: [false, true],
   counter: [0, 1, 3],
   queue: [[], [0], [1, 2]],
+  'owned-mutex': [null, 0, 1],
+  'unordered-queue': [[], [0], [1, 2]],
+  set: [[], [0], [1, 2]],
 }
 
 /** Whether a shape is found where brute force finds an order; how often each was found. */
@@ -138,7 +141,7 @@ export function brokenHistory(type: string, seed: number): { init: Json; operati
     seed,
   )
   const answers = operations.filter(
-    ({ status, result }) => status === 'ok' && (type === 'mutex' || result !== undefined),
+    ({ status, result }) => status === 'ok' && (type.endsWith('mutex') || result !== undefined),
   )
   const one = answers[random(answers.length)],
     others = answers.filter(({ f }) => f === one?.f),
@@ -160,7 +163,7 @@ export function brokenHistory(type: string, seed: number): { init: Json; operati
     operations: operations
       .map((operation): Operation => {
         if (one === undefined || other === undefined) return operation
-        if (type === 'mutex') return operation === one ? { ...operation, status: 'fail' } : operation
+        if (type.endsWith('mutex')) return operation === one ? { ...operation, status: 'fail' } : operation
         return operation === one
           ? { ...operation, result: other.result }
           : operation === other && both

@@ -1,0 +1,68 @@
+import type { Json } from '../../sim/model/json.ts'
+import { compareJson, hashOf, identityOf, sameJson, valueText } from '../json.ts'
+import type { Model, ModelKind } from '../model.ts'
+import { otherF, saysNothing, takesNothing } from './refusals.ts'
+
+/** The elements of a state or of an answer, in any order; null and no answer have none. */
+export const elementsOf = (list: Json | undefined): readonly Json[] => (Array.isArray(list) ? list : [])
+
+/** Remembered while a list is: one answer is asked for thousands of elements. */
+const identities = new WeakMap<readonly Json[], ReadonlySet<string | number>>()
+
+function identitiesOf(list: Json | undefined): ReadonlySet<string | number> {
+  const elements = elementsOf(list)
+  let known = identities.get(elements)
+  if (known === undefined) identities.set(elements, (known = new Set(elements.map(identityOf))))
+  return known
+}
+
+/** Whether a state or an answer has the element. Constant time, after the first question to that list. */
+export const has = (list: Json | undefined, element: Json): boolean => identitiesOf(list).has(identityOf(element))
+
+/** How many different elements a state or an answer has. */
+export const sizeOf = (list: Json | undefined): number => identitiesOf(list).size
+
+const withElement = (elements: readonly Json[], element: Json): readonly Json[] =>
+  elements.some(one => sameJson(one, element)) ? elements : [...elements, element].sort(compareJson)
+
+/** Of an answer with more elements a reader is told how many. */
+const DESCRIBED_MAX = 10
+
+/** E.g. `[1,2]`, or `500 elements`. */
+const elementsWords = (list: Json | undefined): string =>
+  sizeOf(list) > DESCRIBED_MAX ? `${sizeOf(list)} elements` : valueText(list)
+
+/** The state lists each element once, sorted. */
+const make: ModelKind['make'] = (init): Model<readonly Json[]> => ({
+  init: [...new Map(elementsOf(init).map(one => [identityOf(one), one])).values()].sort(compareJson),
+  step(elements, { f, arg, result }) {
+    if (f === 'add') return withElement(elements, arg)
+    if (result === undefined) return elements
+    return elements.length === sizeOf(result) && elements.every(one => has(result, one)) ? elements : undefined
+  },
+  equal: sameJson,
+  hash: hashOf,
+  describe: ({ f, arg, result }) =>
+    f === 'add' ? `add ${valueText(arg)}` : result === undefined ? 'read' : `read ${elementsWords(result)}`,
+  partition: ({ key }) => key ?? '',
+  pure: ({ f }) => f === 'read',
+  // A set only grows.
+  hopeless: (elements, { result }) => elements.some(one => !has(result, one)),
+})
+
+const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
+  if (f === 'add') return arg === null ? 'add needs an arg: the element, not null' : saysNothing('add', result)
+  if (f !== 'read') return otherF('add', 'read')
+  return result === undefined || Array.isArray(result)
+    ? takesNothing('a read', arg)
+    : 'the result of a read must be an array of all elements, or left out'
+}
+
+const refuseInit: ModelKind['refuseInit'] = init =>
+  init === null || Array.isArray(init) ? null : 'init must be an array of the elements at the start'
+
+/**
+ * A set that only grows, as Knossos's `set`: `add` puts an element in, `read` answers all. In which order an answer
+ * lists them, and how often, does not matter.
+ */
+export const set: ModelKind = { title: 'Set', usualInit: [], make, refuseInit, refuse }
