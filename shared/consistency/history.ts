@@ -27,6 +27,8 @@ export interface Operation {
   result: Json | undefined
   /** When it was called and answered in ms, where that is known: for sentences and drawings, never for the verdict. */
   atMs?: readonly [call: number, ret: number | null]
+  /** What its file gave as `call` and `ret`, in digits, where those were times and not positions: for tables only. */
+  stamps?: readonly [call: string, ret: string | null]
 }
 
 /** Operations in the order of their calls, with the name of the object's model and its state at the start. */

@@ -77,7 +77,7 @@ export interface Edge {
  * states that it can have led to (`from`). So whatever explains the history would explain the witness too.
  */
 export interface Witness {
-  /** In the order of their calls, relaxed ones included. */
+  /** In the order of their calls, relaxed ones included; failed ones only after `withFailed`. */
   operations: readonly Operation[]
   /** Which partition they are of; null for all. */
   partition: string | null
@@ -91,6 +91,20 @@ export interface Witness {
   shape: string
   /** Says what is wrong, with these operations' clients, values and times; true of the witness alone. */
   sentence: string
+}
+
+/**
+ * At most `max` operations of a witness to show, each with its number in it from 1. Of too many the unanswered ones are
+ * left out first: a set that lost one element has an unanswered add in its witness for each of the others.
+ */
+export function foremost<T extends Pick<Operation, 'status'>>(
+  operations: readonly T[],
+  max: number,
+): { operation: T; number: number }[] {
+  return operations
+    .map((operation, at) => ({ operation, number: at + 1 }))
+    .filter(({ operation }) => operations.length <= max || operation.status !== 'info')
+    .slice(0, max)
 }
 
 /** A search that passes its budget says so, and never says `fine`. */

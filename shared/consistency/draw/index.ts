@@ -2,7 +2,7 @@ import { clockText } from '../../i18n/format.ts'
 import { assert } from '../../sim/model/assert.ts'
 import type { Json } from '../../sim/model/json.ts'
 import type { History } from '../history.ts'
-import { sameJson } from '../json.ts'
+import { sameJson, valueText } from '../json.ts'
 import { models } from '../models/index.ts'
 import type { Witness } from '../verdict.ts'
 import { arrows, letterMark } from './arrows.ts'
@@ -133,7 +133,7 @@ function aboutLine({ partition, from }: Witness, { model }: History): string {
   if (from.length === 0) return which
   const states = from
     .slice(0, STATES_MAX)
-    .map(state => JSON.stringify(state))
+    .map(state => valueText(state))
     .join(' or ')
   return `${which}State ${isStart(from, model.init) ? 'at the start' : 'just before'}: ${states}${from.length > STATES_MAX ? ` or one of ${from.length - STATES_MAX} more` : ''}.`
 }

@@ -1,6 +1,7 @@
 import { assert } from '../../sim/model/assert.ts'
 import type { History, Operation } from '../history.ts'
 import type { Model } from '../model.ts'
+import { foremost } from '../verdict.ts'
 import type { Witness } from '../verdict.ts'
 import { widthOf } from './text.ts'
 
@@ -68,15 +69,16 @@ export interface Layout {
 export function layoutOf(witness: Witness, history: History, model: Model, fromX: number, toX: number): Layout {
   const originals = new Map(history.operations.map(operation => [operation.id, operation]))
   const retOf = (operation: Operation): number | null => (originals.get(operation.id) ?? operation).ret
-  const shown = witness.operations.slice(0, WITNESS_BARS_MAX)
+  const numbered = foremost(witness.operations, WITNESS_BARS_MAX),
+    shown = numbered.map(({ operation }) => operation)
   const said = (operation: Operation): Pick<Bar, 'key' | 'label'> => ({
     key: keyToSay(operation, witness, model),
-    label: model.describe(operation),
+    label: `${operation.status === 'fail' ? 'failed: ' : ''}${model.describe(operation)}`,
   })
   const place = { fromX: 0, toX: 0, lane: 0 }
-  const own = shown.map((operation, n): Bar => ({
+  const own = numbered.map(({ operation, number }): Bar => ({
     operation,
-    number: n + 1,
+    number,
     ...said(operation),
     ret: retOf(operation),
     relaxed: operation.ret === null && retOf(operation) !== null,

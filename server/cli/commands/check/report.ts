@@ -1,7 +1,9 @@
 import { isStart } from '../../../../shared/consistency/draw/index.ts'
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
+import { withFailed } from '../../../../shared/consistency/failed.ts'
+import type { History, Operation, Status } from '../../../../shared/consistency/history.ts'
 import { valueWords } from '../../../../shared/consistency/linearizable/explain/words.ts'
 import { models } from '../../../../shared/consistency/models/index.ts'
+import { foremost } from '../../../../shared/consistency/verdict.ts'
 import type { Check, Witness } from '../../../../shared/consistency/verdict.ts'
 import { assert } from '../../../../shared/sim/model/assert.ts'
 import type { Json } from '../../../../shared/sim/model/json.ts'
@@ -18,8 +20,12 @@ export interface WitnessOperation {
   arg: Json
   result: Json
   words: string
+  /** In the witness: `info` for one that is relaxed. */
+  status: Status
   call: number
   ret: number | null
+  /** What its file gave as `call` and `ret`, where that is not the same. */
+  stamps: Operation['stamps']
   /** Times in ms, where they are known. */
   callMs: number | null
   retMs: number | null
@@ -91,7 +97,7 @@ export function judge(
     case 'unknown':
       return { report: { ...common, verdict: 'unknown', why: verdict.why }, broken: null }
     case 'violated': {
-      const { witness } = verdict
+      const witness = withFailed(verdict.witness, history)
       return {
         broken: { history, witness },
         report: {
@@ -116,7 +122,7 @@ function operationsOf(witness: Witness, history: History, lineOf: (id: number) =
   assert(model !== undefined, `a history that was read has a model, not ${history.model.type}`)
   const originals = new Map(history.operations.map(operation => [operation.id, operation]))
   return witness.operations.map(operation => {
-    const { id, client, f, key, arg, call } = operation
+    const { id, client, f, key, arg, status, call } = operation
     const original: Operation = originals.get(id) ?? operation
     return {
       id,
@@ -126,8 +132,10 @@ function operationsOf(witness: Witness, history: History, lineOf: (id: number) =
       arg,
       result: operation.result ?? null,
       words: model.describe(operation),
+      status,
       call,
       ret: original.ret,
+      stamps: original.stamps,
       callMs: original.atMs?.[0] ?? null,
       retMs: original.atMs?.[1] ?? null,
       relaxed: original.ret !== null && operation.ret === null,
@@ -150,6 +158,7 @@ export function reportLines(report: FileReport, title: string): string[] {
       // Where the break is not about one key, each operation says its own.
       const keyed = report.key === null && report.witness.some(({ key }) => key !== null)
       const numbers = new Map(report.witness.map(({ id }, n) => [id, n + 1]))
+      const printed = foremost(report.witness, PRINTED_MAX)
       return [
         `${report.file}: violated. ${about}`,
         ...indented([
@@ -163,25 +172,27 @@ export function reportLines(report: FileReport, title: string): string[] {
           ...table(
             [
               ['', 'client', ...(keyed ? ['key'] : []), 'operation', 'from', 'to', ''],
-              ...report.witness
-                .slice(0, PRINTED_MAX)
-                .map((one, n) => [
-                  String(n + 1),
-                  String(one.client),
-                  ...(keyed ? [one.key ?? ''] : []),
-                  one.words,
-                  moment(one.call, one.callMs),
-                  one.ret === null ? 'no answer' : moment(one.ret, one.retMs),
-                  [one.line === null ? '' : `line ${one.line}`, one.relaxed ? 'may as well happen later' : '']
-                    .filter(word => word !== '')
-                    .join(', '),
-                ]),
+              ...printed.map(({ operation: one, number }) => [
+                String(number),
+                String(one.client),
+                ...(keyed ? [one.key ?? ''] : []),
+                one.words,
+                moment(one.stamps?.[0] ?? one.call, one.callMs),
+                one.ret === null ? 'no answer' : moment(one.stamps?.[1] ?? one.ret, one.retMs),
+                [
+                  one.line === null ? '' : `line ${one.line}`,
+                  one.relaxed ? 'may as well happen later' : '',
+                  one.status === 'fail' ? 'failed' : '',
+                ]
+                  .filter(word => word !== '')
+                  .join(', '),
+              ]),
             ],
             [0, 1],
           ),
-          ...(report.witness.length > PRINTED_MAX
+          ...(report.witness.length > printed.length
             ? [
-                `And ${count(report.witness.length - PRINTED_MAX, 'more operation', 'more operations')}, which --json lists.`,
+                `And ${count(report.witness.length - printed.length, 'more operation', 'more operations')}, which --json lists.`,
               ]
             : []),
           ...report.edges.map(
@@ -205,5 +216,5 @@ function statesWords(states: readonly Json[]): string {
 }
 
 /** A position in the order of events, with its time where that is known. */
-const moment = (position: number, ms: number | null): string =>
+const moment = (position: number | string, ms: number | null): string =>
   ms === null ? String(position) : `${position} (${clockText(ms)})`
