@@ -2,9 +2,9 @@ import { basename } from 'node:path'
 import { drawWitness } from '../../../shared/consistency/draw/index.ts'
 import { checks } from '../../../shared/consistency/index.ts'
 import { models } from '../../../shared/consistency/models/index.ts'
-import { readValue } from '../../../shared/consistency/read/index.ts'
+import type { ReadOptions } from '../../../shared/consistency/read/index.ts'
+import { refuseTyped } from '../../../shared/consistency/read/init.ts'
 import type { Check } from '../../../shared/consistency/verdict.ts'
-import type { Json } from '../../../shared/sim/model/json.ts'
 import { judge, reportLines } from './check/report.ts'
 import type { FileReport, Judged } from './check/report.ts'
 import { sourceOf } from './check/source.ts'
@@ -18,12 +18,16 @@ const CHECK_USUAL = 'linearizable'
 
 /** What clients may do, for each model. */
 const OPERATIONS: { readonly [model: string]: string } = {
-  register: 'read; write: arg is the value, not null',
+  register: 'read; write: arg is the value, null for a delete; result, if any, is the value that it replaced',
   'cas-register': 'the same; cas: arg is [from, to], result true (done) or false (refused)',
-  kv: 'get, put, append, each with a key; values are texts',
-  mutex: 'acquire, release',
-  counter: 'read; increment, decrement: arg is by how much, absent for 1 (EDN also: add)',
-  queue: 'enqueue: arg is the value, not null; dequeue: result null if it was empty',
+  kv: 'get, put, append, each with a key; values are texts; the result of put or append, if any, is the text before',
+  mutex: 'acquire, release; anybody may release',
+  'owned-mutex':
+    'acquire, release; only the holder may release; arg is the owner, absent for the client (Jepsen: the process)',
+  counter: 'read; increment, decrement: arg is by how much, absent for 1 (Jepsen also: add)',
+  queue: 'enqueue: arg is the value, not null; dequeue: result null if it was empty; first in, first out',
+  'unordered-queue': 'enqueue, dequeue as of a queue, in any order',
+  set: 'add: arg is the element; read: result is an array of all elements',
 }
 
 export const checkHelp = `netsplit check FILE... [options]
@@ -31,31 +35,34 @@ export const checkHelp = `netsplit check FILE... [options]
 Judges histories: what clients asked of an object, and what they were answered. For each file it prints the verdict, and for a violation
 the smallest set of operations found that still is one, in a sentence and as a table.
 
-  FILE             a history as history/1 (JSON) or as Jepsen writes it (EDN: a map a line, or one vector or list); a recording, whose
-                   customers' operations are judged; or - for stdin
+  FILE             a history as history/1 (JSON) or as Jepsen's operations (EDN or JSON, one a line or all in one list; history.txt;
+                   jepsen.log); a recording, whose customers' operations are judged; or - for stdin
   --check NAME     what must hold (${CHECK_USUAL}):
 ${table(Object.entries(checks).map(([name, { words }]) => [name, words]))
   .map(line => `                   ${line}`)
   .join('\n')}
   --model NAME     the object: ${Object.keys(models).join(', ')}
-                   (as the file says; for EDN the first of these that has all its operations)
-  --init JSON      the state of each object at the start (as the file says, or else the model's usual one)
-  --keyed          the values of an EDN file are [key value], as jepsen.independent writes them
+                   (as the file says; for Jepsen the first of these that fits all its operations)
+  --init VALUE     the state of each object at the start, in JSON or EDN (as the file says, or else the model's usual one)
+  --nil MEANING    a read of nil in a Jepsen history: unknown, any answer will do, as in Knossos; or absent, nothing was there (unknown)
+  --keyed          the values of a Jepsen history are [key value], as jepsen.independent writes them
   --budget-ms N    ms for each file, 1 to ${BUDGET_MS_MAX}; a search that needs more says unknown (${BUDGET_MS_USUAL})
   --svg FILE       draws the first violation into FILE: clients as rows, operations as bars, the witness numbered
-  --json           one JSON object instead of text
+  --json           one JSON object instead of text; a value that JSON has no word for is {"#edn": its text}
 
 history/1 is {"format": "history/1", "model": {"type": ..., "init": ...}, "ops": [...]}. An operation has id and client, whole numbers; f;
 key, a text, where there are several objects; arg; status: ok, fail (it had no effect) or info (nobody knows: it may take effect at any
-time after its call, or never); call and ret, whole numbers, its places in one order of all events (ret null for info); result, absent
-where any answer will do; callTime and retTime in ns, if they are known. What f may be:
+time after its call, or never); call and ret, whole numbers, its times in any unit (ret null for info; as in Porcupine, [10, 20] and
+[20, 30] overlap); result, absent where any answer will do; callTime and retTime in ns, if they are known. What f may be:
 ${table(Object.entries(OPERATIONS))
   .map(line => `  ${line}`)
   .join('\n')}
 
-EDN: an :info, or no completion, may take effect at any later time, or never; its process is dead, and may invoke no more. A completed
-read of nil is one whose answer nobody knows, as in Knossos. Keys are in :key, or in [key value]: without --keyed that is assumed when
-every invocation's value is a vector of two and every read is invoked with [key nil].
+Jepsen: an :info, or no completion, may take effect at any later time, or never; its process is dead, and may invoke no more. The value
+of an :ok goes before that of its invocation. A :delete is a write of nil. Keys are in :key, or in [key value]: without --keyed that is
+assumed when every invocation's value is a vector of two, [key nil] for a read and [key [from to]] for a cas.
+
+Transactions are not judged yet: Elle and elle-cli read them.
 
 Exit status: 2 bad arguments, or the drawing cannot be written, or a file cannot be read or is no history (its line and what was expected
 go to stderr; the others are judged all the same), else 1 a violation, else 3 a verdict is unknown, else 0 all fine.`
@@ -80,6 +87,7 @@ export async function runCheck(
       check: { type: 'string' },
       model: { type: 'string' },
       init: { type: 'string' },
+      nil: { type: 'string' },
       keyed: { type: 'boolean' },
       'budget-ms': { type: 'string' },
       svg: { type: 'string' },
@@ -95,9 +103,12 @@ export async function runCheck(
   const name = oneOf('check', values.check ?? CHECK_USUAL, Object.keys(checks))
   const check = checks[name] as Check
   const model = values.model === undefined ? null : oneOf('model', values.model, Object.keys(models))
-  const options = {
+  const wrongInit = values.init === undefined ? null : refuseTyped(values.init)
+  if (wrongInit !== null) throw new UsageError(`--init must be JSON or EDN, e.g. 0, null or :empty: ${wrongInit}`)
+  const options: ReadOptions = {
     model,
-    init: values.init === undefined ? undefined : initOf(values.init),
+    init: values.init,
+    nil: oneOf('nil', values.nil ?? 'unknown', ['unknown', 'absent'] as const),
     keyed: values.keyed === true,
   }
   const over =
@@ -162,11 +173,4 @@ const refusalLine = (report: FileReport): string[] =>
 function statusOf(reports: readonly FileReport[]): 0 | 1 | 2 | 3 {
   const verdicts = new Set(reports.map(({ verdict }) => verdict))
   return verdicts.has('unreadable') ? 2 : verdicts.has('violated') ? 1 : verdicts.has('unknown') ? 3 : 0
-}
-
-/** A state as it was typed. */
-function initOf(text: string): Json {
-  const read = readValue(text)
-  if (!read.ok) throw new UsageError(`--init must be JSON, e.g. 0 or null: ${read.error}`)
-  return read.value
 }

@@ -1,4 +1,5 @@
 import type { Json } from '../../sim/model/json.ts'
+import { EDN_MARK, isObject, literal } from '../json.ts'
 
 /**
  * A value of EDN, the notation of Clojure's data (github.com/edn-format/edn). Texts are strings and whole numbers that
@@ -45,49 +46,64 @@ export function ednText(value: Edn): string {
 export const untagged = (value: Edn): Edn =>
   typeof value === 'object' && value !== null && value.kind === 'tagged' ? untagged(value.value) : value
 
-/** Texts that would look like another sort of value are put in quotes. */
-const MARKED = /^[:'\\#"]/
-
-/**
- * A value of EDN as JSON. Two become the same only when Clojure's `=` calls them equal, and the other way round but for
- * ratios that are not reduced. Nil, booleans, texts, whole numbers up to 2^53 and fractions are themselves; lists and
- * vectors are arrays. Others are told apart by a mark in front: `:keyword`, `'symbol`, `\c`, and `#` for numbers that
- * JSON would change, e.g. `#1.0` (which is not 1) and `#1.5M`.
- */
-export function ednJson(value: Edn): Json {
-  if (typeof value === 'string') return MARKED.test(value) ? JSON.stringify(value) : value
-  if (typeof value !== 'object' || value === null) return value
+/** One way to write each value: lists as vectors, sets and maps sorted, doubles by their values. */
+function canonicalText(value: Edn): string {
+  if (typeof value !== 'object' || value === null) return ednText(value)
   switch (value.kind) {
     case 'keyword':
-      return `:${value.text}`
     case 'symbol':
-      return `'${value.text}`
     case 'char':
-      return `\\${value.text}`
-    case 'number':
-      return numberJson(value.text.replace(/^\+/, ''))
+      return ednText(value)
+    case 'number': {
+      const double = doubleOf(value.text)
+      return double === null ? value.text.replace(/^\+/, '') : String(double).replace(/^-?\d+$/, '$&.0')
+    }
     case 'list':
     case 'vector':
-      return value.items.map(ednJson)
+      return `[${value.items.map(canonicalText).join(' ')}]`
     case 'set':
-      return { '#set': value.items.map(one => JSON.stringify(ednJson(one))).sort() }
+      return `#{${value.items.map(canonicalText).sort().join(' ')}}`
     case 'map': {
-      const members = value.entries.map(([key, one]) => [nameOf(ednJson(key)), ednJson(one)] as const)
-      return Object.fromEntries(members.sort(([a], [b]) => (a < b ? -1 : 1)))
+      const entries = value.entries.map(entry => entry.map(canonicalText).join(' '))
+      return `{${entries.sort().join(', ')}}`
     }
     case 'tagged':
-      return { [`#${value.tag}`]: ednJson(value.value) }
+      return `#${value.tag} ${canonicalText(value.value)}`
   }
 }
 
+/** Null for a number that is no finite double: a ratio, a decimal, a long whole number. */
+const doubleOf = (text: string): number | null =>
+  /[.eE]/.test(text) && Number.isFinite(Number(text)) ? Number(text) : null
+
 /**
- * Fractions that a double holds are numbers; how a double was written does not matter, how a decimal was written does.
+ * A value of EDN as JSON. Two become the same only when Clojure's `=` calls them equal, and the other way round but for
+ * ratios that are not reduced and decimals with more zeros. Nil, booleans, texts, whole numbers up to 2^53, fractions
+ * and maps of texts are themselves; lists and vectors are arrays. All others are a `literal`, e.g. `:a`, `#{1 2}` and
+ * `1.0`, which is not 1.
  */
-function numberJson(text: string): Json {
-  const value = /[MN/#]/.test(text) || !/[.eE]/.test(text) ? NaN : Number(text)
-  if (Number.isNaN(value)) return `#${text}`
-  return Number.isInteger(value) ? `#${value === 0 ? 0 : value}.0` : value
+export function ednJson(value: Edn): Json {
+  if (typeof value !== 'object' || value === null) return value
+  if (value.kind === 'list' || value.kind === 'vector') return value.items.map(ednJson)
+  if (value.kind === 'map' && value.entries.every(([key]) => typeof key === 'string' && key !== EDN_MARK))
+    return Object.fromEntries(
+      value.entries.map(([key, one]) => [key as string, ednJson(one)] as const).sort(([a], [b]) => (a < b ? -1 : 1)),
+    )
+  const double = value.kind === 'number' ? doubleOf(value.text) : null
+  return double === null || Number.isInteger(double) ? literal(canonicalText(value)) : double
 }
 
-/** A key of a map as the name of a member: keys that are no texts get a mark that no text has. */
-const nameOf = (key: Json): string => (typeof key === 'string' ? key : `#${JSON.stringify(key)}`)
+/** The same, but a set is an array too: for models whose states are collections. */
+export const ednElements = (value: Edn): Json =>
+  typeof value === 'object' && value?.kind === 'set' ? value.items.map(ednJson) : ednJson(value)
+
+/** The name of a keyword; null for any other value. */
+export const keywordOf = (value: Edn | undefined): string | null =>
+  typeof value === 'object' && value?.kind === 'keyword' ? value.text : null
+
+/** A value of JSON as EDN. `at`: the character at which it is said to begin. */
+export function jsonEdn(value: Json | undefined, at: number): Edn {
+  if (typeof value !== 'object' || value === null) return value ?? null
+  if (!isObject(value)) return { kind: 'vector', items: value.map(one => jsonEdn(one, at)), at }
+  return { kind: 'map', entries: Object.entries(value).map(([name, one]) => [name, jsonEdn(one, at)]), at }
+}

@@ -24,9 +24,9 @@ const NAMES: { readonly [opener: string]: string } = { '(': 'list', '[': 'vector
 
 /**
  * Reads every value of a text, in order, each with the character at which it begins. Comments and discarded values
- * (`#_`) are skipped, tags kept. Throws `Unreadable`. Linear time.
+ * (`#_`) are skipped, tags kept. Throws `Unreadable`. Linear time. What follows `countMax` values is not looked at.
  */
-export function readEdn(text: string): { value: Edn; at: number }[] {
+export function readEdn(text: string, countMax = Infinity): { value: Edn; at: number }[] {
   const scanner: Scanner = new Scanner(text)
   /** The same keyword is the same object: a history repeats a handful of them hundreds of thousands of times. */
   const keywords = new Map<string, Edn>()
@@ -164,11 +164,12 @@ export function readEdn(text: string): { value: Edn; at: number }[] {
   }
 
   const values: { value: Edn; at: number }[] = []
-  for (;;) {
+  while (values.length < countMax) {
     toValue(0)
-    if (scanner.peek() === '') return values
+    if (scanner.peek() === '') break
     const at = scanner.at
     if (scanner.closes()) scanner.expected('a value')
     values.push({ value: value(0), at })
   }
+  return values
 }

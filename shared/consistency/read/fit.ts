@@ -1,5 +1,6 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { History, Operation } from '../history.ts'
+import { valueText } from '../json.ts'
 import type { ModelKind } from '../model.ts'
 import { models } from '../models/index.ts'
 import { quoted, Unreadable } from './text.ts'
@@ -7,9 +8,12 @@ import { quoted, Unreadable } from './text.ts'
 /** What whoever asks says of a history beforehand; null or undefined: as the history says. */
 export interface ReadOptions {
   model: string | null
-  init: Json | undefined
+  /** The state at the start as it was typed, in JSON or EDN. */
+  init: string | undefined
   /** The values of a Jepsen history are `[key value]`, even where that does not show. */
   keyed: boolean
+  /** What a read of nil means in a Jepsen history: that nobody knows its answer, or that nothing was there. */
+  nil: 'unknown' | 'absent'
 }
 
 /** An operation with the character at which it stands in its text. */
@@ -18,9 +22,21 @@ export interface Placed {
   at: number
 }
 
+/** What was guessed or taken otherwise than the file says. `at`: the character of the first place that it is about. */
+export interface Note {
+  text: string
+  at?: number
+}
+
+/** What a reader of one format makes of a text. */
+export interface Parsed {
+  history: History
+  placed: readonly Placed[]
+  notes: readonly Note[]
+}
+
 /** A value in a sentence. */
-export const said = (value: Json | undefined): string =>
-  value === undefined ? 'nothing' : quoted(JSON.stringify(value))
+export const said = (value: Json | undefined): string => (value === undefined ? 'nothing' : quoted(valueText(value)))
 
 /** The model of this name. Throws `Unreadable` when there is none. */
 export function modelNamed(type: string, at: number | null): ModelKind {
@@ -34,13 +50,13 @@ export function modelNamed(type: string, at: number | null): ModelKind {
  * What is to be said of the state at the start where neither the file, for this model, nor whoever asks says it: a
  * verdict may hang on it.
  */
-export const startNote = ({ model: { init } }: History): string =>
-  `Taken to begin as ${said(init)}; --init says otherwise.`
+export const startNote = ({ model: { init } }: History): Note => ({
+  text: `Taken to begin as ${said(init)}; --init says otherwise.`,
+})
 
 /**
- * A history of these operations, in the order of their calls. Throws `Unreadable` at the first that does not fit the
- * model, and where a client calls before it was answered. A client that was never answered may go on: the old operation
- * may still take effect.
+ * A history of these operations, which come in the order of their calls. Throws `Unreadable` at the first that does not
+ * fit the model.
  */
 export function fit(type: string, init: Json | undefined, placed: readonly Placed[], modelAt: number | null): History {
   const kind = modelNamed(type, modelAt)
@@ -51,23 +67,16 @@ export function fit(type: string, init: Json | undefined, placed: readonly Place
       `the state at the start does not fit the model ${type}: ${wrongInit}; found ${said(start)}`,
       modelAt,
     )
-  const sorted = placed.toSorted((a, b) => a.operation.call - b.operation.call)
-  const running = new Map<number, Operation>()
-  for (const { operation, at } of sorted) {
+  const operations = placed.map(({ operation: given, at }) => {
+    const operation =
+      given.arg === null && kind.usualArg !== undefined ? { ...given, arg: kind.usualArg(given) } : given
     const wrong = kind.refuse(operation)
     if (wrong !== null)
       throw new Unreadable(
         `operation ${operation.id} does not fit the model ${type}: ${wrong}; found f ${said(operation.f)}, key ${said(operation.key)}, arg ${said(operation.arg)}, result ${said(operation.result)}`,
         at,
       )
-    const before = running.get(operation.client)
-    if (before !== undefined && before.ret !== null && before.ret > operation.call) {
-      throw new Unreadable(
-        `client ${operation.client} calls operation ${operation.id} at ${operation.call}, before its operation ${before.id} is answered at ${before.ret}: expected one at a time`,
-        at,
-      )
-    }
-    running.set(operation.client, operation)
-  }
-  return { model: { type, init: start }, operations: sorted.map(({ operation }) => operation) }
+    return operation
+  })
+  return { model: { type, init: kind.make(start).init }, operations }
 }

@@ -1,7 +1,10 @@
-import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
+import { sameJson } from '../json.ts'
 import type { Edn } from './edn-json.ts'
-import { ednJson, ednText, untagged } from './edn-json.ts'
+import { ednElements, ednJson, ednText, keywordOf, untagged } from './edn-json.ts'
+import type { ReadOptions } from './fit.ts'
+import { readingOf } from './jepsen-dialects.ts'
+import type { Dialect } from './jepsen-dialects.ts'
 import { quoted, Unreadable } from './text.ts'
 
 /** One line of a Jepsen history. `value` undefined: it says none. */
@@ -23,55 +26,6 @@ export interface Pair {
   ret: number | null
 }
 
-/**
- * How Jepsen's `:f` and `:value` read as a model's operation. `asks`: its value comes with the answer, and a nil there
- * means what `nil` says; `sets`: its value is what was asked for; `plain`: it has none that counts.
- */
-type Reading = { kind: 'asks'; nil: Json | undefined } | { kind: 'sets'; f?: string; result?: Json } | { kind: 'plain' }
-
-// Knossos takes a nil read for one whose value nobody knows, and histories recorded for it rely on that: any answer is
-// allowed.
-const unknownIfNil: Reading = { kind: 'asks', nil: undefined }
-const sets: Reading = { kind: 'sets' }
-const plain: Reading = { kind: 'plain' }
-
-const readings: { readonly [model: string]: { readonly [f: string]: Reading } } = {
-  register: { read: unknownIfNil, write: sets },
-  // A compare-and-set that found another value has `:fail` and no effect; one with `:ok` was done.
-  'cas-register': { read: unknownIfNil, write: sets, cas: { kind: 'sets', result: true } },
-  kv: { get: unknownIfNil, put: sets, append: sets },
-  mutex: { acquire: plain, release: plain },
-  counter: { read: unknownIfNil, add: { kind: 'sets', f: 'increment' }, increment: sets, decrement: sets },
-  queue: { enqueue: sets, dequeue: { kind: 'asks', nil: null } },
-}
-
-/**
- * The first model that has all of these operations. Throws `Unreadable` when none has, at the first that makes it so.
- */
-export function guessModel(invocations: readonly Pick<JepsenEvent, 'f' | 'at'>[]): string {
-  const names = new Set(invocations.map(({ f }) => f))
-  for (const [model, reading] of Object.entries(readings))
-    if ([...names].every(f => Object.hasOwn(reading, f))) return model
-  throw new Unreadable(
-    `expected the operations of one model (${Object.entries(readings)
-      .map(([model, reading]) => `${model}: ${Object.keys(reading).join(', ')}`)
-      .join('; ')}); found ${quoted([...names].join(', '))}`,
-    strangerAt(invocations),
-  )
-}
-
-/** Where the first stands that no model has, or that none has together with those before. */
-function strangerAt(invocations: readonly Pick<JepsenEvent, 'f' | 'at'>[]): number | null {
-  const names = new Set<string>()
-  return (
-    invocations.find(({ f }) => {
-      if (names.has(f)) return false
-      names.add(f)
-      return !Object.values(readings).some(reading => [...names].every(name => Object.hasOwn(reading, name)))
-    })?.at ?? null
-  )
-}
-
 /** The parts of `[a b]`, or null for another value. */
 function two(value: Edn | undefined): readonly [Edn, Edn] | null {
   const vector = untagged(value ?? null)
@@ -83,24 +37,35 @@ function two(value: Edn | undefined): readonly [Edn, Edn] | null {
 export type Call = Pick<Operation, 'f' | 'key' | 'arg' | 'result'>
 
 /**
- * What each pair of events did, in the model's words. The key is `:key` where there is one. Else values are `[key
- * value]`, as `jepsen.independent` writes them, if `keyed` says so, or if every invocation's is a vector of two and
- * every read is invoked with `[key nil]`: a register without keys is read with nil alone.
+ * Whether values show that they are `[key value]`, as `jepsen.independent` writes them: every invocation's is a vector
+ * of two, what takes no value is invoked with `[key nil]`, and a compare-and-set with `[key [from to]]`. Writes or
+ * enqueues alone show nothing, since their values may be pairs; nor can they be wrong.
  */
-export function callsOf(pairs: readonly Pair[], model: string, keyed: boolean): { calls: Call[]; keyed: boolean } {
-  const reading = Object.hasOwn(readings, model) ? readings[model] : undefined
-  const of = (f: string): Reading =>
-    reading !== undefined && Object.hasOwn(reading, f) ? (reading[f] as Reading) : sets
-  const asks = pairs.filter(({ invoke }) => of(invoke.f).kind === 'asks')
-  const tupled =
-    keyed ||
-    (asks.length > 0 &&
-      pairs.every(({ invoke }) => two(invoke.value) !== null) &&
-      asks.every(({ invoke }) => two(invoke.value)?.[1] === null))
+export function showsKeys(pairs: readonly Pair[], dialect: Dialect): boolean {
+  const isValueless = ({ invoke }: Pair): boolean => readingOf(dialect, invoke.f).kind !== 'sets'
+  if (!pairs.every(({ invoke }) => two(invoke.value) !== null)) return false
+  if (pairs.some(isValueless)) return pairs.filter(isValueless).every(({ invoke }) => two(invoke.value)?.[1] === null)
+  const changes = pairs.filter(({ invoke }) => invoke.f === 'cas').map(({ invoke }) => two(invoke.value)!)
+  if (changes.length === 0) return pairs.some(({ invoke: { f } }) => f !== 'write' && f !== 'enqueue')
+  // A register of pairs is set from nil, or from a pair.
+  return changes.every(([key, change]) => key !== null && two(key) === null && two(change) !== null)
+}
+
+/**
+ * What each pair of events did, in the model's words. The key is `:key` where there is one; else values are `[key
+ * value]` if `keyed` says so. `revisedAt`: the first `:ok` that says another value than was invoked. Throws
+ * `Unreadable`.
+ */
+export function callsOf(
+  pairs: readonly Pair[],
+  dialect: Dialect,
+  { keyed, nil }: Pick<ReadOptions, 'keyed' | 'nil'>,
+): { calls: Call[]; revisedAt: number | undefined } {
+  let revisedAt: number | undefined
   const names = new Map<string, string>()
   const calls = pairs.map(({ invoke, end }): Call => {
-    const asked = partsOf(invoke, tupled)
-    const answered = end === null ? null : partsOf(end, tupled)
+    const asked = partsOf(invoke, keyed)
+    const answered = end === null ? null : partsOf(end, keyed)
     const key = asked.key === undefined ? null : keyName(asked.key, names, invoke)
     if (answered?.key !== undefined && asked.key !== undefined && ednText(answered.key) !== ednText(asked.key)) {
       throw new Unreadable(
@@ -108,30 +73,40 @@ export function callsOf(pairs: readonly Pair[], model: string, keyed: boolean): 
         end?.at ?? invoke.at,
       )
     }
-    const how = of(invoke.f)
-    const done = end?.type === 'ok'
-    switch (how.kind) {
+    const { kind, f = invoke.f, nil: nothing = null, result } = readingOf(dialect, invoke.f)
+    const done = end?.type === 'ok',
+      answer = answered?.value ?? null
+    switch (kind) {
       case 'plain':
-        return { f: invoke.f, key, arg: null, result: undefined }
-      case 'asks': {
-        const value = answered?.value ?? null
-        return { f: invoke.f, key, arg: null, result: !done ? undefined : value === null ? how.nil : ednJson(value) }
+        // Its value may be meant as a key, or as an element.
+        if (invoke.f === 'delete' && asked.value !== null)
+          throw new Unreadable(
+            `expected a :delete with nil or [key nil], found ${quoted(ednText(asked.value))}`,
+            invoke.at,
+          )
+        return { f, key, arg: nothing, result: undefined }
+      case 'reads':
+      case 'takes': {
+        const known = done && (answer !== null || kind === 'takes' || nil === 'absent'),
+          value = dialect.model === 'set' ? ednElements(answer) : ednJson(answer)
+        return { f, key, arg: null, result: known ? (value ?? nothing) : undefined }
       }
-      case 'sets':
-        return {
-          f: how.f ?? invoke.f,
-          key,
-          arg: ednJson(argOf(asked.value, answered?.value, end ?? invoke)),
-          result: done ? how.result : undefined,
-        }
+      case 'sets': {
+        // A file that forgot the value would otherwise be judged as if it had deleted.
+        if ((f === 'write' || f === 'put') && invoke.value === undefined && end?.value === undefined)
+          throw new Unreadable('expected :value to be the value written, nil for a delete; found nothing', invoke.at)
+        const arg = ednJson(argOf(asked.value, answer, done))
+        if (asked.value !== null && !sameJson(arg, ednJson(asked.value))) revisedAt ??= end?.at
+        return { f, key, arg: arg ?? nothing, result: done ? result : undefined }
+      }
     }
   })
-  return { calls, keyed: tupled }
+  return { calls, revisedAt }
 }
 
-function partsOf(event: JepsenEvent, tupled: boolean): { key: Edn | undefined; value: Edn } {
+function partsOf(event: JepsenEvent, keyed: boolean): { key: Edn | undefined; value: Edn } {
   if (event.key !== undefined && event.key !== null) return { key: event.key, value: event.value ?? null }
-  if (!tupled) return { key: undefined, value: event.value ?? null }
+  if (!keyed) return { key: undefined, value: event.value ?? null }
   const tuple = two(event.value)
   if (tuple !== null) return { key: tuple[0], value: tuple[1] }
   // What failed or got lost may say nothing more.
@@ -143,21 +118,13 @@ function partsOf(event: JepsenEvent, tupled: boolean): { key: Edn | undefined; v
   return { key: undefined, value: null }
 }
 
-/** What was asked for. Whoever invokes may leave it open, and say at the end what it was. */
-function argOf(asked: Edn, answered: Edn | undefined, end: JepsenEvent): Edn {
-  if (asked === null) return answered ?? null
-  if (
-    end.type === 'ok' &&
-    answered !== undefined &&
-    answered !== null &&
-    JSON.stringify(ednJson(answered)) !== JSON.stringify(ednJson(asked))
-  ) {
-    throw new Unreadable(
-      `expected the value ${quoted(ednText(asked))} that was invoked, found ${quoted(ednText(answered))}`,
-      end.at,
-    )
-  }
-  return asked
+/**
+ * What was done. An `:ok` says it best, e.g. with the version that the store gave it (`knossos.history/complete`).
+ * Another completion counts only where the invocation left it open, and not if it gives a reason such as `:timed-out`.
+ */
+function argOf(asked: Edn, answer: Edn, done: boolean): Edn {
+  if (done) return answer ?? asked
+  return asked ?? (keywordOf(answer) === null ? answer : null)
 }
 
 /**

@@ -1,46 +1,29 @@
-import type { History, Operation } from '../history.ts'
-import { readEdn } from './edn.ts'
+import type { Operation } from '../history.ts'
+import { isRead } from '../registers.ts'
 import type { Edn } from './edn-json.ts'
-import { ednText, untagged } from './edn-json.ts'
+import { ednJson, ednText, keywordOf } from './edn-json.ts'
 import { fit, startNote } from './fit.ts'
-import type { Placed, ReadOptions } from './fit.ts'
-import { callsOf, guessModel } from './jepsen-values.ts'
+import type { Note, Parsed, Placed, ReadOptions } from './fit.ts'
+import { initOf } from './init.ts'
+import type { Notation } from './init.ts'
+import { dialectsOf } from './jepsen-dialects.ts'
+import type { Dialect } from './jepsen-dialects.ts'
+import type { Entries, Entry } from './jepsen-forms.ts'
+import { callsOf, showsKeys } from './jepsen-values.ts'
 import type { Call, JepsenEvent, Pair } from './jepsen-values.ts'
-import { quoted, Unreadable } from './text.ts'
+import { attempt, quoted, Unreadable } from './text.ts'
+import { refuseTransaction } from './transactions.ts'
 
 const shown = (value: Edn | undefined): string => (value === undefined ? 'nothing' : quoted(ednText(value)))
 
-/** The maps of a file: one after another, or in one vector or list. */
-function mapsOf(text: string): { value: Edn; at: number }[] {
-  const all = readEdn(text)
-  const [first] = all
-  const only = first === undefined || all.length > 1 ? null : untagged(first.value)
-  if (typeof only !== 'object' || only === null || (only.kind !== 'vector' && only.kind !== 'list')) return all
-  return only.items.map(value => ({
-    value,
-    at: typeof value === 'object' && value !== null && 'at' in value ? value.at : only.at,
-  }))
-}
-
-/** What one map says; null for the nemesis, who is no client. */
-function eventOf(given: Edn, at: number): JepsenEvent | null {
-  const map = untagged(given)
-  if (typeof map !== 'object' || map === null || map.kind !== 'map')
-    throw new Unreadable(
-      `expected an operation, a map such as {:type :invoke, :process 0, :f :read, :value nil}; found ${shown(given)}`,
-      at,
-    )
-  const fields = new Map<string, Edn>()
-  for (const [key, value] of map.entries)
-    if (typeof key === 'object' && key !== null && key.kind === 'keyword') fields.set(key.text, value)
+/** What one entry says; null for the nemesis, who is no client. */
+function eventOf({ fields, at }: Entry): JepsenEvent | null {
   const wrong = (field: string, expected: string): never => {
     throw new Unreadable(`expected :${field} to be ${expected}, found ${shown(fields.get(field))}`, at)
   }
-  const wordOf = (field: string): string | null => {
-    const value = fields.get(field)
-    return typeof value === 'object' && value !== null && value.kind === 'keyword' ? value.text : null
-  }
+  const wordOf = (field: string): string | null => keywordOf(fields.get(field))
   if (wordOf('process') === 'nemesis') return null
+  refuseTransaction(wordOf('f'), ednJson(fields.get('value') ?? null), at)
   const process = fields.get('process')
   if (typeof process !== 'number' || process < 0) return wrong('process', 'a whole number from 0, or :nemesis')
   const type = wordOf('type')
@@ -106,20 +89,25 @@ function pairsOf(events: readonly JepsenEvent[]): Pair[] {
 }
 
 /**
- * Reads a history as Jepsen writes it. Throws `Unreadable` at the first thing that is not as it should be; see
- * `readHistory`.
+ * The first read of nil, taken as unknown, where something should have been: after a change of its object was
+ * acknowledged, or a value was read. Many clients log a missing key so, and then a lost write would pass in silence.
  */
-export function historyOfEdn(
-  text: string,
-  options: ReadOptions,
-): { history: History; placed: readonly Placed[]; notes: string[] } {
-  const events = mapsOf(text).flatMap(({ value, at }) => eventOf(value, at) ?? [])
-  const pairs = pairsOf(events)
-  const notes: string[] = []
-  const type = options.model ?? guessModel(pairs.map(({ invoke }) => invoke))
-  if (options.model === null && pairs.length > 0) notes.push(`Model ${type}, by the names of its operations.`)
-  const { calls, keyed } = callsOf(pairs, type, options.keyed)
-  if (keyed && !options.keyed) notes.push('Its values were taken as [key value].')
+function firstBlankRead(placed: readonly Placed[]): Placed | undefined {
+  const filledAt = new Map<string | null, number>()
+  return placed.find(({ operation }) => {
+    const { f, key, arg, status, call, ret, result } = operation,
+      since = filledAt.get(key) ?? Infinity
+    if (status !== 'ok') return false
+    if (isRead(operation) && result === undefined) return since < call
+    if (f !== 'write' || arg !== null) filledAt.set(key, Math.min(since, ret!))
+    return false
+  })
+}
+
+function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation, options: ReadOptions): Parsed {
+  const { model, assumes } = dialect,
+    keyed = options.keyed || showsKeys(pairs, dialect)
+  const { calls, revisedAt } = callsOf(pairs, dialect, { ...options, keyed })
   const placed = pairs.map((pair, id): Placed => {
     const { invoke, end, call, ret } = pair
     const status = end === null || end.type === 'invoke' ? 'info' : end.type
@@ -128,7 +116,46 @@ export function historyOfEdn(
     const operation: Operation = { id, client: invoke.process, ...(calls[id] as Call), status, call, ret, ...times }
     return { operation, at: invoke.at }
   })
-  const history = fit(type, options.init, placed, null)
-  if (options.init === undefined && pairs.length > 0) notes.push(startNote(history))
+  const history = fit(
+    model,
+    options.init === undefined ? undefined : initOf(options.init, model, notation),
+    placed,
+    null,
+  )
+  if (pairs.length === 0) return { history, placed, notes: [] }
+
+  const notes: Note[] = [],
+    blank = firstBlankRead(placed)
+  if (options.model === null) notes.push({ text: `Model ${model}, by the names of its operations.` })
+  if (options.model === null && assumes !== undefined) notes.push({ text: assumes })
+  if (keyed && !options.keyed) notes.push({ text: 'Its values were taken as [key value].' })
+  if (options.init === undefined) notes.push(startNote(history))
+  if (revisedAt !== undefined)
+    notes.push({
+      text: 'An :ok says another value than was invoked. That of the :ok counts, as in Knossos.',
+      at: revisedAt,
+    })
+  if (blank !== undefined)
+    notes.push({
+      text: 'A read answered nil after a write was acknowledged or seen. As in Knossos, nil was taken as an unknown answer. If it means "not there", a write may be lost: --nil absent judges so.',
+      at: blank.at,
+    })
   return { history, placed, notes }
+}
+
+/**
+ * Makes a history of Jepsen's operations, for the first model that has their names and fits their values: `:add` is of
+ * a counter where numbers are read, and of a set where collections are. Throws `Unreadable` at the first thing that is
+ * not as it should be, for the model that came furthest; see `readHistory`.
+ */
+export function historyOfJepsen({ entries, notation, notes }: Entries, options: ReadOptions): Parsed {
+  const pairs = pairsOf(entries.flatMap(entry => eventOf(entry) ?? [])),
+    invocations = pairs.map(({ invoke }) => invoke),
+    refusals: Unreadable[] = []
+  for (const dialect of dialectsOf(invocations, options.model)) {
+    const parsed = attempt(() => historyIn(dialect, pairs, notation, options))
+    if (!(parsed instanceof Unreadable)) return { ...parsed, notes: [...notes, ...parsed.notes] }
+    refusals.push(parsed)
+  }
+  throw refusals.reduce((furthest, one) => ((one.at ?? -1) > (furthest.at ?? -1) ? one : furthest))
 }

@@ -1,4 +1,5 @@
 import type { Json } from '../../sim/model/json.ts'
+import { literal, literalText } from '../json.ts'
 import { CONTROL, NESTING_MAX, quoted, Scanner, Unreadable } from './text.ts'
 
 const SIMPLE: { readonly [character: string]: string } = {
@@ -22,6 +23,8 @@ const losesDigits = (digits: string): boolean =>
 /** JSON with the places of its objects, so that a refusal of one can name its line. */
 export interface JsonText {
   value: Json
+  /** The values after the first, where several may follow each other. */
+  more: readonly Json[]
   /** At which character an object or array begins. */
   placeOf(value: Json): number | null
 }
@@ -30,9 +33,10 @@ export interface JsonText {
  * Reads JSON (RFC 8259) more strictly than `JSON.parse`: a name twice in an object is refused, and so is a number that
  * would lose digits, since two different values would become the same one. Throws `Unreadable`. Linear time.
  *
- * @param inexact names of members whose numbers may lose digits
+ * @param long names of members whose numbers may be that long: they are kept whole, as a `literal`
+ * @param beginsRow whether more values may follow this first one, as in JSON Lines
  */
-export function readJson(text: string, inexact: ReadonlySet<string>): JsonText {
+export function readJson(text: string, long: ReadonlySet<string>, beginsRow?: (first: Json) => boolean): JsonText {
   const scanner: Scanner = new Scanner(text)
   const places = new WeakMap<object, number>()
 
@@ -51,26 +55,26 @@ export function readJson(text: string, inexact: ReadonlySet<string>): JsonText {
     return value
   }
 
-  const number = (exact: boolean): number => {
+  const number = (mayBeLong: boolean): Json => {
     const from = scanner.at
     const digits = scanner.take(/-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y)
     // What is glued to a number, as in 01 or 1x, belongs to it.
     if (digits === '' || scanner.take(/[\w.+-]/y) !== '') scanner.expected('a JSON value', from)
     const value = Number(digits)
     if (!Number.isFinite(value)) throw new Unreadable(`${quoted(digits)} is too large for a number`, from)
-    if (exact && !Number.isSafeInteger(value) && losesDigits(digits))
-      throw new Unreadable(
-        `${quoted(digits)} has more digits than a number keeps: expected at most ${Number.MAX_SAFE_INTEGER}, ${DIGITS_MAX} digits of a fraction, or a text`,
-        from,
-      )
-    return value === 0 ? 0 : value
+    if (Number.isSafeInteger(value) || !losesDigits(digits)) return value === 0 ? 0 : value
+    if (mayBeLong) return literal(digits)
+    throw new Unreadable(
+      `${quoted(digits)} has more digits than a number keeps: expected at most ${Number.MAX_SAFE_INTEGER}, ${DIGITS_MAX} digits of a fraction, or a text`,
+      from,
+    )
   }
 
   const blank = (): void => {
     scanner.take(/[ \t\r\n]+/y)
   }
 
-  const value = (depth: number, exact: boolean): Json => {
+  const value = (depth: number, mayBeLong: boolean): Json => {
     if (depth > NESTING_MAX)
       throw new Unreadable(`expected at most ${NESTING_MAX} values within one another`, scanner.at)
     blank()
@@ -92,7 +96,7 @@ export function readJson(text: string, inexact: ReadonlySet<string>): JsonText {
               throw new Unreadable(`the name ${JSON.stringify(quoted(name))} stands twice in one object`, nameAt)
             blank()
             if (!scanner.skip(':')) scanner.expected('a colon after the name')
-            members.set(name, value(depth + 1, exact && !inexact.has(name)))
+            members.set(name, value(depth + 1, long.has(name)))
             blank()
             if (scanner.skip('}')) break
             if (!scanner.skip(',')) scanner.expected('a comma or a closing brace')
@@ -109,7 +113,7 @@ export function readJson(text: string, inexact: ReadonlySet<string>): JsonText {
         blank()
         if (scanner.skip(']')) return items
         for (;;) {
-          items.push(value(depth + 1, exact))
+          items.push(value(depth + 1, mayBeLong))
           blank()
           if (scanner.skip(']')) return items
           if (!scanner.skip(',')) scanner.expected('a comma or a closing bracket')
@@ -117,11 +121,20 @@ export function readJson(text: string, inexact: ReadonlySet<string>): JsonText {
       }
     }
     const word = scanner.take(/(?:true|false|null)(?![\w.+-])/y)
-    return word === '' ? number(exact) : word === 'null' ? null : word === 'true'
+    return word === '' ? number(mayBeLong) : word === 'null' ? null : word === 'true'
   }
 
-  const whole = value(0, true)
-  blank()
+  const whole = value(0, false),
+    more: Json[] = []
+  for (blank(); scanner.peek() === '{' && beginsRow?.(whole) === true; blank()) more.push(value(0, false))
   if (scanner.peek() !== '') scanner.expected('nothing after the JSON value')
-  return { value: whole, placeOf: of => (typeof of === 'object' && of !== null ? (places.get(of) ?? null) : null) }
+  return {
+    value: whole,
+    more,
+    placeOf: of => (typeof of === 'object' && of !== null ? (places.get(of) ?? null) : null),
+  }
 }
+
+/** The digits of a number that `readJson` read, long or not; null for any other value. */
+export const digitsOf = (value: Json | undefined): string | null =>
+  typeof value === 'number' ? String(value) : literalText(value)

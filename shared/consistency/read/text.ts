@@ -11,6 +11,16 @@ export class Unreadable extends Error {
   }
 }
 
+/** What `read` returns, or the `Unreadable` that it throws. */
+export function attempt<T>(read: () => T): T | Unreadable {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof Unreadable) return error
+    throw error
+  }
+}
+
 /** Deepest nesting of values that is read. A history needs five levels; a hostile text must not exhaust the stack. */
 export const NESTING_MAX = 100
 /** Characters of a text that a refusal quotes. */
@@ -25,7 +35,7 @@ export function quoted(text: string): string {
 /** Characters below U+0020 but blanks and ends of lines: what no text has, and what JSON forbids within one. */
 export const CONTROL = /(?![\u007f-\u009f\t\n\r\f\v])\p{Cc}/u
 
-/** Reads a text from left to right. Both formats of a history are read with it. */
+/** Reads a text from left to right. JSON and EDN are read with it. */
 export class Scanner {
   readonly text: string
   at = 0

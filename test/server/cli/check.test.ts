@@ -297,6 +297,7 @@ describe('options', () => {
               'decrement',
               'enqueue',
               'dequeue',
+              ...(name === 'set' ? ['add'] : []),
             ].filter(f => new RegExp(`\\b${f}\\b`).test(line))
       const refused = kind.refuse({ f: '', key: null, arg: null, status: 'ok', result: undefined }) ?? ''
       expect([name, new Set(told)]).toEqual([name, new Set([...refused.matchAll(/"(\w+)"/g)].map(match => match[1]))])
@@ -455,7 +456,7 @@ describe('a recording', () => {
   })
 
   test('of a mission whose customers use one: what they did is judged', () => {
-    const options = { model: null, init: undefined, keyed: false }
+    const options = { model: null, init: undefined, keyed: false, nil: 'unknown' } as const
     const linearizable = checks['linearizable']
     if (linearizable === undefined) throw new Error('linearizability is gone')
     expect(refusedMission(shop, options)).toBeNull()

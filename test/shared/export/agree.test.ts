@@ -214,6 +214,7 @@ describe('one round has one verdict', () => {
       model: null,
       init: undefined,
       keyed: false,
+      nil: 'unknown',
     })
     expect(read.ok && whole(read.history)).toBe('violated')
     const told: string[] = []

@@ -2,6 +2,7 @@ import type { History } from '../../../../shared/consistency/history.ts'
 import { models } from '../../../../shared/consistency/models/index.ts'
 import { readHistory } from '../../../../shared/consistency/read/index.ts'
 import type { ReadOptions } from '../../../../shared/consistency/read/index.ts'
+import { initOf } from '../../../../shared/consistency/read/init.ts'
 import { historyOf } from '../../../../shared/export/history.ts'
 import type { Replayed } from '../../../../shared/recording/replay.ts'
 import { assert } from '../../../../shared/sim/model/assert.ts'
@@ -57,7 +58,7 @@ export function customersOf(
       error: `this replay differs from the recording at fact ${grouped(round.divergedAtFact)} or soon after: it is not what was recorded.`,
     }
   const history = historyOf(round.facts, spec)
-  const init = options.init === undefined ? spec.init : options.init
+  const init = options.init === undefined ? spec.init : initOf(options.init, spec.model, 'json')
   const wrong = models[spec.model]?.refuseInit(init) ?? null
   if (wrong !== null)
     return { ok: false, line: null, error: `the state at the start does not fit the model ${spec.model}: ${wrong}.` }

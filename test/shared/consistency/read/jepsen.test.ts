@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { History, Operation } from '../../../../shared/consistency/history.ts'
 import { checkHistory } from '../../../../shared/consistency/index.ts'
+import { literal } from '../../../../shared/consistency/json.ts'
 import { readHistory } from '../../../../shared/consistency/read/index.ts'
 import type { ReadHistory, ReadOptions } from '../../../../shared/consistency/read/index.ts'
 import { STEPS_USUAL } from '../../../../shared/consistency/verdict.ts'
@@ -13,7 +14,7 @@ import { outsideMark } from '../../../tools/count.ts'
 import { outsideHistories } from './outside.ts'
 import { randomHistory, toys } from '../random.ts'
 
-const asItSays: ReadOptions = { model: null, init: undefined, keyed: false }
+const asItSays: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
 const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistory =>
   readHistory(text, { ...asItSays, ...options })
 
@@ -101,7 +102,7 @@ describe('values', () => {
   })
   test.each<[f: string, asked: string, answered: string, model: string, call: object]>([
     ['acquire', ':me', ':token', 'mutex', { f: 'acquire', arg: null, result: undefined }],
-    ['enqueue', '{:a 1}', '{:a 1}', 'queue', { f: 'enqueue', arg: { ':a': 1 } }],
+    ['enqueue', '{:a 1}', '{:a 1}', 'queue', { f: 'enqueue', arg: literal('{:a 1}') }],
     ['dequeue', 'nil', '"x"', 'queue', { f: 'dequeue', arg: null, result: 'x' }],
     ['dequeue', 'nil', 'nil', 'queue', { f: 'dequeue', arg: null, result: null }],
     ['add', '3', '3', 'counter', { f: 'increment', arg: 3 }],
@@ -120,7 +121,7 @@ describe('values', () => {
     expect(read(whole(0, 'read', 'nil', '1') + whole(0, 'add', '1', '1'))).toMatchObject({
       history: { model: { type: 'counter', init: 0 } },
     })
-    expect(read(whole(0, 'read', 'nil', '1'), { model: 'counter', init: 5 })).toMatchObject({
+    expect(read(whole(0, 'read', 'nil', '1'), { model: 'counter', init: '5' })).toMatchObject({
       history: { model: { type: 'counter', init: 5 } },
       notes: [],
     })
@@ -202,11 +203,12 @@ describe('what is refused, with its line', () => {
       /after its :info: expected another process/,
     ],
     [
-      'another value than was asked for',
-      whole(0, 'write', '1', '2'),
-      2,
-      /expected the value 1 that was invoked, found 2/,
+      'a write without its value',
+      '{:process 0, :type :invoke, :f :write}',
+      1,
+      /expected :value to be the value written/,
     ],
+    ['a delete of something', whole(0, 'delete', '5', '5'), 1, /expected a :delete with nil or \[key nil\], found 5/],
     ['another key', whole(0, 'read', '[1 nil]', '[2 5]'), 2, /expected the key 1 that was invoked, found 2/],
     [
       'no key where there must be one',
@@ -245,9 +247,9 @@ describe('what is refused, with its line', () => {
     ['a number within a vector', `[${line(0, 'invoke', 'read', 'nil')}\n 7]`, 1, /found 7/],
     [
       'operations of no model',
-      whole(0, 'txn', '[[:r 1 nil]]', '[[:r 1 2]]'),
+      whole(0, 'pop', 'nil', '1'),
       1,
-      /expected the operations of one model \(register: read, write; .*\); found txn/,
+      /expected the operations of one model \(register: read, write, delete; .*\); found pop/,
     ],
     [
       'operations of two models',
@@ -263,7 +265,7 @@ describe('what is refused, with its line', () => {
       { model: 'register' },
     ],
     ['a cas of one value', whole(0, 'cas', '1', '1'), 1, /does not fit the model cas-register/],
-    ['a state that is none', whole(0, 'acquire', 'nil', 'nil'), null, /does not fit the model mutex/, { init: 'x' }],
+    ['a state that is none', whole(0, 'acquire', 'nil', 'nil'), null, /does not fit the model mutex/, { init: '"x"' }],
     ['a cut off file', `[${sample.join('\n')}`, 1, /expected \] at the end of this vector/],
   ])('%s', (_, text, at, error, options) => {
     const found = read(text, options)
@@ -310,6 +312,12 @@ const asJepsenSays = (history: History, nil = true): History => ({
   ),
 })
 
+/** Nor can it say for whom a lock is taken. */
+const ownedByClients = (history: History): History =>
+  history.model.type === 'owned-mutex'
+    ? { ...history, operations: history.operations.map(one => ({ ...one, arg: one.client })) }
+    : history
+
 const verdictOf = (history: History): string => checkHistory(history, 'linearizable', { steps: STEPS_USUAL }).verdict
 
 test.each(Object.keys(toys))(
@@ -317,7 +325,7 @@ test.each(Object.keys(toys))(
   type => {
     const verdicts = new Set<string>()
     for (let seed = 0; seed < 300; seed++) {
-      const history = randomHistory(type, seed)
+      const history = ownedByClients(randomHistory(type, seed))
       // Jepsen has no word for an answer that could be any, but for that of a read.
       if (
         history.operations.some(
@@ -327,7 +335,7 @@ test.each(Object.keys(toys))(
         continue
       // One key in every value, or none: what is printed must show which.
       const keyed = history.operations.some(({ key }) => key !== null)
-      const found = read(printed(history), { model: type, init: history.model.init, keyed })
+      const found = read(printed(history), { model: type, init: JSON.stringify(history.model.init), keyed })
       if (!found.ok) throw new Error(`seed ${seed}, line ${found.line}: ${found.error}`)
       const verdict = verdictOf(asJepsenSays(history))
       expect(`seed ${seed}: ${verdictOf(found.history)}`).toBe(`seed ${seed}: ${verdict}`)
@@ -359,7 +367,13 @@ test('a round that was exported is read back as what its customers did, and judg
     if (!back.ok) throw new Error(`seed ${seed}, line ${back.line}: ${back.error}`)
     // The export calls null :null, and gives it to each register first, by one client more.
     const parts = ({ f, key, arg, status, result }: Operation): string =>
-      JSON.stringify([f, key, arg, status, f === 'read' && status === 'ok' && result === null ? ':null' : result])
+      JSON.stringify([
+        f,
+        key,
+        arg,
+        status,
+        f === 'read' && status === 'ok' && result === null ? literal(':null') : result,
+      ])
     const setUp = new Set(told.operations.map(({ key }) => key)).size
     expect(back.history.operations.slice(setUp).map(parts)).toEqual(asJepsenSays(told, false).operations.map(parts))
     expect(`seed ${seed}: ${verdictOf(back.history)}`).toBe(`seed ${seed}: ${verdictOf(told)}`)
@@ -380,7 +394,7 @@ test.skipIf(needs('histories'))(
     } of outsideHistories().filter(one => one.name.startsWith('knossos'))) {
       const found = read(text)
       if (!found.ok) throw new Error(name)
-      const again = read(printed(found.history), { model: model.type, init: model.init })
+      const again = read(printed(found.history), { model: model.type, init: JSON.stringify(model.init) })
       if (!again.ok) throw new Error(`${name}, line ${again.line}: ${again.error}`)
       expect([name, verdictOf(again.history)]).toEqual([name, linearizable === true ? 'fine' : 'violated'])
     }

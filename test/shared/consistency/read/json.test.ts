@@ -9,7 +9,7 @@ import { outsideMark } from '../../../tools/count.ts'
 import { outsideHistories } from './outside.ts'
 import { runs } from '../../../draws.ts'
 
-const asItSays: ReadOptions = { model: null, init: undefined, keyed: false }
+const asItSays: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
 const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistory =>
   readHistory(text, { ...asItSays, ...options })
 /** The line and the words of a refusal. */
@@ -75,7 +75,7 @@ test("a model and a state from outside go before those of the file; the file's s
       'Taken to begin as null; --init says otherwise.',
     ],
   })
-  expect(read(text, { init: 0 })).toMatchObject({ history: { model: { type: 'register', init: 0 } } })
+  expect(read(text, { init: '0' })).toMatchObject({ history: { model: { type: 'register', init: 0 } } })
   expect(read(text)).toMatchObject({ history: { model: { init: 5 } }, notes: [] })
   expect(read(file([right], { type: 'register' }))).toMatchObject({
     history: { model: { init: null } },
@@ -158,7 +158,7 @@ describe('what is refused, with its line, what was found and what was expected',
       'an answer before its call',
       file([right, { ...right, id: 1, call: 9, ret: 4 }]),
       4,
-      /operation 1: expected "ret" to be later than its call at 9, found 4/,
+      /operation 1: expected "ret" to be no earlier than its call at 9, found 4/,
     ],
     [
       'ok without an answer',
@@ -181,10 +181,10 @@ describe('what is refused, with its line, what was found and what was expected',
       /expected every id once, found 0 twice/,
     ],
     [
-      'a position twice',
-      file([right, { ...right, id: 1, client: 1, call: 1, ret: 3 }]),
-      4,
-      /found 1 in the operations 0 and 1/,
+      'a write without its value',
+      file([{ ...right, f: 'write' }]),
+      3,
+      /expected "arg" to be the value written, null for a delete/,
     ],
     [
       'two at a time by one client',

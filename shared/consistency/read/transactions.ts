@@ -1,0 +1,25 @@
+import type { Json } from '../../sim/model/json.ts'
+import { literalText } from '../json.ts'
+import { Unreadable } from './text.ts'
+
+/** What Jepsen's workloads call a transaction, and its steps. */
+const NAMES: readonly unknown[] = ['txn', 'transfer'],
+  STEP = /^:?(?:r|w|append)$/
+
+function isStep(step: Json): boolean {
+  if (!Array.isArray(step) || step.length !== 3) return false
+  const [f] = step as readonly Json[]
+  return STEP.test(typeof f === 'string' ? f : (literalText(f) ?? ''))
+}
+
+/**
+ * Throws `Unreadable` if an operation is a transaction: by its name, or by a value such as `[[:r :x nil] [:w :y 1]]`,
+ * which Elle takes under any name or none. As the value of a register it would get a verdict that means nothing.
+ */
+export function refuseTransaction(f: Json | undefined, value: Json | undefined, at: number | null): void {
+  if (NAMES.includes(f) || (Array.isArray(value) && value.length > 0 && value.every(isStep)))
+    throw new Unreadable(
+      'expected operations on one object each, found a transaction. Transactions are not judged yet. Elle reads them (github.com/jepsen-io/elle), and so does elle-cli (github.com/ligurio/elle-cli)',
+      at,
+    )
+}

@@ -1,0 +1,224 @@
+// What users of Knossos, Porcupine, Elle and Jepsen feed `netsplit check`, and what they are told.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, test } from 'vitest'
+import { checks } from '../../../shared/consistency/index.ts'
+import { netsplit } from './run.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-foreign-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+/** All that is printed for a file named `h`, with single blanks. */
+async function told(text: string, ...options: string[]): Promise<string> {
+  writeFileSync(join(folder, 'h'), text)
+  const { out, err } = await netsplit(['check', 'h', ...options], folder)
+  return (out + err).replace(/\s+/g, ' ')
+}
+const FINE = 'h: fine.',
+  VIOLATED = 'h: violated.'
+
+/** An operation of Jepsen's that is invoked and completed at once. */
+const did = (process: number, f: string, asked = 'nil', answered = asked, type = 'ok'): string =>
+  `{:process ${process}, :type :invoke, :f :${f}, :value ${asked}}\n{:process ${process}, :type :${type}, :f :${f}, :value ${answered}}\n`
+const read = (value: string): string => did(9, 'read', 'nil', value)
+const failed = (f: string, value: string): string => did(1, f, value, value, 'fail')
+
+/** A `history/1`; unless they say otherwise, operations follow each other, each by another client. */
+const file = (model: object, ...ops: object[]): string =>
+  JSON.stringify({
+    format: 'history/1',
+    model,
+    ops: ops.map((one, id) => ({ id, client: id, status: 'ok', call: 2 * id, ret: 2 * id + 1, ...one })),
+  })
+const register = { type: 'register', init: null }
+
+describe('values', () => {
+  test('an :ok says what was written', async () => {
+    const write = did(0, 'write', '"fig"', '{:v "fig" :rev 3}')
+    expect(await told(write + read('{:rev 3 :v "fig"}'))).toMatch(/fine.* That of the :ok counts.* line 2/)
+    expect(await told(write + read('{:v "fig" :rev 2}'))).toContain('read {:rev 2, :v "fig"}, but nobody')
+    expect(await told(did(0, 'write', '1') + did(0, 'cas', '[1 2]', '[1 [2 7]]') + read('[2 7]'))).toContain(FINE)
+  })
+
+  test.each([
+    ['a write of nil', did(0, 'write', '4') + did(0, 'write') + read('4')],
+    ['a :delete', did(0, 'write', '4') + did(0, 'delete') + read('4')],
+    ['a put of nil', did(0, 'put', '[:k "a"]') + did(0, 'put', '[:k nil]') + did(1, 'get', '[:k nil]', '[:k "a"]')],
+    [
+      'a :delete in a store of numbers',
+      did(0, 'put', '[:k 4]') + did(0, 'delete', '[:k nil]') + did(1, 'get', '[:k nil]', '[:k 4]'),
+    ],
+    ['a write of null', file(register, { f: 'write', arg: 4 }, { f: 'write', arg: null }, { f: 'read', result: 4 })],
+  ])('%s deletes', async (_, text) => expect(await told(text)).toMatch(/violated.* was over by then/))
+
+  test('a delete that timed out may have deleted', async () => {
+    const text = did(0, 'write', '4') + did(0, 'write', 'nil', ':timed-out', 'info') + read('nil')
+    expect(await told(text, '--nil', 'absent')).toContain(FINE)
+  })
+
+  test.each([
+    '7.0',
+    ':empty',
+    '1.50M',
+    '2/3',
+    '18446744073709551616',
+    '#{1 2}',
+    '{:a [1.0 nil]}',
+    '"#7"',
+    '":a"',
+    '[7.0]',
+  ])('a register may begin as %s, which is told as it was written', async value => {
+    expect(await told(read(value), '--init', value)).toContain(FINE)
+    expect(await told(read(value))).toContain(`Client 9 read ${value}, but`)
+  })
+
+  test('--init means what the same words mean in the file', async () => {
+    expect(await told(read('{"a" [nil 7.0]}'), '--init', '{"a":[null,7.0]}')).toContain(FINE)
+    expect(await told(read('7'), '--init', '7.0')).toContain(VIOLATED)
+    expect(await told(file(register, { f: 'read', result: 7 }), '--init', '7.0')).toContain(FINE)
+    expect(await told(read('"a"'), '--init', 'a')).toContain('expected a text in double quotes')
+  })
+
+  test.each([
+    ['compare-and-sets', did(0, 'write', '[:a 1]') + did(0, 'write', '[:b 5]') + did(0, 'cas', '[:a [1 2]]')],
+    ['locks', did(0, 'acquire', '[:a nil]') + did(1, 'acquire', '[:b nil]')],
+    ['appends', did(0, 'append', '[:a "x"]')],
+  ])('keys of %s are found without a read', async (_, text) => expect(await told(text)).toMatch(/fine.*\[key value\]/))
+
+  test.each([
+    ['register', did(0, 'write', '4'), read('nil')],
+    ['kv', did(0, 'put', '[:k "a"]'), did(1, 'get', '[:k nil]')],
+    ['counter', did(0, 'add', '4'), read('nil')],
+    ['set', did(0, 'add', ':a'), read('nil')],
+  ])('%s: nil after a write gets a note, and is a lost write with --nil absent', async (_, write, blank) => {
+    expect(await told(write + blank)).toMatch(/fine.*--nil absent.* line 3/)
+    expect(await told(write + blank, '--nil', 'absent')).toContain(VIOLATED)
+    expect(await told(blank + write)).not.toContain('--nil')
+    expect(await told(blank + write, '--nil', 'absent')).toContain(FINE)
+  })
+})
+
+describe('what failed is in the witness', () => {
+  test.each(Object.keys(checks))('of %s', async check => {
+    const text = await told(
+      did(0, 'write', '4') + failed('write', '5') + failed('write', '6') + read('5'),
+      '--check',
+      check,
+    )
+    expect(text).toContain(
+      'Client 9 read 5, but only what failed can explain that: client 1 asked to write 5, and was told that it failed.',
+    )
+    expect(text).toContain('write 5 2 3 line 3, failed')
+  })
+
+  test.each([
+    ['a compare-and-set', did(0, 'write', '4') + failed('cas', '[4 5]') + read('5')],
+    ['an old value', did(0, 'write', '4') + did(0, 'write', '5') + failed('write', '4') + read('4')],
+    ['an enqueue', failed('enqueue', '4') + did(0, 'dequeue', 'nil', '4')],
+    ['two increments', failed('add', '1') + failed('add', '1') + read('2')],
+  ])('and in the drawing: %s', async (_, text) => {
+    expect(await told(text, '--svg', 'h.svg')).toMatch(/was told that it failed.*line \d, failed/)
+    expect(readFileSync(join(folder, 'h.svg'), 'utf8')).toContain('>failed: ')
+  })
+})
+
+describe('models', () => {
+  test('a queue is taken to keep order, and says how to take it otherwise', async () => {
+    const take = did(1, 'dequeue', 'nil', ':b'),
+      text = did(0, 'enqueue', ':a') + did(0, 'enqueue', ':b') + take
+    expect(await told(text)).toMatch(/violated.*first in, first out; with --model unordered-queue/)
+    expect(await told(text, '--model', 'unordered-queue')).toContain(FINE)
+    expect(await told(text + take, '--model', 'unordered-queue')).toContain(':b was dequeued twice')
+  })
+
+  test('a lock is taken to have no owner, and says how to take it otherwise', async () => {
+    const text = did(3, 'acquire') + did(4, 'release')
+    expect(await told(text)).toMatch(/fine.*--model owned-mutex/)
+    expect(await told(text, '--model', 'owned-mutex')).toContain('but client 3 still held it.')
+    expect(await told(file({ type: 'owned-mutex' }, { f: 'acquire' }, { f: 'release', arg: 0 }))).toContain(FINE)
+  })
+
+  test.each(['#{5 4}', '[5 4]', '(4 5)'])('adds that are read as %s are of a set', async all => {
+    expect(await told(did(0, 'add', '4') + did(0, 'add', '5') + read(all))).toMatch(/fine.*model set/)
+    expect(await told(did(0, 'add', '4') + read(all), '--init', '#{5}')).toContain(FINE)
+  })
+
+  test('of a large set the lost element is shown, and not the others', async () => {
+    const all = Array.from({ length: 300 }, (_, n) => String(n)),
+      text = await told(all.map(n => did(0, 'add', n)).join('') + read(`#{${all.toSpliced(250, 1).join(' ')}}`))
+    expect(text).toContain("Client 9 read the set without 250, but client 0's add of 250 was over by then.")
+    expect(text).toContain('to 251 0 add 250 500 501 line 501 301 9 read 299 elements 600 601 line 601 And 299 more')
+  })
+
+  test('a put that answers the old value shows its place', async () => {
+    const puts = [
+      { f: 'put', key: 'k', arg: 'a', call: 0, ret: 3 },
+      { f: 'put', key: 'k', arg: 'b', call: 1, ret: 2, result: 'a' },
+    ]
+    const got = (result: string): string => file({ type: 'kv' }, ...puts, { f: 'get', key: 'k', result })
+    expect(await told(got('b'))).toMatch(/fine.*taken as the value just before it/)
+    expect(await told(got('a'))).toMatch(/violated.*put "b" at k where it found "a".*\(was "a"\)/)
+    expect(await told(got('a'), '--check', 'causal')).toMatch(/unknown.*answers the value that it replaced/)
+  })
+
+  test('null is the old value only where writes answer', async () => {
+    const writes = [1, 2].map(arg => ({ f: 'write', arg, result: null }))
+    expect(await told(file(register, ...writes))).toContain(FINE)
+    expect(await told(file(register, ...writes, { f: 'write', arg: 3, result: 2 }))).toContain(VIOLATED)
+  })
+
+  test.each([
+    ['by its name', did(0, 'txn', '[[:read :x nil]]')],
+    ['by its steps', did(0, 'read', '[[:r 1 nil] [:r 2 nil]]')],
+    ['without a name', '{:type :invoke, :value [[:append 1 2]]}'],
+    ['in JSON', '[{"type": "invoke", "process": 0, "f": "txn", "value": [["w", "x", 1]]}]'],
+    ['in history/1', file({ type: 'bank' }, { f: 'transfer' })],
+  ])('a transaction is refused with what reads it: %s', async (_, text) =>
+    expect(await told(text)).toMatch(/line 1: .*Transactions are not judged yet.*Elle.*elle-cli/),
+  )
+})
+
+describe('forms', () => {
+  test.each(['', '17000000000000000'])('intervals are closed, and shown as the file has them: %s10', async front => {
+    const readAt = (call: number): string =>
+      file(register, { f: 'write', arg: 1, call: 10, ret: 15 }, { f: 'read', result: null, call, ret: call }).replace(
+        /"(?:call|ret)":/g,
+        `$&${front}`,
+      )
+    expect(await told(readAt(15))).toMatch(/fine.*as in Porcupine/)
+    expect(await told(readAt(16))).toContain(`read null ${front}16 ${front}16`)
+  })
+
+  const events = [
+    [0, 'invoke', 'write', ['k', 'a b']],
+    [0, 'ok', 'write', ['k', 'a b']],
+    ['nemesis', 'info', 'start', null],
+    [1, 'invoke', 'read', ['k', null]],
+    [1, 'ok', 'read', ['k', 'c']],
+  ] as const
+  const objects = events.map(([process, type, f, value]) => JSON.stringify({ process, type, f, value, time: 17e17 })),
+    lines = events.map(([process, type, f, value]) =>
+      `${process}\t:${type}\t:${f}\t${JSON.stringify(value)}`.replace('null', 'nil').replace('nemesis', ':$&'),
+    )
+  const logged = (lead: string): string => lines.map(line => lead + line).join('\n')
+
+  test.each([
+    ['JSON, one a line', objects.join('\n')],
+    ['JSON, in an array', `[${objects.join(',\n')}]`],
+    ['history.txt', lines.join('\n')],
+    ['history.txt, pasted', lines.join('\r\n').replaceAll('\t', '   ')],
+    ['history.txt with errors', lines.join("\tcan't (say\n")],
+    ['an old log, whose analysis repeats', `${logged('INFO  jepsen.util - ')}\n${lines[1]}`],
+    ['the console', logged('INFO [2020-01-02 03:04:05,678] jepsen worker 0 - jepsen.util ')],
+    ['jepsen.log', logged('2024-01-02 03:04:05,678{GMT}\tINFO\t[jepsen worker 0] jepsen.print: ')],
+  ])('%s', async (_, text) => {
+    expect(await told(text)).toMatch(/2 operations.* Client 1 read "c" from k.* line 4/)
+    expect(await told(text.replace('"c"', '"a b"'))).toContain(FINE)
+  })
+
+  test('lines that are skipped are named, and an operation that is cut off is refused', async () => {
+    expect(await told(lines.with(2, '...').join('\n'))).toMatch(/were skipped.* line 3/)
+    expect(await told(lines.join('\n').slice(0, -2))).toMatch(/h: line 5: expected .*history\.edn/)
+  })
+})

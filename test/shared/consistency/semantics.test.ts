@@ -1,0 +1,141 @@
+// What histories from elsewhere have and rounds have not, each compared with brute force.
+import { describe, expect, test } from 'vitest'
+import { withFailed } from '../../../shared/consistency/failed.ts'
+import type { History, Operation } from '../../../shared/consistency/history.ts'
+import { checkHistory, checks } from '../../../shared/consistency/index.ts'
+import { inTime } from '../../../shared/consistency/linearizable/order.ts'
+import { unanswered } from '../../../shared/consistency/linearizable/relax.ts'
+import type { Model } from '../../../shared/consistency/model.ts'
+import { models } from '../../../shared/consistency/models/index.ts'
+import { readHistory } from '../../../shared/consistency/read/index.ts'
+import type { Json } from '../../../shared/sim/model/json.ts'
+import { draws, seedsTo } from '../../draws.ts'
+import { bruteLinearizable } from './linearizable/brute.ts'
+import { causalByEnumeration } from './oracles/causal.ts'
+import { sequentialByEnumeration } from './oracles/sequential.ts'
+import { sessionsByEnumeration } from './oracles/sessions.ts'
+import { smallHistory } from './oracles/small.ts'
+import { compareWith } from './oracles/witness.ts'
+import { hasOrder } from './orders/orders.ts'
+import { randomHistory, sizesSmall, toys } from './random.ts'
+import type { Toy } from './random.ts'
+
+const COUNT = draws({ test: 150, soak: 30_000 }),
+  SEEDS = seedsTo(COUNT),
+  budget = { steps: 1_000_000 }
+const modelOf = ({ model }: History): Model => models[model.type]!.make(model.init)
+const small = (seed: number): History => smallHistory(seed, { operations: 5, clients: 3, keys: 2 })
+const verdictOf = (fine: boolean): string => (fine ? 'fine' : 'violated')
+
+const definitions = Object.entries<(history: History) => boolean>({
+  linearizable: history => bruteLinearizable(modelOf(history), history.operations),
+  sequential: history => sequentialByEnumeration(modelOf(history), history.operations),
+  'weak-causal': history => causalByEnumeration(history, 'weak'),
+  causal: history => causalByEnumeration(history, 'memory'),
+  'causal-convergence': history => causalByEnumeration(history, 'convergence'),
+  sessions: history =>
+    sessionsByEnumeration(history, ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads']),
+})
+
+/** Written as `history/1`, and read again. */
+function throughFile({ model, operations }: History): History {
+  const read = readHistory(JSON.stringify({ format: 'history/1', model, ops: operations }), {
+    model: null,
+    init: undefined,
+    keyed: false,
+    nil: 'unknown',
+  })
+  if (!read.ok) throw new Error(read.error)
+  return read.history
+}
+
+describe.each(definitions)('%s', (name, fine) => {
+  test('null is written like any value, also where the register began with it', () => {
+    const withDeletes = (seed: number): History => {
+      const { model, operations } = small(seed)
+      const nulled = <T extends Json | undefined>(value: T): T | null => (value === seed % 2 ? null : value)
+      return throughFile({
+        model: { ...model, init: nulled(model.init) },
+        operations: operations.map(one => ({ ...one, arg: nulled(one.arg), result: nulled(one.result) })),
+      })
+    }
+    const { disagrees, seen } = compareWith(checks[name]!, fine, withDeletes, SEEDS, name !== 'linearizable')
+    expect(disagrees).toBeNull()
+    expect(Object.keys(seen).length).toBeGreaterThan(2)
+  })
+
+  test("by a coarse clock operations that touch overlap, and keep their client's order", () => {
+    for (const seed of SEEDS) {
+      const exact = small(seed),
+        coarse = {
+          ...exact,
+          operations: exact.operations.map(one => ({
+            ...one,
+            call: one.call >> 2,
+            ret: one.ret === null ? null : one.ret >> 2,
+          })),
+        }
+      const judged = checkHistory(throughFile(coarse), name, budget)
+      expect(judged.verdict, `seed ${seed}`).toBe(verdictOf(fine(name === 'linearizable' ? coarse : exact)))
+    }
+  })
+})
+
+describe.each(['register', 'cas-register', 'kv'])('a %s whose changes answer the old value', type => {
+  const plain = toys[type]!
+  const swapping: Toy = {
+    ...plain,
+    act: (state, asked) => ({ result: state, ...plain.act(state, asked)! }),
+    lie: (random, asked) =>
+      plain.lie(random, asked.f === 'cas' ? asked : { f: type === 'kv' ? 'get' : 'read', arg: null }),
+  }
+  const step: Model['step'] = (state, one) => {
+    const real = swapping.act(state, one)!
+    return one.result === undefined || one.result === real.result ? real.state : undefined
+  }
+
+  test.each([
+    ['linearizable', bruteLinearizable],
+    ['sequential', sequentialByEnumeration],
+  ])('%s: the verdict is that of brute force, and a witness breaks alone', (check, fine) => {
+    for (const seed of SEEDS) {
+      const history = randomHistory(type, seed, sizesSmall, swapping),
+        model = { ...modelOf(history), step },
+        judged = checkHistory(history, check, budget)
+      expect(judged.verdict, `seed ${seed}`).toBe(verdictOf(fine(model, history.operations)))
+      if (judged.verdict !== 'violated') continue
+      const { operations, from } = judged.witness
+      expect(fine(model, operations, from), `seed ${seed}`).toBe(false)
+      // Nothing was left out that explains it: it breaks as well beside the changes that were never answered.
+      const others = history.operations.filter(one => one.status === 'info' && !operations.includes(one))
+      expect(fine(model, [...operations, ...others], from), `seed ${seed}`).toBe(false)
+    }
+  })
+})
+
+// The witness of a compare-and-set lacks what it found, so that model has an example of its own.
+test.each(Object.keys(models).filter(type => type !== 'cas-register'))(
+  '%s: what failed is shown only where it would explain the witness, and is needed for that',
+  type => {
+    let shown = 0
+    for (const seed of SEEDS) {
+      const real = randomHistory(type, seed),
+        history = {
+          ...real,
+          operations: real.operations.map((one): Operation =>
+            one.id === seed % 3 && one.status === 'ok' ? { ...one, status: 'fail', result: undefined } : one,
+          ),
+        },
+        judged = checkHistory(history, 'linearizable', budget)
+      if (judged.verdict !== 'violated') continue
+      const { operations, from } = withFailed(judged.witness, history),
+        failed = operations.filter(({ status }) => status === 'fail')
+      const explains = (some: readonly Operation[]): boolean =>
+        hasOrder(modelOf(history), [...operations, ...some.map(unanswered)], from, inTime)
+      expect(explains(failed), `seed ${seed}`).toBe(failed.length > 0)
+      for (const at of failed.keys()) expect(explains(failed.toSpliced(at, 1)), `seed ${seed}`).toBe(false)
+      shown += failed.length
+    }
+    expect(shown).toBeGreaterThan(COUNT / 50)
+  },
+)
