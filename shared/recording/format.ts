@@ -105,10 +105,14 @@ export function decodeRecording(
 export const inputsOf = ({ entries }: Pick<Recording, 'entries'>): Input[] =>
   entries.flatMap(entry => (entry.t === 'input' ? [entry.input] : []))
 
-/** How far a recording runs: its last watermark, input or end. */
+/**
+ * How far a recording runs: to the end of its round, else to its last watermark or input. Watermarks are written ahead
+ * of time, so the last one of a round that is over may lie beyond its end.
+ */
 export function endOf(recording: Recording): SimMs {
   let end = 0
   for (const entry of recording.entries) {
+    if (entry.t === 'input' && entry.input.kind === 'end') return entry.input.atMs
     const at =
       entry.t === 'input'
         ? entry.input.atMs

@@ -214,3 +214,9 @@ test('[CLUE-2] a round in which no idea can show is not dealt', () => {
     dealt({ mission: election, seed: 1, level: 'L2', nodes: 3, minutes: 0.25, chaos: false, hidden: true }),
   ).toBeNull()
 })
+
+test('a round that is ended while it runs has a watermark beyond its end, and is revealed all the same', () => {
+  const exact = recorded(election, 61_234),
+    ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
+  expect(runThrough(revealSteps(election, ahead, 0))).toEqual(runThrough(revealSteps(election, exact, 0)))
+})
