@@ -139,7 +139,11 @@ function bootFirst(): Plugin {
         build: {
           write: false,
           target: 'es2015',
-          rolldownOptions: { input: join(client, 'boot/main.ts'), output: { format: 'iife' } },
+          rolldownOptions: {
+            input: join(client, 'boot/main.ts'),
+            output: { format: 'iife' },
+            checks: { bundlerTimings: false },
+          },
         },
       })) as Rolldown.RolldownOutput
       src = `./${this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source: output[0].code }))}`
@@ -238,6 +242,8 @@ export default defineConfig(({ command }) => ({
     // Browsers that do not know it load the same a little later.
     modulePreload: { polyfill: false },
     rolldownOptions: {
+      // On a busy machine a first start would be told how long our plugins took.
+      checks: { bundlerTimings: false },
       input: pages.map(page => join(client, page)),
       output: {
         codeSplitting: {

@@ -69,24 +69,24 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
       page = await ownLaptop(at.browser, () => {
         CSS.supports = (asked: string) => !asked.includes(':has(')
       })
-    const compared = (): Promise<number[]> =>
+    const compared = (): Promise<string[]> =>
       page.evaluate(() => {
         const all = (rule: CSSRule | CSSStyleSheet): string[] =>
           rule instanceof CSSStyleRule ? [rule.selectorText] : 'cssRules' in rule ? [...rule.cssRules].flatMap(all) : []
         const selectors = [...document.styleSheets].flatMap(all),
           [native, twins] = [':has(', 'data-has'].map(part => selectors.filter(one => one.includes(part)).join())
-        return [`:is(${native}):not(${twins}), :is(${twins}):not(${native})`, '.active-faults[data-has*="chip"]'].map(
-          selector => document.querySelectorAll(selector).length,
-        )
+        const differ = document.querySelectorAll(`:is(${native}):not(${twins}), :is(${twins}):not(${native})`),
+          marks = document.querySelector('.active-faults')?.matches('[data-has~=".fault-chip"]')
+        return [...[...differ].map(one => one.className), `a fault: ${marks}`]
       })
     await startRound(host)
     await page.goto(`${at.served.url}/host#${opened.code}.${opened.secret}`)
     await done(
       host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['B'] }, durationMs: null }),
     )
-    await expect.poll(compared).toEqual([0, 1])
+    await expect.poll(compared).toEqual(['a fault: true'])
     await done(host.command({ kind: 'halt', cluster: null }))
-    await expect.poll(compared).toEqual([0, 0])
+    await expect.poll(compared).toEqual(['a fault: false'])
     await done(host.command({ kind: 'end' }))
   })
 

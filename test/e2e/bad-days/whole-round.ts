@@ -23,7 +23,7 @@ export async function wholeRound(browser: Driven, url: string, pictures?: string
       return seen
     }
     try {
-      await expect.poll(look, { message: selector, timeout: 2 * WAIT_MS, interval: 300 }).toMatch(words)
+      await expect.poll(look, { message: selector, timeout: WAIT_MS, interval: 300 }).toMatch(words)
       expect(await browser.read('.trouble')).toBe('')
     } finally {
       if (pictures !== undefined) writeFileSync(join(pictures, `${++stops}.png`), await browser.picture())
@@ -52,7 +52,7 @@ export async function wholeRound(browser: Driven, url: string, pictures?: string
   await browser.goto(`${url}/replay/${id}#t=1000`)
   await sees('.stage-host canvas')
   await browser.press('w')
-  await sees('.what-if', /of 100/)
+  await sees('.what-if', /\d break, \d+ hold/)
   await browser.goto(`${url}/report/${id}`)
   await sees('main table')
   await browser.goto(`${url}/wall#${code}.${(await host.first('hostWelcome')).links?.wall}`)
