@@ -30,6 +30,7 @@ export function lobbyFields({ id, record, round, here }: Needs) {
     elapsedMs: round === null ? 0 : Math.floor(round.elapsedMs / 1_000) * 1_000,
     durationMs: round?.durationMs ?? record.playing?.durationMs ?? 0,
     here: here.size,
+    sharedLaptops: record.sharedLaptops === true,
     scoresLive: record.scoresLive === true,
     standInAfterS: record.standInAfterS ?? STAND_IN_S_USUAL,
   }

@@ -44,6 +44,8 @@ export interface ClassRecord {
    * After so many seconds of letting things wait a student's node plays by its rules; 0: never, absent: the usual time.
    */
   standInAfterS?: number
+  /** Whether one browser may take several seats after the lobby. */
+  sharedLaptops?: boolean
 }
 
 /** `id` is public in the class; of the seat's token only a hash is kept. */

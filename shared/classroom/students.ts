@@ -46,6 +46,11 @@ export function chooseStandIn(record: ClassRecord, afterS: number): Change {
   return record.phase === 'closed' ? no('This class has ended.') : yes({ ...record, standInAfterS: afterS })
 }
 
+/** Lets one browser take several seats after the lobby, or no more. Seats that were taken stay. */
+export function allowSharedLaptops(record: ClassRecord, allowed: boolean): Change {
+  return record.phase === 'closed' ? no('This class has ended.') : yes({ ...record, sharedLaptops: allowed })
+}
+
 /** Takes a student off the roster; their seat is a bot's from now on, and their token worth nothing. */
 export function removeStudent(record: ClassRecord, student: string): Change {
   if (!record.students.some(one => one.id === student)) return no('That student is not in this class.')

@@ -19,9 +19,9 @@ import type { Refused } from './refused.ts'
 export type JoinOptions =
   /**
    * `load` names the page as it was loaded. `returns`: it comes back by itself, and takes the seat from no other page
-   * that is there.
+   * that is there. `beside`: of a newcomer, the token of a seat that the same browser holds already.
    */
-  | { role: 'student'; name: string; token?: string; load?: string; returns?: true }
+  | { role: 'student'; name: string; token?: string; load?: string; returns?: true; beside?: string }
   /**
    * `secret`: the host's, or the co-instructor's. `device` names a page of theirs, several of which may be there at
    * once; a page without one takes the place of the last such.
@@ -106,6 +106,8 @@ export type HostCommand =
    * After so many seconds of letting things wait a student's node plays by its rules, until they touch a key; 0: never.
    */
   | { kind: 'stand-in'; afterS: number }
+  /** Whether a browser that has a seat may take another after the lobby: for students who share a laptop. */
+  | { kind: 'shared-laptops'; allowed: boolean }
   /** One line on a student's screen; `student` null: on all of them. */
   | { kind: 'message'; student: string | null; text: string }
   /** In a round: freezes the world and asks everybody. */
@@ -344,6 +346,8 @@ export const REFUSED = {
   /** Every seat is taken, or an instructor opens too many pages. */
   full: 409,
   ended: 410,
+  /** This browser has a seat already, and the instructor allows no second one. */
+  seated: 412,
   /** Too many wrong codes from this network: wait. */
   tooMany: 429,
   /** The server cannot store anything at the moment: try again. */

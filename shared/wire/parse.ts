@@ -123,6 +123,7 @@ const command = z.discriminatedUnion('kind', [
   }),
   z.strictObject({ kind: z.literal('close-question') }),
   z.strictObject({ kind: z.literal('dismiss') }),
+  z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
   z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
   z.strictObject({ kind: z.literal('close') }),
 ]) satisfies z.ZodType<HostCommand>
@@ -224,6 +225,7 @@ const joining = z.discriminatedUnion('role', [
     role: z.literal('student'),
     name: z.string().max(TEXT_LENGTH_MAX * 2),
     token: token.optional(),
+    beside: token.optional(),
     load: pageName.optional(),
     returns: z.literal(true).optional(),
   }),
@@ -242,13 +244,14 @@ export function parseJoin(options: unknown): Parsed<JoinOptions> {
     const { role, secret, device } = parsed.value
     return { ok: true, value: device === undefined ? { role, secret } : { role, secret, device } }
   }
-  const { role, name, token: given, load, returns } = parsed.value
+  const { role, name, token: given, beside, load, returns } = parsed.value
   return {
     ok: true,
     value: {
       role,
       name,
       ...(given === undefined ? {} : { token: given }),
+      ...(beside === undefined ? {} : { beside }),
       ...(load === undefined ? {} : { load }),
       ...(returns === undefined ? {} : { returns }),
     },

@@ -39,6 +39,8 @@ import { slowReaders } from './rows/socket/slow-readers.ts'
 import { texts } from './rows/http/texts.ts'
 import { token } from './rows/class/token.ts'
 import { unfoldingFrame } from './rows/socket/unfolding.ts'
+import { seatLink } from './rows/seats/seat-link.ts'
+import { secondWindow } from './rows/seats/second-window.ts'
 
 /**
  * Every attack: one file and one line each. `npm run attack` carries them out in this order, `npm test` those that take
@@ -72,6 +74,8 @@ export const attacks: { readonly [name: string]: Attack } = {
   'next-round': nextRound,
   'pushed-out': pushedOut,
   'slipping-back': slippingBack,
+  'seat-link': seatLink,
+  'second-window': secondWindow,
   ranks,
   'many-cockpits': manyCockpits,
   'coming-back': comingBack,

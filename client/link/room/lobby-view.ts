@@ -27,6 +27,7 @@ export interface LobbyView {
   elapsedMs: number
   durationMs: number
   here: number
+  sharedLaptops: boolean
   scoresLive: boolean
   standInAfterS: number
   clusters: LobbyCluster[]
@@ -62,6 +63,7 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     elapsedMs: state.elapsedMs,
     durationMs: state.durationMs,
     here: state.here,
+    sharedLaptops: state.sharedLaptops,
     scoresLive: state.scoresLive,
     standInAfterS: state.standInAfterS,
     clusters: [...state.clusters].map(cluster => ({

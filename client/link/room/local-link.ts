@@ -121,6 +121,7 @@ export function localLink(
     elapsedMs: 0,
     durationMs,
     here: 1,
+    sharedLaptops: false,
     scoresLive: false,
     standInAfterS: 0,
     readAtMs: now(),

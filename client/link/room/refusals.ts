@@ -10,6 +10,7 @@ export type RefusedBy =
   | 'flood'
   | 'ended'
   | 'full'
+  | 'seated'
   | 'badToken'
   | 'badSecret'
   | 'malformed'
@@ -30,6 +31,7 @@ const codes: { readonly [code: number]: RefusedBy } = {
   // Whoever made room for somebody else is not known any more, and may join again.
   [CLOSED.gaveWay]: 'badToken',
   [REFUSED.ended]: 'ended',
+  [REFUSED.seated]: 'seated',
   [REFUSED.full]: 'full',
   [REFUSED.badToken]: 'badToken',
   [REFUSED.badSecret]: 'badSecret',

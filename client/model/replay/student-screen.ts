@@ -48,6 +48,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
     elapsedMs: 0,
     durationMs: settings.durationMs,
     here: nodes.length,
+    sharedLaptops: false,
     scoresLive: false,
     standInAfterS: 0,
     readAtMs: 0,

@@ -171,15 +171,14 @@ export function startGame(code: string, kept: KeptSeat): Game {
     name === 'self' && missionNow((message as ToClient['self']).scenario) === null
       ? insist((message as ToClient['self']).scenario)
       : null
+  const proof = (): { token?: string; beside?: string } => {
+    const beside = keptSeat(code)?.token ?? null
+    return seat.token !== null ? { token: seat.token } : beside === null ? {} : { beside }
+  }
   const game = makeGame({
     code,
     ownName: () => seat.name,
-    link: hear =>
-      connect(
-        code,
-        () => ({ role: 'student', name: seat.name, ...(seat.token === null ? {} : { token: seat.token }) }),
-        inOrder(hear, needs),
-      ),
+    link: hear => connect(code, () => ({ role: 'student', name: seat.name, ...proof() }), inOrder(hear, needs)),
     onWelcome: token => {
       seat = { ...seat, token }
       keepSeat(code, seat)

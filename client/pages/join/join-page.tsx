@@ -7,7 +7,7 @@ import { CodeBoxes } from '../../components/class/code-boxes.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { glance } from '../../link/api/classes.ts'
-import { forgetSeat, keepSeat, keptSeat, wayToPlay } from '../../link/storage/seats.ts'
+import { keepSeat, keptSeat, SOMEBODY_ELSE, wayToPlay } from '../../link/storage/seats.ts'
 import { LANGUAGES, chooseLanguage, language } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -115,7 +115,8 @@ function StudentForm({ start }: { start: string }) {
   const [code, setCode] = useState(start),
     [name, setName] = useState(aName),
     [error, setError] = useState<string | null>(null)
-  const [forgotten, setForgotten] = useState(0),
+  const [, drawAnew] = useState({}),
+    [isSomebodyElse, setIsSomebodyElse] = useState(false),
     [lost, setLost] = useState<LeftOut | null>(null)
   const nameField = useRef<HTMLInputElement>(null),
     form = useRef<HTMLFormElement>(null)
@@ -123,13 +124,15 @@ function StudentForm({ start }: { start: string }) {
   const [isKeen, setIsKeen] = useState(false)
   const looked = useLook(code)
   const open = looked.state === 'found' && looked.found.phase !== 'closed'
-  const seat = open && forgotten >= 0 ? keptSeat(code) : null
+  const seat = open && !isSomebodyElse ? keptSeat(code) : null
   const held = seat?.token === null || seat === null ? null : seat
   // A browser may bring this page back as it was left, when no seat was kept yet; joining again would take a second
   // one.
   useEffect(() => {
     const shown = (event: PageTransitionEvent): void => {
-      if (event.persisted) setForgotten(was => was + 1)
+      if (!event.persisted) return
+      setIsSomebodyElse(false)
+      drawAnew({})
     }
     addEventListener('pageshow', shown)
     return () => removeEventListener('pageshow', shown)
@@ -159,7 +162,9 @@ function StudentForm({ start }: { start: string }) {
       nameField.current?.focus()
       return
     }
-    location.assign(wayToPlay(code, clean.name, keepSeat(code, { name: clean.name, token: null })))
+    // The seat that is kept stays until the class has given another.
+    if (typeof keptSeat(code)?.token === 'string') location.assign(wayToPlay(code, clean.name, false) + SOMEBODY_ELSE)
+    else location.assign(wayToPlay(code, clean.name, keepSeat(code, { name: clean.name, token: null })))
   }
 
   return (
@@ -217,14 +222,7 @@ function StudentForm({ start }: { start: string }) {
       ) : (
         <p class="join-held">
           {texts.backNote(held.name)}{' '}
-          <button
-            type="button"
-            class="link"
-            onClick={() => {
-              forgetSeat(code)
-              setForgotten(forgotten + 1)
-            }}
-          >
+          <button type="button" class="link" onClick={() => setIsSomebodyElse(true)}>
             {texts.somebodyElse}
           </button>
         </p>

@@ -14,6 +14,7 @@ import { Alone, Seatless } from './seatless.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { useRevealReady } from './reveal/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { wayToPlay } from '../../link/storage/seats.ts'
 
 /** No way back in by itself: why, and what to do. */
 function Refused({ game }: { game: Game }) {
@@ -28,6 +29,14 @@ function Refused({ game }: { game: Game }) {
           <Button kind="primary" onClick={() => location.reload()}>
             {texts.playHere}
           </Button>
+        ) : by === 'seated' ? (
+          <>
+            <p>{texts.secondSeat.ask}</p>
+            <Button kind="primary" onClick={() => location.assign(wayToPlay(game.code, '', true))}>
+              {texts.secondSeat.back}
+            </Button>
+            <Button onClick={() => location.reload()}>{texts.secondSeat.again}</Button>
+          </>
         ) : by === 'removed' || by === 'badToken' || by === 'malformed' || by === 'full' ? (
           <Button kind="primary" onClick={() => location.assign(pathTo(`/?code=${game.code}`))}>
             {texts.joinAgain}

@@ -75,6 +75,12 @@ export const texts = {
     title: 'Students',
     button: (here: number): string => `${here} here`,
     bots: (bots: number): string => (bots === 1 ? '1 seat played by a bot' : `${bots} seats played by bots`),
+    sharedLaptops: {
+      label: 'Shared laptops',
+      words: 'A browser that has a seat may take another in the middle of the lesson.',
+      no: 'not allowed',
+      yes: 'allowed',
+    },
     standIn: {
       label: 'Who lets things wait',
       words: 'After this long their node plays by its rules, until they press a key.',

@@ -35,6 +35,11 @@ export const texts = {
     ownName: 'Join with your own name',
     take: (name: string) => `Yes, I am ${name}`,
   },
+  secondSeat: {
+    ask: 'Each student sees one node only. If two of you share this laptop, ask your instructor to allow shared laptops.',
+    back: 'Back to that seat',
+    again: 'Try again',
+  },
   somebodyElse: 'I am somebody else',
   teach: 'I teach: open a class',
   lab: 'The lab',

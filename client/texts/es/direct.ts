@@ -72,6 +72,12 @@ export const texts: Words<typeof english> = {
     title: 'Estudiantes',
     button: here => `${here} aquí`,
     bots: bots => (bots === 1 ? 'un bot juega 1 puesto' : `los bots juegan ${bots} puestos`),
+    sharedLaptops: {
+      label: 'Portátiles compartidos',
+      words: 'Un navegador con un puesto puede ocupar otro en mitad de la lección.',
+      no: 'no permitido',
+      yes: 'permitido',
+    },
     standIn: {
       label: 'Quien deja esperar',
       words: 'Tras este tiempo su nodo juega según sus reglas, hasta que pulse una tecla.',

@@ -33,6 +33,11 @@ export const texts: Words<typeof english> = {
     ownName: 'Entrar con tu propio nombre',
     take: name => `Sí, soy ${name}`,
   },
+  secondSeat: {
+    ask: 'Cada estudiante ve un solo nodo. Si dos personas comparten este portátil, pide a quien dirige que permita portátiles compartidos.',
+    back: 'Volver a ese puesto',
+    again: 'Intentar otra vez',
+  },
   somebodyElse: 'Soy otra persona',
   teach: 'Doy clase: abrir una clase',
   lab: 'El laboratorio',

@@ -34,6 +34,7 @@ export const sentences: Sayings = {
     'Netsplit cometió un error, y no puede decir si esto se hizo. Mira antes de intentarlo otra vez.',
   'Only a round at L3 runs as fast as that.': 'Solo una ronda en L3 va tan rápido.',
   // At the door
+  'This browser has a seat in this class already.': 'Este navegador ya tiene un puesto en esta clase.',
   'This class has ended.': 'Esta clase ha acabado.',
   'This class is full.': 'Esta clase está llena.',
   'This class is full: every seat has its student. Try again after this round.':

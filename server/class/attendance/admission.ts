@@ -62,6 +62,20 @@ export interface Inside {
   isElsewhere(student: string, load: string | undefined): boolean
 }
 
+/**
+ * Whether a newcomer would see a second node. In the lobby anybody may, as an instructor does to try things out.
+ * Between rounds a laptop may pass to another student, once the first has left.
+ */
+function sitsAlready(
+  record: ClassRecord,
+  { beside, load }: { beside?: string; load?: string },
+  inside: Inside,
+): boolean {
+  const first = beside === undefined ? null : studentOf(record, beside)
+  if (first === null || record.sharedLaptops === true || record.phase === 'lobby') return false
+  return record.phase === 'round' || inside.isElsewhere(first.id, load)
+}
+
 /** Whether somebody may come into this class, and as whom. Changes nothing. */
 export function admits(record: ClassRecord, hostSecretHash: string, options: JoinOptions, inside: Inside): Admission {
   if (record.phase === 'closed') return no(REFUSED.ended, 'This class has ended.')
@@ -85,6 +99,7 @@ export function admits(record: ClassRecord, hostSecretHash: string, options: Joi
       return no(REFUSED.replaced, 'You opened your seat in another tab. That one has it now.')
     return { ok: true, who: { role: 'student', id: student.id } }
   }
+  if (sitsAlready(record, options, inside)) return no(REFUSED.seated, 'This browser has a seat in this class already.')
   const name = cleanName(options.name.trim() === '' ? proposeName(randomInt(2 ** 32)) : options.name)
   if (!name.ok) return no(REFUSED.malformed, name.reason)
   if ((record.students.length >= STUDENTS_MAX || !hasSeat(record, inside.absent)) && !inside.makesRoom())

@@ -44,6 +44,7 @@ type RoundCommand = Exclude<
       | 'dismiss'
       | 'scores'
       | 'stand-in'
+      | 'shared-laptops'
       | 'close'
   }
 >

@@ -1,6 +1,6 @@
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
 import { brief, choosePlan, closeClass, setUp, startRound } from '../../../shared/classroom/class-phases.ts'
-import { chooseStandIn, renameStudent } from '../../../shared/classroom/students.ts'
+import { allowSharedLaptops, chooseStandIn, renameStudent } from '../../../shared/classroom/students.ts'
 import type { Commanded } from '../../../shared/classroom/class-record.ts'
 import type { Seed } from '../../../shared/sim/model/types.ts'
 import type { HostCommand } from '../../../shared/wire/messages.ts'
@@ -76,6 +76,8 @@ export async function runCommand(
       return context.scores.setLive(by, command.live)
     case 'stand-in':
       return change(context, by, record => chooseStandIn(record, command.afterS))
+    case 'shared-laptops':
+      return change(context, by, record => allowSharedLaptops(record, command.allowed))
     case 'rename':
       return change(context, by, record => renameStudent(record, command.student, command.name))
     case 'remove':

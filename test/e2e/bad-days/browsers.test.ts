@@ -32,7 +32,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     // Six letters, as a code has.
     proxy.path = '/course'
     await age(page.context())
-    await wholeRound(byPlaywright(page), proxy.url + proxy.path)
+    await wholeRound(byPlaywright(page), proxy.url + proxy.path, { isCutShort: true })
     expect(await page.evaluate(() => ['Segmenter' in Intl, 'any' in AbortSignal])).toEqual([false, false])
     await page.goto(`${proxy.url}/course/`)
     expect(await page.getByLabel('Code on the wall').inputValue()).toBe('')
@@ -72,7 +72,11 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     const compared = (): Promise<string[]> =>
       page.evaluate(() => {
         const all = (rule: CSSRule | CSSStyleSheet): string[] =>
-          rule instanceof CSSStyleRule ? [rule.selectorText] : 'cssRules' in rule ? [...rule.cssRules].flatMap(all) : []
+          rule instanceof CSSStyleRule
+            ? rule.selectorText.split(/,(?![^(]*\))/)
+            : 'cssRules' in rule
+              ? [...rule.cssRules].flatMap(all)
+              : []
         const selectors = [...document.styleSheets].flatMap(all),
           [native, twins] = [':has(', 'data-has'].map(part => selectors.filter(one => one.includes(part)).join())
         const differ = document.querySelectorAll(`:is(${native}):not(${twins}), :is(${twins}):not(${native})`),

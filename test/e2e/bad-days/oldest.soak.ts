@@ -16,7 +16,7 @@ describe('real old browsers', () => {
   async function tryOut(browser: Driven, name: string): Promise<void> {
     const pictures = mkdtempSync(join(tmpdir(), `netsplit-pictures-${name}-`))
     process.stdout.write(`What it showed is in ${pictures}\n`)
-    await wholeRound(browser, at.served.url, pictures)
+    await wholeRound(browser, at.served.url, { pictures })
     await browser.goto(`${at.served.url}/preflight?lang=es`)
     await expect
       .poll(() => browser.read('.preflight-parts'), { timeout: 45_000 })

@@ -10,7 +10,11 @@ import type { Driven } from './driven.ts'
  * report, the wall and the cockpit are opened. No page may report trouble. With `pictures`, a folder, each stop is kept
  * there.
  */
-export async function wholeRound(browser: Driven, url: string, pictures?: string): Promise<void> {
+export async function wholeRound(
+  browser: Driven,
+  url: string,
+  { pictures, isCutShort = false }: { pictures?: string; isCutShort?: boolean },
+): Promise<void> {
   const {
     opened: { code, secret },
     host,
@@ -45,7 +49,8 @@ export async function wholeRound(browser: Driven, url: string, pictures?: string
   await done(host.command({ kind: 'halt', cluster: null }))
   await done(host.command({ kind: 'speed', speed: 4 }))
   await sees('.slip')
-  await done(host.command({ kind: 'end' }))
+  if (isCutShort) await done(host.command({ kind: 'end' }))
+  await until('the end of the round', () => host.lobby.phase === 'debrief', 180_000)
   await sees('.reveal:not(.is-lifting) .result', /par\D*\d/i)
 
   const id = await until('the recording', () => host.all('recordings').at(-1)?.recordings[0]?.id)

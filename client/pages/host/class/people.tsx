@@ -60,6 +60,19 @@ export function PeopleSheet({
               options={STAND_IN_S.map(seconds => ({ value: String(seconds), label: words.standIn.after(seconds) }))}
             />
           </div>
+          <div class="host-row">
+            <span>
+              {words.sharedLaptops.label} <small>{words.sharedLaptops.words}</small>
+            </span>
+            <Segmented
+              label={words.sharedLaptops.label}
+              value={lobby.sharedLaptops ? 'yes' : 'no'}
+              onChange={value => {
+                void session.command({ kind: 'shared-laptops', allowed: value === 'yes' })
+              }}
+              options={(['no', 'yes'] as const).map(value => ({ value, label: words.sharedLaptops[value] }))}
+            />
+          </div>
           <label>
             <span>{words.filter}</span>
             <input class="field" type="search" value={filter} onInput={event => setFilter(event.currentTarget.value)} />

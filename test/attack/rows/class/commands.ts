@@ -35,6 +35,7 @@ const all: { readonly [K in HostCommand['kind']]: (student: string) => Extract<H
   dismiss: () => ({ kind: 'dismiss' }),
   catch: () => ({ kind: 'catch', cluster: 0, message: 'A>B beat 1 #1', copy: 0, how: 'lose' }),
   'stand-in': () => ({ kind: 'stand-in', afterS: 0 }),
+  'shared-laptops': () => ({ kind: 'shared-laptops', allowed: true }),
   scores: () => ({ kind: 'scores', live: true }),
   'set-up': () => ({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 5 }),
   brief: () => ({ kind: 'brief' }),
