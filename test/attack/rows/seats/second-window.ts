@@ -10,8 +10,9 @@ export const secondWindow: Attack = {
     const { opened, host } = await classOf(url, 0),
       browser = await launch()
     try {
-      const page = await visit(browser, `${url}/play?code=${opened.code}#name=Ana`)
-      await page.waitForURL(/seat=/)
+      const first = await visit(browser, `${url}/play?code=${opened.code}#name=Ana`)
+      await first.waitForURL(/seat=/)
+      const page = await first.context().newPage()
       await page.goto(`${url}/${opened.code}`)
       await startRound(host)
       await done(host.command({ kind: 'pause' }))
