@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto'
 import { cleanName, proposeName } from '../../../shared/classroom/names.ts'
-import { hasSeat } from '../../../shared/classroom/seats.ts'
+import { hasSeat, seatOf } from '../../../shared/classroom/seats.ts'
 import type { ClassRecord, Student } from '../../../shared/classroom/class-record.ts'
 import { REFUSED } from '../../../shared/wire/messages.ts'
 import { COCKPITS_MAX, STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
@@ -64,7 +64,7 @@ export interface Inside {
 
 /**
  * Whether a newcomer would see a second node. In the lobby anybody may, as an instructor does to try things out.
- * Between rounds a laptop may pass to another student, once the first has left.
+ * A laptop may pass to another student once the first has left, and has no seat in a round.
  */
 function sitsAlready(
   record: ClassRecord,
@@ -73,7 +73,7 @@ function sitsAlready(
 ): boolean {
   const first = beside === undefined ? null : studentOf(record, beside)
   if (first === null || record.sharedLaptops === true || record.phase === 'lobby') return false
-  return record.phase === 'round' || inside.isElsewhere(first.id, load)
+  return inside.isElsewhere(first.id, load) || (record.phase !== 'debrief' && seatOf(record, first.id) !== null)
 }
 
 /** Whether somebody may come into this class, and as whom. Changes nothing. */
