@@ -10,7 +10,7 @@ import { refuse, TOO_MANY } from './errors.ts'
 import { recordOf } from '../class/record-store.ts'
 import { keysShown, whoShows } from './bearer-keys.ts'
 import type { Asker } from './bearer-keys.ts'
-import type { ClassRow, Recording, Share, Store } from '../store/types.ts'
+import type { ClassRow, NewRecording, Share, Store } from '../store/types.ts'
 
 /** What the answers about recordings need. */
 export interface RecordingPorts {
@@ -29,8 +29,10 @@ const ID_LENGTH_MAX = 60
 
 /** A recording, and the link that it was asked for by; null for its own id. */
 export interface Found {
-  stored: Recording
+  stored: NewRecording
   share: Share | null
+  /** Whether all that is personal was taken out of its class. */
+  isErased: boolean
 }
 
 /**
@@ -53,7 +55,7 @@ export async function findRecording(
   const row = classes.find(stored.classId) === null ? await store.readClass(stored.classId) : null
   const record = classes.find(stored.classId)?.record ?? (row === null ? null : recordOf(row))
   if (isPlaying(record, stored.round)) return no(response, 409, 'This round is still being played.')
-  return { stored, share }
+  return { stored, share, isErased: record === null }
 }
 
 /**

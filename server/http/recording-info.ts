@@ -1,13 +1,16 @@
-import type { Entry, Header } from '../../shared/recording/format.ts'
+import type { Header } from '../../shared/recording/format.ts'
 import type { ClassRecord } from '../../shared/classroom/class-record.ts'
 import { seatingOf } from '../../shared/classroom/seatings.ts'
 import type { RecordingAbout } from '../../shared/wire/about.ts'
 import type { Asker } from './bearer-keys.ts'
-import type { NewRecording, Recording, Share } from '../store/types.ts'
+import type { NewRecording, Share } from '../store/types.ts'
+
+/** A recording, and the seats of it that a student played at any time. */
+type Played = NewRecording & { readonly playedSeats: ReadonlySet<number> }
 
 /** `record`: the class's, null when nothing personal is left of it. `round`: the recordings of the same round. */
 interface Known {
-  stored: Recording
+  stored: Played
   record: ClassRecord | null
   round: readonly NewRecording[]
 }
@@ -38,7 +41,7 @@ export function aboutFor({ stored, record, round }: Known, asker: Asker): Record
 }
 
 /** What a link tells, whoever opens it: nothing of the class, and the recording under the link's own id. */
-export function aboutThrough(share: Share, stored: Recording, record: ClassRecord | null): RecordingAbout {
+export function aboutThrough(share: Share, stored: Played, record: ClassRecord | null): RecordingAbout {
   return {
     viewer: share.names ? 'link with names' : 'anyone',
     clusters: [{ id: share.shareId, name: headerOf(stored).cluster, sameSeed: true }],
@@ -51,19 +54,13 @@ export function aboutThrough(share: Share, stored: Recording, record: ClassRecor
  * the list has no name.
  */
 function seatsOf(
-  stored: Recording,
+  stored: Played,
   record: ClassRecord | null,
 ): { node: string; student: string | null; name: string | null }[] {
-  const { nodes, settings } = headerOf(stored)
+  const { nodes } = headerOf(stored)
   const seats = record === null ? undefined : seatingOf(record, stored.round)?.clusters[stored.cluster]
-  const played = new Set(settings.playedBy.flatMap((by, seat) => (by === 'student' ? [seat] : [])))
-  for (const { body } of stored.records) {
-    const entry = body as Entry
-    if (entry.t === 'input' && entry.input.kind === 'seat' && entry.input.playedBy === 'student')
-      played.add(entry.input.seat)
-  }
   return nodes.map((node, seat) => {
-    const student = played.has(seat) ? (seats?.[seat] ?? null) : null
+    const student = stored.playedSeats.has(seat) ? (seats?.[seat] ?? null) : null
     return { node, student, name: record?.students.find(({ id }) => id === student)?.name ?? null }
   })
 }

@@ -1,6 +1,6 @@
 import { SerialQueue } from '../infra/serial-queue.ts'
 import { StoreError } from '../store/types.ts'
-import type { Recording, Store } from '../store/types.ts'
+import type { NewRecording, Store } from '../store/types.ts'
 
 /**
  * Ids that wait to be read; whoever asks for one more is told to come back. Most of so many are made up, and take no
@@ -9,12 +9,12 @@ import type { Recording, Store } from '../store/types.ts'
 const WAITING_MAX = 1_000
 
 /**
- * Reads recordings for whoever asks: one at a time, and once for all who ask meanwhile. Each keeps the disk busy, which
- * writes for the classes that are being played, and a whole class opens its replay in the same moment.
+ * Looks recordings up for whoever asks: one at a time, and once for all who ask meanwhile. Made-up ids by the thousand
+ * would else keep the disk from the classes that are being played. What a recording holds is read by `Downloads`.
  */
 export class RecordingReader {
   readonly #store: Store
-  readonly #waiting = new Map<string, Promise<Recording | null>>()
+  readonly #waiting = new Map<string, Promise<NewRecording | null>>()
   readonly #reads = new SerialQueue()
 
   constructor(store: Store) {
@@ -22,7 +22,7 @@ export class RecordingReader {
   }
 
   /** Null for an id without a recording. Rejects with 'overloaded' when too many others wait. */
-  read(id: string): Promise<Recording | null> {
+  read(id: string): Promise<NewRecording | null> {
     const same = this.#waiting.get(id)
     if (same !== undefined) return same
     if (this.#waiting.size >= WAITING_MAX)

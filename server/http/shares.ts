@@ -8,14 +8,14 @@ import { askerOf, findRecording } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
 import { refuse } from './errors.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
-import type { Recording, Share } from '../store/types.ts'
+import type { NewRecording, Share } from '../store/types.ts'
 
 const tell = ({ shareId, names, untilMs }: Share): RecordingShare => ({ id: shareId, names, untilMs })
 
 /** The links to a recording: an instructor of its class makes, lists and revokes them. A link cannot be shared on. */
 export function shareRoutes(web: Express, ports: RecordingPorts): void {
   const { store, json, wallMs } = ports
-  const living = async ({ recordingId }: Recording): Promise<Share[]> =>
+  const living = async ({ recordingId }: NewRecording): Promise<Share[]> =>
     (await store.listShares(recordingId)).filter(({ untilMs }) => untilMs > wallMs())
 
   web.get('/api/recordings/:id/shares', async (request, response) => {
@@ -57,7 +57,7 @@ async function instructorsOwn(
   ports: RecordingPorts,
   request: Request<{ id: string }>,
   response: Response,
-): Promise<Recording | null> {
+): Promise<NewRecording | null> {
   const found = await findRecording(ports, request.params.id, response)
   if (found === null) return null
   const row = found.share === null ? await ports.store.readClass(found.stored.classId) : null

@@ -4,10 +4,17 @@
  */
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve()
+  #size = 0
+
+  /** Pieces that wait or are being done. */
+  get size(): number {
+    return this.#size
+  }
 
   /** Does `work` when its turn comes, and settles as it does. */
   run<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#last.then(work)
+    this.#size++
+    const done = this.#last.then(work).finally(() => this.#size--)
     this.#last = done.catch(() => {})
     return done
   }

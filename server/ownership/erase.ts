@@ -3,7 +3,7 @@ import { closeClass } from '../../shared/classroom/class-phases.ts'
 import { withoutTypedWords } from '../../shared/recording/anonymise.ts'
 import type { Classes } from './classes.ts'
 import { deleteNow } from './retention.ts'
-import { recordOf } from '../class/record-store.ts'
+import { readInParts } from '../store/read-in-parts.ts'
 import type { Rewritten, Store } from '../store/types.ts'
 
 /**
@@ -55,17 +55,12 @@ export async function eraseNames({ classes, store }: Ports, classId: string): Pr
   }
 }
 
-/**
- * The records of a class in which words were typed, without them. Read round by round: a long class has more than is
- * good to hold at once.
- */
+/** The records of a class in which words were typed, without them. */
 async function rewritten(store: Store, classId: string): Promise<Rewritten[]> {
-  const row = await store.readClass(classId),
-    rounds = row === null ? 0 : (recordOf(row)?.round ?? 0)
   const changed: Rewritten[] = [],
     strip = withoutTypedWords()
-  for (let round = 1; round <= rounds; round++) {
-    for (const { seq, body } of await store.read(classId, { round })) {
+  for await (const records of readInParts(part => store.read(classId, part))) {
+    for (const { seq, body } of records) {
       // What stands in the store was written by this program.
       const entry = body as Entry,
         stripped = strip(entry)

@@ -87,9 +87,11 @@ export function storeOver(groups: Groups, release: () => void = () => {}): Store
       )
     },
     async readRecording(recordingId) {
-      const whole = await groups.ask<'readRecording'>({ name: 'readRecording', args: [recordingId] })
-      return whole === null ? null : { ...whole, header: parse(whole.header), records: whole.records.map(toRecord) }
+      const row = await groups.ask<'readRecording'>({ name: 'readRecording', args: [recordingId] })
+      return row === null ? null : toRecording(row)
     },
+    readRecorded: async (...args) => groups.ask<'readRecorded'>({ name: 'readRecorded', args }),
+    readFacts: async recordingId => groups.ask<'readFacts'>({ name: 'readFacts', args: [recordingId] }),
     listRecordings: async classId =>
       (await groups.ask<'listRecordings'>({ name: 'listRecordings', args: [classId] })).map(toRecording),
     saveFacts: async (recordingId, facts) =>

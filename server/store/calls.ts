@@ -6,6 +6,7 @@ import type {
   NewClass,
   NewRecord,
   NewRecording,
+  RawRecord,
   RecordFilter,
   Rewritten,
   SeenDates,
@@ -22,7 +23,6 @@ export type ClassRowText = ClassText & { readonly closedAtMs: number | null }
 export type RecordText = WithText<NewRecord, 'body'>
 export type StoredText = RecordText & { readonly seq: number }
 export type RecordingText = WithText<NewRecording, 'header'>
-export type WholeRecordingText = RecordingText & { readonly records: StoredText[]; readonly facts: Uint8Array | null }
 
 /** A share as a row: 1 or 0 in place of a boolean, which SQLite does not know. */
 export type ShareRow = Omit<Share, 'names'> & { readonly names: 0 | 1 }
@@ -54,7 +54,9 @@ export interface Calls {
   read(classId: string, filter: RecordFilter): StoredText[]
   lastSeq(classId: string, ownerEpoch: number | null): number
   createRecording(recording: RecordingText, ownerEpoch: number): void
-  readRecording(recordingId: string): WholeRecordingText | null
+  readRecording(recordingId: string): RecordingText | null
+  readRecorded(recordingId: string, fromSeq: number, limit: number): RawRecord[]
+  readFacts(recordingId: string): Uint8Array | null
   listRecordings(classId: string): RecordingText[]
   saveFacts(recordingId: string, facts: Uint8Array): void
   createShare(share: ShareRow): void

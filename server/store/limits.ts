@@ -29,5 +29,8 @@ export const IDLE_TRANSACTION_TIMEOUT_MS = 3_000
 export const RECORDINGS_TRIMMED = 4
 export const RECORDS_TRIMMED = 2_000
 
+/** Records that are read in one step: some 30 KB as a rule, and 2 MB if each is as long as a message may be. */
+export const RECORDS_READ = 250
+
 /** What stands for "without end" where a class is kept, in ms since 1970: the last day that a date can name. */
 export const WITHOUT_END_MS = 8_640_000_000_000_000

@@ -1,7 +1,7 @@
 import { copyOf, keepingOver } from './memory-keeping.ts'
 import type { HeldClass } from './memory-keeping.ts'
 import { refusals, repeatedInput } from './refusals.ts'
-import type { JsonValue, NewRecord, NewRecording, RecordFilter, Recording, Share, Store } from './types.ts'
+import type { JsonValue, NewRecord, NewRecording, RecordFilter, Share, Store } from './types.ts'
 
 interface HeldRecording {
   readonly recording: NewRecording
@@ -186,6 +186,7 @@ export function memoryStore(): Store {
               (filter.cluster === undefined || record.cluster === filter.cluster) &&
               (filter.fromSeq === undefined || record.seq >= filter.fromSeq),
           )
+          .slice(0, filter.limit)
           .map(copyOf),
       ),
     lastSeq: (classId, ownerEpoch) =>
@@ -199,17 +200,23 @@ export function memoryStore(): Store {
         recordings.set(recordingId, { recording, facts: null })
       }),
     readRecording: recordingId =>
-      answer((): Recording | null => {
-        const held = recordings.get(recordingId)
-        if (held === undefined) return null
-        const { classId, round, cluster } = held.recording,
-          { keeping, records: all } = heldClass(classId)
-        if (keeping.binnedAtMs !== null) return null
-        const records = all.filter(
-          record => record.round === round && (record.cluster === null || record.cluster === cluster),
-        )
-        return copyOf({ ...held.recording, records, facts: held.facts })
+      answer(() => {
+        const recording = recordings.get(recordingId)?.recording
+        return recording === undefined || heldClass(recording.classId).keeping.binnedAtMs !== null
+          ? null
+          : copyOf(recording)
       }),
+    readRecorded: (recordingId, fromSeq, limit) =>
+      answer(() => {
+        const held = recordings.get(recordingId)
+        if (held === undefined) throw refusals.unknownRecording(recordingId)
+        const { classId, round, cluster } = held.recording
+        return heldClass(classId)
+          .records.filter(one => one.seq >= fromSeq && one.round === round && (one.cluster ?? cluster) === cluster)
+          .slice(0, limit)
+          .map(({ seq, body }) => ({ seq, body: JSON.stringify(body) }))
+      }),
+    readFacts: recordingId => answer(() => copyOf(recordings.get(recordingId)?.facts ?? null)),
     listRecordings: classId =>
       answer(() =>
         [...recordings.values()]

@@ -40,6 +40,7 @@ export interface RecordFilter {
   readonly round?: number | undefined
   readonly cluster?: number | null | undefined // exactly this cluster; null: exactly those that belong to every cluster
   readonly fromSeq?: number | undefined // this one and later
+  readonly limit?: number | undefined // the first so many
 }
 
 /** Names one cluster's part of one round, so that a replay can be linked to. */
@@ -51,11 +52,10 @@ export interface NewRecording {
   readonly header: JsonValue
 }
 
-export interface Recording extends NewRecording {
-  /** Those of its class and round with its cluster or with none, in order of `seq`. */
-  readonly records: readonly StoredRecord[]
-  /** The facts of a finished round, compressed by the caller: a cache that may be thrown away. */
-  readonly facts: Uint8Array | null
+/** A record's body as the JSON text that is stored, for whoever has it parsed in another thread. */
+export interface RawRecord {
+  readonly seq: number
+  readonly body: string
 }
 
 /**
@@ -272,8 +272,16 @@ export interface Store extends KeepingStore {
    */
   lastSeq(classId: string, ownerEpoch?: number): Promise<number>
   createRecording(recording: NewRecording, ownerEpoch: number): Promise<void>
-  readRecording(recordingId: string): Promise<Recording | null>
-  /** Without records and facts, by round and cluster. */
+  /** Null for one that is unknown, or whose class is in the bin. */
+  readRecording(recordingId: string): Promise<NewRecording | null>
+  /**
+   * The first `limit` records of a recording from `fromSeq` on, in order: those of its class and round with its cluster
+   * or with none. Rejects with 'unknown-recording', so that one that was deleted meanwhile does not seem to end here.
+   */
+  readRecorded(recordingId: string, fromSeq: number, limit: number): Promise<RawRecord[]>
+  /** The facts of a finished round, compressed by the caller: a cache that may be thrown away. Null for none. */
+  readFacts(recordingId: string): Promise<Uint8Array | null>
+  /** By round and cluster. */
   listRecordings(classId: string): Promise<NewRecording[]>
   /** Replaces what was there. No epoch: facts follow from the records, whoever computed them. */
   saveFacts(recordingId: string, facts: Uint8Array): Promise<void>

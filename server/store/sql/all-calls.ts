@@ -1,7 +1,7 @@
-import type { CallName, ClassRowText, RecordingText, ShareRow, StoredText, WholeRecordingText } from '../calls.ts'
+import type { CallName, ClassRowText, RecordingText, ShareRow, StoredText } from '../calls.ts'
 import { RECORDINGS_TRIMMED, RECORDS_TRIMMED } from '../limits.ts'
 import { refusals, repeatedInput } from '../refusals.ts'
-import type { Home } from '../types.ts'
+import type { Home, RawRecord } from '../types.ts'
 import { CLASS, keepingCalls } from './keeping.ts'
 import { all, changes, one } from './steps.ts'
 import type { SqlCallsOf, Steps, Value } from './steps.ts'
@@ -170,7 +170,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
     if (known !== undefined) throw refusals.duplicateInput(classId, known.author ?? '', known.clientSeq ?? 0)
     return { lastSeq: firstSeq + records.length - 1 }
   },
-  read(classId, { round, cluster, fromSeq = 0 }) {
+  read(classId, { round, cluster, fromSeq = 0, limit = Number.MAX_SAFE_INTEGER }) {
     const conditions = ['class_id = ?', 'seq >= ?']
     const values: Value[] = [classId, fromSeq]
     if (round !== undefined) {
@@ -182,7 +182,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       conditions.push('cluster = ?')
       values.push(cluster)
     }
-    return all<StoredText>(`${RECORD} WHERE ${conditions.join(' AND ')} ORDER BY seq`, ...values)
+    return all<StoredText>(`${RECORD} WHERE ${conditions.join(' AND ')} ORDER BY seq LIMIT ?`, ...values, limit)
   },
   *lastSeq(classId, ownerEpoch) {
     if (ownerEpoch !== null) yield* ownedClass(classId, ownerEpoch)
@@ -202,20 +202,30 @@ export const sqlCalls: SqlCallsOf<CallName> = {
     )
     if (!created) throw refusals.recordingTaken(recordingId)
   },
-  *readRecording(recordingId) {
-    const recording = yield* one<RecordingText & { facts: Uint8Array | null }>(
-      `${RECORDING.replace(' FROM', ', facts FROM')}
-      WHERE recording_id = ? AND class_id IN (SELECT class_id FROM classes WHERE binned_at_ms IS NULL)`,
+  readRecording: recordingId =>
+    one<RecordingText>(
+      `${RECORDING} WHERE recording_id = ? AND class_id IN (SELECT class_id FROM classes WHERE binned_at_ms IS NULL)`,
       recordingId,
-    )
-    if (recording === null) return null
-    const records = yield* all<StoredText>(
-      `${RECORD} WHERE class_id = ? AND round = ? AND (cluster IS NULL OR cluster = ?) ORDER BY seq`,
+    ),
+  *readRecorded(recordingId, fromSeq, limit) {
+    const recording = yield* one<RecordingText>(`${RECORDING} WHERE recording_id = ?`, recordingId)
+    if (recording === null) throw refusals.unknownRecording(recordingId)
+    return yield* all<RawRecord>(
+      `SELECT seq, body FROM records
+      WHERE class_id = ? AND round = ? AND (cluster IS NULL OR cluster = ?) AND seq >= ? ORDER BY seq LIMIT ?`,
       recording.classId,
       recording.round,
       recording.cluster,
+      fromSeq,
+      limit,
     )
-    return { ...recording, records } satisfies WholeRecordingText
+  },
+  *readFacts(recordingId) {
+    const row = yield* one<{ facts: Uint8Array | null }>(
+      'SELECT facts FROM recordings WHERE recording_id = ?',
+      recordingId,
+    )
+    return row?.facts ?? null
   },
   listRecordings: classId => all<RecordingText>(`${RECORDING} WHERE class_id = ? ORDER BY round, cluster`, classId),
   *saveFacts(recordingId, facts) {

@@ -24,7 +24,7 @@ afterAll(async () => {
 })
 
 test('[ABOUT-11] clusters of one seed are told apart from others, and a seat that is in no record has no name', async () => {
-  const stored = (await store.readRecording(one.recordings[0]!))!
+  const stored = { ...(await store.readRecording(one.recordings[0]!))!, playedSeats: new Set([0, 1, 2]) }
   const header = stored.header as Header
   const sibling = (recordingId: string, cluster: number, seed: number) => ({
     ...stored,

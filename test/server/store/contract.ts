@@ -140,6 +140,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await seqs({ cluster: null })).toEqual([3])
       expect(await seqs({ round: 1, cluster: 0 })).toEqual([1])
       expect(await seqs({ round: 1, fromSeq: 2 })).toEqual([2, 3])
+      expect(await seqs({ fromSeq: 2, limit: 2 })).toEqual([2, 3])
       expect(await store.read('NOBODY')).toEqual([])
     })
 
@@ -156,9 +157,12 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
         aWatermark(3, 1, null),
         aWatermark(4, 2, 0),
       ])
-      const read = await store.readRecording('R')
-      expect(read).toMatchObject({ ...recording, facts: null })
-      expect(read?.records.map(({ seq }) => seq)).toEqual([1, 3])
+      expect([await store.readRecording('R'), await store.readFacts('R')]).toEqual([recording, null])
+      const [first, , third] = (await store.read('C')).map(({ seq, body }) => ({ seq, body: JSON.stringify(body) }))
+      expect(await store.readRecorded('R', 1, 9)).toEqual([first, third])
+      expect(await store.readRecorded('R', 1, 1)).toEqual([first])
+      expect(await store.readRecorded('R', 2, 1)).toEqual([third])
+      await expectRefusal(store.readRecorded('NONE', 1, 1), 'unknown-recording')
       expect(await store.listRecordings('C')).toEqual([recording, { ...recording, recordingId: 'Q', cluster: 1 }])
       expect(await store.readRecording('NONE')).toBeNull()
     })
@@ -168,7 +172,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: {} }, 1)
       await store.saveFacts('R', Uint8Array.of(1, 2, 3))
       await store.saveFacts('R', Uint8Array.of(0, 255))
-      expect([...((await store.readRecording('R'))?.facts ?? [])]).toEqual([0, 255])
+      expect([...((await store.readFacts('R')) ?? [])]).toEqual([0, 255])
       await expectRefusal(store.saveFacts('NONE', Uint8Array.of(1)), 'unknown-recording')
     })
 

@@ -251,11 +251,9 @@ describe('the SQLite store', () => {
     db.close()
     const store = await openSqliteStore({ folder })
     expect(await store.readClass('C')).toMatchObject(aClass('C'))
-    expect(await store.readRecording('R')).toMatchObject({
-      header: { seed: 7 },
-      records: [{ seq: 1 }],
-      facts: Uint8Array.of(0, 255),
-    })
+    expect(await store.readRecording('R')).toMatchObject({ header: { seed: 7 } })
+    expect(await store.readRecorded('R', 1, 9)).toMatchObject([{ seq: 1 }])
+    expect(await store.readFacts('R')).toEqual(Uint8Array.of(0, 255))
     expect(await store.listShares('R')).toEqual([])
     // A server ran when the class was made: a date far from then is doubted at once.
     expect(await store.readDates()).toEqual({ ranMs: 1_000, sureMs: 1_000, dayMs: 1_000, doubtedDays: 0 })
