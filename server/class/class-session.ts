@@ -1,6 +1,7 @@
+import { setTimeout as rest } from 'node:timers/promises'
 import { seatOf, takeSeat } from '../../shared/classroom/seats.ts'
 import { yes } from '../../shared/classroom/class-record.ts'
-import type { ClassRecord } from '../../shared/classroom/class-record.ts'
+import type { ClassRecord, Playing } from '../../shared/classroom/class-record.ts'
 import type { Seed } from '../../shared/sim/model/types.ts'
 import { REFUSED } from '../../shared/wire/messages.ts'
 import type { JoinOptions } from '../../shared/wire/messages.ts'
@@ -10,8 +11,10 @@ import { hashOf, keysOf, newSeed } from '../infra/secrets.ts'
 import { ClassLog } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
 import type { Round } from '../round/round.ts'
-import type { Logged } from '../round/round-log.ts'
-import type { Store, StoredRecord } from '../store/types.ts'
+import { headersOf } from '../round/recordings.ts'
+import { readInParts } from '../store/read-in-parts.ts'
+import { StoreError } from '../store/types.ts'
+import type { Store } from '../store/types.ts'
 import { admits, JoinRefused } from './attendance/admission.ts'
 import type { Admission, Who } from './attendance/admission.ts'
 import { Allowances } from './attendance/allowances.ts'
@@ -26,9 +29,16 @@ import { Questions } from './questions.ts'
 import { RecordStore } from './record-store.ts'
 import { receive } from './receive.ts'
 import { authorOf, hostAuthor } from './reply.ts'
+import { DiskQuota } from './resources/disk-quota.ts'
+import type { DiskLimits } from './resources/disk-quota.ts'
+import type { MemoryBudget } from './resources/memory-budget.ts'
+import { Residency } from './resources/residency.ts'
 import { RoundLifecycle } from './round-lifecycle.ts'
 import { Scores } from './scores.ts'
 import { Seats } from './attendance/seats.ts'
+
+/** A page waits at the door for so long while its round is read, in ms. Then it comes in, and is told so. */
+const DOOR_MS_MAX = 1_000
 
 export interface ClassParts {
   store: Store
@@ -36,8 +46,9 @@ export interface ClassParts {
   ownerEpoch: number
   hostSecretHash: string
   record: ClassRecord
-  /** Its log as stored. */
-  stored: readonly StoredRecord[]
+  /** Both are shared by all classes of a server. */
+  memory: MemoryBudget
+  disk: DiskLimits
   now(): number
   /** A student who is gone gives way to the bot after so long, in wall ms. */
   dropMs: number
@@ -77,6 +88,13 @@ export class ClassSession implements Commandable {
   readonly #parts: ClassParts
   readonly commandNumbers: CommandNumbers
   readonly #rounds: RoundLifecycle
+  readonly residency: Residency
+  readonly quota: DiskQuota
+  /** Whose share of the server it uses: of whoever opened it, after a restart of whoever comes first; '' until then. */
+  network = ''
+  /** Whether the store has records of it that the log has not seen. */
+  #isLogUnread: boolean
+  #recalling: Promise<void> | null = null
   #hasEnded = false
 
   constructor(parts: ClassParts) {
@@ -92,7 +110,13 @@ export class ClassSession implements Commandable {
       why => this.lose(why),
       parts.wallMs,
     )
-    this.log = new ClassLog(parts.store, parts.classId, parts.ownerEpoch, parts.stored, {
+    this.quota = new DiskQuota(parts.disk, {
+      low: text => this.connections.tellHost({ text, kind: 'warning' }),
+      exceeded: text => this.#rounds.cutShort(text),
+    })
+    this.#isLogUnread = parts.record.round > 0
+    this.log = new ClassLog(parts.store, parts.classId, parts.ownerEpoch, {
+      admit: records => this.quota.admit(records, this.network, parts.now()),
       failed: why => this.failures.diskFailed(why),
       recovered: wasFull => this.failures.diskRecovered(wasFull),
       lost: why => this.lose(why),
@@ -102,6 +126,7 @@ export class ClassSession implements Commandable {
     this.idle = new IdleStudents(this)
     this.commandNumbers = new CommandNumbers(this)
     this.#rounds = new RoundLifecycle(this, () => parts.now())
+    this.residency = new Residency(this, this.#rounds, parts.memory, () => parts.now())
   }
 
   get record(): ClassRecord {
@@ -153,11 +178,42 @@ export class ClassSession implements Commandable {
 
   /** Lets somebody in and tells them where they are. Throws `JoinRefused`. */
   async join(options: JoinOptions, page: Page): Promise<Who> {
+    if (this.record.round > 0 && this.admits(options).ok) await this.#prepareFor(options.role)
     const who = this.#admitted(options)
+    this.network ||= page.network ?? ''
     if (who.role === 'host') await this.#seatHost(who, page, options)
     else if (who.role === 'student') await this.#seatStudent(who.id, page, options)
     else return this.#seatNewcomer(who.name, page)
     return who
+  }
+
+  /** Reads what a page is going to be told, as far as it is not in memory. Throws `JoinRefused`. */
+  async #prepareFor(role: JoinOptions['role']): Promise<void> {
+    try {
+      await this.recallLog()
+    } catch (error) {
+      if (!(error instanceof StoreError)) throw error
+      throw new JoinRefused(REFUSED.unavailable, 'The server cannot do this at the moment. Try again.')
+    }
+    this.residency.want(role)
+    const { reading } = this.residency
+    if (reading !== null) await Promise.race([reading, rest(DOOR_MS_MAX, null, { ref: false })])
+  }
+
+  /** Goes through what an owner before us logged, once. Rejects with `StoreError`; the next call goes on from there. */
+  async recallLog(): Promise<void> {
+    if (!this.#isLogUnread) return
+    await (this.#recalling ??= this.#readLog().finally(() => {
+      this.#recalling = null
+    }))
+  }
+
+  async #readLog(): Promise<void> {
+    for await (const records of readInParts(part => this.store.read(this.id, part), this.log.lastSeq + 1)) {
+      this.log.recall(records)
+      this.quota.count(records)
+    }
+    this.#isLogUnread = false
   }
 
   async #seatHost(who: Extract<Who, { role: 'host' }>, page: Page, options: JoinOptions): Promise<void> {
@@ -246,14 +302,15 @@ export class ClassSession implements Commandable {
     return receive(this, who, page, message)
   }
 
-  /** Takes up a round, new or from the log; paused. */
-  takeUp(logged: readonly Logged[]): Round {
-    return this.#rounds.takeUp(logged)
-  }
-
-  /** Lets go of a round that cannot be played. */
-  dropRound(): void {
-    this.#rounds.drop()
+  /** Takes up a new round; paused. */
+  begin(playing: Playing): Round {
+    const round = this.#rounds.make(
+      playing,
+      headersOf(playing).map(header => ({ header, entries: [] })),
+    )
+    this.#rounds.takeUp(round)
+    this.residency.hold()
+    return round
   }
 
   // The end.
@@ -262,6 +319,7 @@ export class ClassSession implements Commandable {
   lose(why: string): void {
     if (this.#hasEnded) return
     journal.warn({ class: this.id }, `The class is not served here any more: ${why}`)
+    this.residency.dispose()
     this.round?.dispose()
     this.events.gone()
   }
@@ -275,6 +333,7 @@ export class ClassSession implements Commandable {
   /** Lets go of timers, and lets what waits for the disk be written. */
   async dispose(): Promise<void> {
     this.#hasEnded = true
+    this.residency.dispose()
     this.questions.dispose()
     this.round?.dispose()
     this.connections.expectNobody()

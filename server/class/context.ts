@@ -17,9 +17,7 @@ export interface ClassContext {
   readonly recordStore: RecordStore
   /** The inputs of all of its rounds. */
   readonly log: ClassLog
-  /**
-   * The round that is being played, or was played last; null before the first one and when it could not be taken up.
-   */
+  /** The round that is being played, or was played last; null while none is in memory. */
   readonly round: Round | null
   /** The pages that are open. */
   readonly connections: Connections

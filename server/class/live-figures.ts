@@ -4,7 +4,6 @@ import { seatOf } from '../../shared/classroom/seats.ts'
 import type { FiguresTold } from '../../shared/wire/messages.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
-import type { Round } from '../round/round.ts'
 
 /**
  * While the world runs students are told at most this often, in wall ms. It is asked for twice a second, and now and
@@ -13,7 +12,7 @@ import type { Round } from '../round/round.ts'
 const TELL_WALL_MS = 400
 
 /** The mission's figures of one cluster, folded on from where they stood whenever somebody asks. */
-class ClusterFigures {
+export class ClusterFigures {
   readonly #cluster: Cluster
   readonly #watch: FiguresWatch
   #next = 0
@@ -28,13 +27,20 @@ class ClusterFigures {
     return this.#cluster.sim.world.nodes.every(({ level }) => level === 'L3')
   }
 
+  /** Folds the facts before this place; absent: all. */
+  foldTo(end = Infinity): void {
+    const { facts } = this.#cluster
+    for (let fact = facts[this.#next]; fact !== undefined && this.#next < end; fact = facts[++this.#next])
+      this.#watch.take(fact)
+  }
+
   now(): FiguresTold {
-    const { facts, nowMs } = this.#cluster
-    for (let fact = facts[this.#next]; fact !== undefined; fact = facts[++this.#next]) this.#watch.take(fact)
-    return this.#watch.at(nowMs)
+    this.foldTo()
+    return this.#watch.at(this.#cluster.nowMs)
   }
 }
 
+type Figures = Pick<ClusterFigures, 'areOpen' | 'now'>
 type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'>
 
 /**
@@ -44,7 +50,7 @@ type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'>
  */
 export class LiveFigures {
   readonly #context: Needs
-  #clusters: readonly ClusterFigures[] = []
+  #clusters: readonly Figures[] = []
   #toldMs = -Infinity
   /** By student, what they were told last. */
   readonly #told = new Map<string, string>()
@@ -53,9 +59,17 @@ export class LiveFigures {
     this.#context = context
   }
 
-  /** Looks at a round from now on. */
-  follow(round: Round): void {
-    this.#clusters = round.clusters.map(cluster => new ClusterFigures(cluster))
+  /** Keeps the last figures, and lets go of the clusters. */
+  keepResults(): void {
+    this.#clusters = this.#clusters.map(cluster => {
+      const last = cluster.now()
+      return { areOpen: cluster.areOpen, now: () => last }
+    })
+  }
+
+  /** Looks at the clusters of a round from now on. */
+  follow(clusters: readonly Figures[]): void {
+    this.#clusters = clusters
     this.#toldMs = -Infinity
     this.#told.clear()
   }
@@ -90,7 +104,7 @@ export class LiveFigures {
   }
 
   /** Whether the students of a cluster may know its figures now. */
-  #isTold({ areOpen }: ClusterFigures): boolean {
+  #isTold({ areOpen }: Figures): boolean {
     const { phase } = this.#context.record
     return phase === 'debrief' || (phase === 'round' && areOpen)
   }

@@ -6,12 +6,15 @@ import { LobbyCluster, LobbySeat } from '../../shared/wire/lobby.ts'
 import type { Lobby } from '../../shared/wire/lobby.ts'
 import { NODE_IDS } from '../../shared/sim/model/types.ts'
 import type { ClassContext } from './context.ts'
+import type { Residency } from './resources/residency.ts'
 
-type Needs = Pick<ClassContext, 'id' | 'record' | 'round' | 'here'>
+type Needs = Pick<ClassContext, 'id' | 'record' | 'round' | 'here'> & {
+  readonly residency: Pick<Residency, 'readback'>
+}
 
 /** What everyone may know of a class, but for who sits where. */
-export function lobbyFields({ id, record, round, here }: Needs) {
-  const paused = record.phase === 'round' && round !== null && !round.running
+export function lobbyFields({ id, record, round, here, residency: { readback } }: Needs) {
+  const paused = record.phase === 'round' && (round === null ? readback !== '' : !round.running)
   return {
     title: record.title,
     code: id,
@@ -24,7 +27,8 @@ export function lobbyFields({ id, record, round, here }: Needs) {
     sameLuck: record.setUp.sameLuck === true,
     chosen: JSON.stringify(record.setUp.chosen ?? {}),
     paused,
-    whyPaused: paused ? round.why : '',
+    whyPaused: paused ? (round?.why ?? '') : '',
+    readback,
     speed: round?.speed ?? 1,
     // In whole seconds: it says how late it is, and pages count on by themselves.
     elapsedMs: round === null ? 0 : Math.floor(round.elapsedMs / 1_000) * 1_000,

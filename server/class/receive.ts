@@ -25,6 +25,7 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
       page.send('pong', { n: message.body.n })
       return
     case 'resync':
+      session.residency.want(who.role)
       if (who.role === 'host') session.round?.showCockpit(page)
       else session.seats.show(who.id)
       return
@@ -85,6 +86,7 @@ async function act(
   const author = authorOf(id)
   const before = session.log.sent(author, seq)
   if (before !== undefined) return before.then(() => null)
+  if (session.residency.refusal !== null) return session.residency.refusal
   const at = seatOf(session.record, id)
   if (session.round === null || session.record.phase !== 'round' || at === null) return 'No round is being played.'
   if (!session.round.running) return 'The instructor has paused the round.'

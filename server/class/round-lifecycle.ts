@@ -1,12 +1,15 @@
 import { debrief } from '../../shared/classroom/class-phases.ts'
+import type { Playing } from '../../shared/classroom/class-record.ts'
 import { seatOf } from '../../shared/classroom/seats.ts'
 import { scenarios } from '../../shared/scenarios/index.ts'
 import { journal } from '../infra/journal.ts'
-import { NO_PLAN } from '../round/cluster/cluster-plans.ts'
+import { runInSlices } from '../infra/time-slices.ts'
+import type { Replayer } from '../round/cluster/cluster.ts'
 import { createRecordings, keepFacts } from '../round/recordings.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
 import type { RoundPorts } from '../round/round.ts'
+import { ignoreNotStored } from '../round/round-log.ts'
 import type { Logged } from '../round/round-log.ts'
 import { ownPlanOf } from './commands/plan-commands.ts'
 import type { ClassContext } from './context.ts'
@@ -16,7 +19,7 @@ import type { Questions } from './questions.ts'
 import type { Scores } from './scores.ts'
 import type { Seats } from './attendance/seats.ts'
 
-interface Playing extends Omit<ClassContext, 'round'>, OwnedClass {
+interface Needs extends Omit<ClassContext, 'round'>, OwnedClass {
   readonly failures: Failures
   readonly questions: Questions
   readonly scores: Scores
@@ -26,20 +29,25 @@ interface Playing extends Omit<ClassContext, 'round'>, OwnedClass {
 
 /** The rounds of a class, one after the other: each is taken up, played, and over once its recordings are kept. */
 export class RoundLifecycle {
-  /** The round that is being played, or was played last. */
+  /** The round that is being played, or was played last, while it is in memory. */
   current: Round | null = null
-  readonly #class: Playing
+  readonly #class: Needs
   readonly #now: () => number
+  /** Rounds that are over, and whose facts are being kept. */
+  #closing = 0
+  readonly #cutShort = new WeakSet<Round>()
 
-  constructor(playing: Playing, now: () => number) {
-    this.#class = playing
+  constructor(context: Needs, now: () => number) {
+    this.#class = context
     this.#now = now
   }
 
-  /** Takes up a round, new or from the log; paused. */
-  takeUp(logged: readonly Logged[]): Round {
-    const { playing } = this.#class.record
-    const setUp = playing?.setUp ?? this.#class.record.setUp
+  get isClosing(): boolean {
+    return this.#closing > 0
+  }
+
+  /** A round, new or from the log; paused, and not yet shown to anybody. */
+  make(playing: Playing, logged: readonly Logged[], replayer?: Replayer): Round {
     const ports: RoundPorts = {
       log: this.#class.log,
       now: () => this.#now(),
@@ -61,32 +69,85 @@ export class RoundLifecycle {
           to === 'bot' ? 'A bot plays this seat now.' : 'This seat has its student again.',
         ),
       over: () => {
-        this.#over().catch((error: unknown) => this.#class.failures.mistake('The round', error))
+        // A round that left the memory in its last moment is closed when it is read back.
+        if (this.current !== round) return
+        this.#closing++
+        this.#over()
+          .finally(() => this.#closing--)
+          .catch((error: unknown) => this.#class.failures.mistake('The round', error))
       },
       broke: (cluster, error) => this.#class.failures.mistake(`Cluster ${cluster}`, error),
     }
+    const { scenario, level } = playing.setUp
+    const round = new Round(logged, scenarios[scenario]?.speed(level) ?? 1, ownPlanOf(playing), ports, replayer)
+    return round
+  }
+
+  /** Makes it the round of the class, and shows it to all who are here. */
+  takeUp(round: Round): void {
     this.current?.dispose()
     // Who let a bot play in the last round plays this one.
     this.#class.seats.standIns.clear()
     this.#class.idle.clear()
-    const scenario = scenarios[setUp.scenario]
-    this.current = new Round(
-      logged,
-      scenario?.speed(setUp.level) ?? 1,
-      playing === null ? NO_PLAN : ownPlanOf(playing),
-      ports,
-    )
-    this.#class.scores.follow(this.current)
-    this.#class.questions.recall(logged)
-    for (const page of this.#class.connections.hosts.values()) this.current.showCockpit(page)
+    this.current = round
+    this.#class.scores.follow(round)
+    for (const page of this.#class.connections.hosts.values()) round.showCockpit(page)
     for (const id of this.#class.connections.students.keys()) this.#class.seats.show(id)
-    return this.current
   }
 
-  /** Lets go of a round that cannot be played. */
+  /** Takes up a round that was read from the log. Students may have come, gone or been removed meanwhile. */
+  takeBack(round: Round, logged: readonly Logged[]): void {
+    const { record, connections, questions, scores, seats } = this.#class
+    this.takeUp(round)
+    questions.recall(logged)
+    if (record.question !== undefined) questions.tellAll()
+    scores.tellAll()
+    if (record.phase !== 'round') return
+    round.closeEnded()
+    for (const [cluster, seated] of record.clusters.entries()) {
+      for (const [seat, student] of seated.seats.entries()) {
+        if (student !== null && !connections.students.has(student)) seats.expect(student)
+        else this.#unawaited(seats.handOver({ cluster, seat }))
+      }
+    }
+  }
+
+  /** Pauses the round, and lets go of it. The scores of one that is over stay. */
   drop(): void {
-    this.current?.dispose()
+    const round = this.current
+    if (round === null) return
+    if (round.running) this.#unawaited(round.pause(null))
+    if (this.#class.record.phase === 'debrief') this.#class.scores.keepResults()
+    else this.#class.scores.follow(null)
+    round.dispose()
     this.current = null
+  }
+
+  /** Ends the round though nobody asked for it, and tells everybody why. */
+  cutShort(text: string): void {
+    const round = this.current,
+      { connections } = this.#class
+    if (round === null || round.over || this.#cutShort.has(round)) return
+    this.#cutShort.add(round)
+    // Not from within the write that went beyond a limit: that one keeps its place in the order.
+    const ended = Promise.resolve().then(() => round.end(null))
+    this.#unawaited(
+      ended.then(
+        () => {
+          connections.tellHost({ text, kind: 'warning' })
+          connections.tellStudents({ text, kind: 'warning' })
+        },
+        (error: unknown) => {
+          this.#cutShort.delete(round)
+          throw error
+        },
+      ),
+    )
+  }
+
+  /** A write that nobody waits for, and that the disk may refuse. */
+  #unawaited(write: Promise<void>): void {
+    write.catch(ignoreNotStored).catch((error: unknown) => this.#class.failures.mistake('The round', error))
   }
 
   async #over(): Promise<void> {
@@ -98,9 +159,17 @@ export class RoundLifecycle {
     // To keep the facts of a large class takes seconds.
     this.#class.changed()
     if (this.current !== null) await keepFacts(this.#class.store, this.#class.record.playing, this.current.clusters)
+    if (this.current !== null) await runInSlices(this.#class.scores.foldAhead(this.current))
     this.tellRecordings()
     this.#class.scores.tellAll()
     if (wasAsked) this.#class.questions.tellAll()
+    this.#class.changed()
+  }
+
+  /** The round was ended while it was not in memory. */
+  tellEnded(): void {
+    this.tellRecordings()
+    this.#class.questions.tellAll()
     this.#class.changed()
   }
 

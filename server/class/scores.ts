@@ -6,6 +6,7 @@ import type { ScoreState } from '../../shared/analysis/score.ts'
 import { worstFirst } from '../../shared/analysis/worst-first.ts'
 import { watchTrials } from '../../shared/analysis/trials.ts'
 import type { TrialsWatch } from '../../shared/analysis/trials.ts'
+import { CLUSTER_SIZE_MAX } from '../../shared/classroom/limits.ts'
 import { seatOf } from '../../shared/classroom/seats.ts'
 import type { Commanded } from '../../shared/classroom/class-record.ts'
 import { showScores } from '../../shared/classroom/questions.ts'
@@ -16,13 +17,15 @@ import type { WallCluster } from '../../shared/wire/messages.ts'
 import { change } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
-import { LiveFigures } from './live-figures.ts'
+import { ClusterFigures, LiveFigures } from './live-figures.ts'
 import type { Round } from '../round/round.ts'
 
 /** While scores are live, students are told at most this often, in wall ms. */
 const TELL_WALL_MS = 1_000
 /** Customers that the wall shows. */
 const LAST_MAX = 10
+/** Facts that are folded in one step of `foldAhead`. */
+const FACTS_PER_STEP = 200
 
 type Shown = Pick<WallCluster, 'play' | 'score' | 'figures' | 'broken'>
 type Outcome = NonNullable<WallCluster['play']>['last'][number]
@@ -48,9 +51,11 @@ class Tally {
     this.#trials = watchTrials(cluster.scenario, cluster.header)
   }
 
-  #take(): void {
+  /** Folds the facts before this place; absent: all. */
+  foldTo(end = Infinity): void {
     const { facts } = this.#cluster
-    for (let fact = facts[this.#next]; fact !== undefined; fact = facts[++this.#next]) this.#fold(fact)
+    for (let fact = facts[this.#next]; fact !== undefined && this.#next < end; fact = facts[++this.#next])
+      this.#fold(fact)
   }
 
   #fold(fact: Fact): void {
@@ -80,7 +85,7 @@ class Tally {
   }
 
   score(): Score {
-    this.#take()
+    this.foldTo()
     return publicScoreOf(this.#score, this.#earned.result(this.#cluster.nowMs), this.#trials.isSafetyTried())
   }
 
@@ -103,12 +108,26 @@ class Tally {
   }
 }
 
+type Results = Pick<Tally, 'score' | 'quality' | 'wall'>
+
+/** What a tally says after the round, without the cluster that it was folded from. */
+function finalOf(tally: Results): Results {
+  const score = tally.score(),
+    open = tally.wall(true),
+    closed = tally.wall(false),
+    qualities: (QualityTold | null)[] = []
+  // A loop, since a callback that names the tally would keep it alive for as long as the functions below.
+  for (let seat = 0; seat < CLUSTER_SIZE_MAX; seat++) qualities.push(tally.quality(seat))
+  return { score: () => score, quality: seat => qualities[seat] ?? null, wall: isOpen => (isOpen ? open : closed) }
+}
+
 type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'round' | 'connections' | 'changed'>
 
 /** The scores of the round that is or was played: for the wall, and for students as far as they may see them. */
 export class Scores {
   readonly #context: Needs
-  #tallies: readonly Tally[] = []
+  #tallies: readonly Results[] = []
+  readonly #folds = new WeakMap<Cluster, { tally: Tally; figures: ClusterFigures }>()
   readonly #figures: LiveFigures
   #toldMs = -Infinity
   /** By student, what they were told last. */
@@ -119,11 +138,41 @@ export class Scores {
     this.#figures = new LiveFigures(context)
   }
 
-  /** Looks at a round from now on. */
-  follow(round: Round): void {
-    this.#tallies = round.clusters.map(cluster => new Tally(cluster))
+  /** Whether there are scores to tell, of a round in memory or kept from it. */
+  get areKnown(): boolean {
+    return this.#tallies.length > 0
+  }
+
+  #foldsOf(cluster: Cluster) {
+    const folds = this.#folds.get(cluster) ?? { tally: new Tally(cluster), figures: new ClusterFigures(cluster) }
+    this.#folds.set(cluster, folds)
+    return folds
+  }
+
+  /** Folds the facts that a round has so far, in steps: else whoever asks first has all of them folded in one go. */
+  *foldAhead(round: Round): Generator<void, void, void> {
+    for (const cluster of round.clusters) {
+      const { tally, figures } = this.#foldsOf(cluster)
+      for (let end = FACTS_PER_STEP; end < cluster.facts.length; end += FACTS_PER_STEP) {
+        tally.foldTo(end)
+        figures.foldTo(end)
+        yield
+      }
+    }
+  }
+
+  /** Looks at a round from now on, or at none. */
+  follow(round: Round | null): void {
+    const folds = round?.clusters.map(cluster => this.#foldsOf(cluster)) ?? []
+    this.#tallies = folds.map(({ tally }) => tally)
     this.#told.clear()
-    this.#figures.follow(round)
+    this.#figures.follow(folds.map(({ figures }) => figures))
+  }
+
+  /** Keeps what came of a round that is over, and lets go of the round. */
+  keepResults(): void {
+    this.#tallies = this.#tallies.map(finalOf)
+    this.#figures.keepResults()
   }
 
   async setLive(by: Commanded, live: boolean): Promise<string | null> {

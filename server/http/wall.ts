@@ -11,10 +11,13 @@ export function opensWall(session: ClassSession, key: string): boolean {
   return known.some(hash => fits(key, hash))
 }
 
-/** What the wall shows of a class now. Nobody's name or number is in it. */
+/** What the wall shows of a class now. Nobody's name or number is in it. A wall counts as somebody who watches. */
 export function wallOf(session: ClassSession): WallView {
+  session.residency.want('wall')
   const { record, round, here, scores } = session
-  const { title, code, phase, scenario, level, paused, speed, elapsedMs, durationMs } = lobbyFields(session)
+  const { title, code, phase, paused, readback, speed, elapsedMs, durationMs } = lobbyFields(session)
+  // The next mission may be chosen while the wall still shows the last round.
+  const { scenario, level } = (phase === 'debrief' ? record.playing?.setUp : undefined) ?? record.setUp
   return {
     title,
     code,
@@ -23,6 +26,7 @@ export function wallOf(session: ClassSession): WallView {
     scenario,
     level,
     paused,
+    readback: scores.areKnown ? '' : readback,
     speed,
     elapsedMs,
     durationMs,

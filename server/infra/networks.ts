@@ -25,3 +25,15 @@ export class KnownNetworks {
     return this.#known.has(`${code} ${network}`)
   }
 }
+
+/** Those of the network that has the most by `weightOf`, in their order; none of none. */
+export function ofHeaviestNetwork<T extends { readonly network: string }>(
+  all: readonly T[],
+  weightOf: (one: T) => number,
+): T[] {
+  const weights = new Map<string, number>()
+  for (const one of all) weights.set(one.network, (weights.get(one.network) ?? 0) + weightOf(one))
+  const most = Math.max(...weights.values()),
+    heaviest = all.find(({ network }) => weights.get(network) === most)?.network
+  return all.filter(({ network }) => network === heaviest)
+}

@@ -4,13 +4,15 @@ import { TITLE_LENGTH_MAX } from '../../shared/classroom/limits.ts'
 import type { ClassGlance, OpenedClass } from '../../shared/wire/messages.ts'
 import { cleanTitle } from '../../shared/classroom/names.ts'
 import { ClassSession } from '../class/class-session.ts'
+import { diskLimits } from '../class/resources/disk-quota.ts'
+import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import { hashOf, keysOf, newCode, newSecret } from '../infra/secrets.ts'
 import { journal } from '../infra/journal.ts'
 import type { Lease } from './lease.ts'
 import { restoreClass } from './restore.ts'
 import { WallClock } from './wall-clock.ts'
 import { forgetOldClasses, forgetOldShares, KEEP_DAYS_USUAL } from './retention.ts'
-import type { Timing } from './restore.ts'
+import type { ServerParts, Timing } from './restore.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 
@@ -42,7 +44,7 @@ export class Classes {
   /** By which they are kept. */
   readonly clock: WallClock
   readonly #store: Store
-  readonly #timing: Timing
+  readonly #parts: ServerParts
   /** On a store that several servers share: this server's lease on its classes. */
   readonly #lease: Lease | null
   readonly #open = new Map<string, Open>()
@@ -66,8 +68,10 @@ export class Classes {
     this.#lease = lease
     // Without a lease the time of a class stands still: its world goes on where the log has it, here or at another
     // server.
-    this.#timing = {
+    this.#parts = {
       ...timing,
+      memory: new MemoryBudget(),
+      disk: diskLimits(),
       now: () => Math.min(timing.now(), lease?.untilMs ?? Infinity),
       wallMs: () => clock.nowMs(),
     }
@@ -101,7 +105,7 @@ export class Classes {
       if (isHere || this.#broken.has(classId) || this.#lease?.runs === false || this.#disposed) continue
       this.#coming.add(classId)
       try {
-        const restored = await restoreClass(this.#store, classId, this.#timing, this.#lease)
+        const restored = await restoreClass(this.#store, classId, this.#parts, this.#lease)
         if (restored !== null) await this.#serve(restored.session, restored.createdAtMs, classId)
       } catch (error) {
         if (error instanceof StoreError && error.code === 'leased') continue
@@ -217,8 +221,7 @@ export class Classes {
             ownerEpoch,
             hostSecretHash,
             record,
-            stored: [],
-            ...this.#timing,
+            ...this.#parts,
           }),
           createdAtMs,
           network,

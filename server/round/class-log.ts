@@ -13,6 +13,8 @@ export interface LogEvents {
   recovered(wasFull: boolean): void
   /** The class is not ours any more, or is gone: stop serving it. */
   lost(why: string): void
+  /** These are to be appended: null lets them, a sentence refuses them. Absent: all may be. */
+  admit?(records: readonly NewRecord[]): string | null
 }
 
 interface Waiting {
@@ -40,18 +42,28 @@ export class ClassLog {
   readonly #events: LogEvents
   /** What each author has sent that is stored or on its way: a second one is not applied. */
   readonly #sent = new Map<string, Map<number, Promise<void>>>()
-  #lastSeq: number
+  #lastSeq = 0
   #waiting: Waiting[] = []
   #writing: Promise<void> | null = null
   #closed = false
 
-  constructor(store: Store, classId: string, ownerEpoch: number, stored: readonly StoredRecord[], events: LogEvents) {
+  constructor(store: Store, classId: string, ownerEpoch: number, events: LogEvents) {
     this.#store = store
     this.#classId = classId
     this.#ownerEpoch = ownerEpoch
     this.#events = events
-    this.#lastSeq = stored.at(-1)?.seq ?? 0
-    for (const record of stored) this.#note(record, Promise.resolve())
+  }
+
+  /** The number of the last record that is known to be stored; 0 for none. */
+  get lastSeq(): number {
+    return this.#lastSeq
+  }
+
+  /** Takes note of the next part of what an owner before us stored. Nothing may be appended before the last part. */
+  recall(stored: readonly StoredRecord[]): void {
+    const done = Promise.resolve()
+    this.#lastSeq = stored.at(-1)?.seq ?? this.#lastSeq
+    for (const record of stored) this.#note(record, done)
   }
 
   /** What became of an author's input `seq`, if it was sent before; else undefined. */
@@ -71,6 +83,8 @@ export class ClassLog {
     if (this.#closed) return Promise.reject(new NotStored('This class is not served here any more.'))
     if (this.#waiting.length >= WAITING_MAX)
       return Promise.reject(new NotStored('Too much is waiting for the disk. Try again in a moment.'))
+    const refusal = this.#events.admit?.(records) ?? null
+    if (refusal !== null) return Promise.reject(new NotStored(refusal))
     const done = new Promise<void>((resolve, reject) => {
       this.#waiting.push({ records, resolve, reject })
     })
@@ -82,6 +96,11 @@ export class ClassLog {
     })
     this.#writing ??= this.#write()
     return done
+  }
+
+  /** When nothing waits for the disk any more. */
+  async settled(): Promise<void> {
+    await this.#writing
   }
 
   /** Lets what waits be written, then takes nothing more. */

@@ -68,8 +68,11 @@ export class CockpitView {
       marks: this.#clusters.map(({ marks }) => marks),
     }
     this.#told.set(page, told)
+    const { scenario, settings } = (this.#clusters[0] as Cluster).header
     page.send('cockpit', {
       round: this.#round,
+      scenario,
+      level: settings.level,
       clusters: this.#clusters.map((cluster, index) =>
         this.#cluster(cluster, packed(cluster.facts.slice(0, told.next[index]), packers[index] as FactPacker), wallMs),
       ),

@@ -4,6 +4,7 @@ import type { SentAction } from '../../shared/seat/action.ts'
 import { NotStored } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
+import type { Replayer } from './cluster/cluster.ts'
 import type { OwnPlan } from './cluster/cluster-plans.ts'
 import { ClusterPump } from './cluster-pump.ts'
 import { CockpitView } from './cockpit-view.ts'
@@ -66,22 +67,30 @@ export class Round {
   #speed: number
 
   /** Takes up what is logged, paused. A new round has no entries yet. */
-  constructor(logged: readonly Logged[], speed: number, plan: OwnPlan, ports: RoundPorts) {
+  constructor(logged: readonly Logged[], speed: number, plan: OwnPlan, ports: RoundPorts, replayer?: Replayer) {
     this.#ports = ports
     this.number = logged[0]?.header.round ?? 0
     this.#log = new RoundLog(ports.log, this.number)
     this.seatPages = new SeatPages((cluster, seat) => ports.pageAt(cluster, seat))
     this.clusters = logged.map(({ header, entries }, index) => {
-      const made: Cluster = new Cluster(index, header, entries, speed, plan, {
-        fact: (fact, cluster) => {
-          if (fact.kind === 'seat-changed') this.#reseated = true
-          this.seatPages.take(fact, cluster)
+      const made: Cluster = new Cluster(
+        index,
+        header,
+        entries,
+        speed,
+        plan,
+        {
+          fact: (fact, cluster) => {
+            if (fact.kind === 'seat-changed') this.#reseated = true
+            this.seatPages.take(fact, cluster)
+          },
+          entry: entry => this.#log.jot(index, entry),
+          due: input => {
+            this.#inputs.enterPlanned(made, input).catch((error: unknown) => this.#break(made, error))
+          },
         },
-        entry: entry => this.#log.jot(index, entry),
-        due: input => {
-          this.#inputs.enterPlanned(made, input).catch((error: unknown) => this.#break(made, error))
-        },
-      })
+        replayer,
+      )
       this.seatPages.open(made)
       return made
     })
@@ -127,6 +136,10 @@ export class Round {
   /** The round's timer: that of the cluster which is furthest. */
   get elapsedMs(): SimMs {
     return Math.max(0, ...this.clusters.map(cluster => cluster.shownMs(this.#ports.now())))
+  }
+  /** About how much memory it takes. */
+  get heapBytes(): number {
+    return this.clusters.reduce((sum, { footprint }) => sum + footprint.bytes, 0)
   }
   get over(): boolean {
     return this.clusters.every(cluster => cluster.ended)

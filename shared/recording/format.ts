@@ -109,7 +109,7 @@ export const inputsOf = ({ entries }: Pick<Recording, 'entries'>): Input[] =>
  * How far a recording runs: to the end of its round, else to its last watermark or input. Watermarks are written ahead
  * of time, so the last one of a round that is over may lie beyond its end.
  */
-export function endOf(recording: Recording): SimMs {
+export function endOf(recording: Pick<Recording, 'entries'>): SimMs {
   let end = 0
   for (const entry of recording.entries) {
     if (entry.t === 'input' && entry.input.kind === 'end') return entry.input.atMs

@@ -40,6 +40,8 @@ export const Lobby = schema(
     paused: t.boolean(),
     /** Why, in words for people, when nobody paused it; otherwise ''. */
     whyPaused: t.string(),
+    /** A `Readback`. */
+    readback: t.string(),
     speed: t.number(),
     /**
      * Round timer in simulated ms: at `elapsedAtMs` of the server's clock it showed `elapsedMs`, and runs at `speed`

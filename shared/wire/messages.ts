@@ -1,5 +1,5 @@
 import type { QualityTold, Score } from '../analysis/public-figures.ts'
-import type { Phase } from '../classroom/phase.ts'
+import type { Phase, Readback } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/compact-facts.ts'
 import type { ChaosPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, ToSeat } from '../seat/messages.ts'
@@ -150,7 +150,7 @@ export interface ToClient extends ToSeat {
   /** Instructor, on joining and when it changes: the plan that the next rounds run; null: the mission's own. */
   plan: { plan: ChaosPlan | null }
   /** Instructor: everything about every cluster of the round so far. */
-  cockpit: { round: number; clusters: CockpitCluster[] }
+  cockpit: { round: number; scenario: string; level: Level; clusters: CockpitCluster[] }
   /**
    * Instructor: new facts of one cluster. `nowMs` is its simulated time; badges are those of the nodes that did
    * something, by node and not by seat: a key that is a number has MessagePack's code compiled anew thirty times a
@@ -282,6 +282,7 @@ export interface WallView {
   scenario: string
   level: Level
   paused: boolean
+  readback: Readback
   speed: number
   elapsedMs: SimMs
   durationMs: SimMs

@@ -45,7 +45,6 @@ const speakers = [
     'http/shares',
     'ownership/classes',
     'ownership/erase',
-    'ownership/restore',
     'round/round',
     'round/round-inputs',
     'socket/class-room',

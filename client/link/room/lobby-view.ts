@@ -1,8 +1,8 @@
 import { LEVELS } from '../../../shared/sim/model/types.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import type { Lobby } from '../../../shared/wire/lobby.ts'
-import type { Phase } from '../../../shared/classroom/phase.ts'
-import { PHASES } from '../../../shared/classroom/phase.ts'
+import { PHASES, READBACKS } from '../../../shared/classroom/phase.ts'
+import type { Phase, Readback } from '../../../shared/classroom/phase.ts'
 
 export interface LobbyCluster {
   name: string
@@ -23,6 +23,7 @@ export interface LobbyView {
   chosen: { readonly [name: string]: number }
   paused: boolean
   whyPaused: string
+  readback: Readback
   speed: number
   elapsedMs: number
   durationMs: number
@@ -59,6 +60,7 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     level: LEVELS.find(each => each === state.level) ?? 'L2',
     paused: state.paused,
     whyPaused: state.whyPaused,
+    readback: READBACKS.find(each => each === state.readback) ?? '',
     speed: state.speed,
     elapsedMs: state.elapsedMs,
     durationMs: state.durationMs,

@@ -117,6 +117,7 @@ export function localLink(
     chosen: {},
     paused: false,
     whyPaused: '',
+    readback: '',
     speed: pace.speed,
     elapsedMs: 0,
     durationMs,

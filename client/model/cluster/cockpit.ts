@@ -101,7 +101,7 @@ export interface Cockpit {
   readonly round: number
   readonly clusters: readonly ClusterSeen[]
   /** Everything anew. */
-  snapshot(message: ToClient['cockpit'], wallMs: number): void
+  snapshot(message: Pick<ToClient['cockpit'], 'round' | 'clusters'>, wallMs: number): void
   /** `gap`: facts are missing, and the page must ask for everything again. */
   facts(message: ToClient['facts'], wallMs: number): 'taken' | 'gap'
   plans(message: ToClient['plans']): void

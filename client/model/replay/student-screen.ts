@@ -44,6 +44,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
     chosen: {},
     paused: false,
     whyPaused: '',
+    readback: '',
     speed: 1,
     elapsedMs: 0,
     durationMs: settings.durationMs,

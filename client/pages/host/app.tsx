@@ -93,6 +93,9 @@ function InClass({ code, secret }: { code: string; secret: string }) {
             {link.blocked.value ? common.blocked.short(location.host) : (link.proxyFault.value ?? texts.link.lost)}
           </Notice>
         )}
+        {lobby.phase === 'round' && lobby.readback !== '' && (
+          <Notice kind="info">{common.readback[lobby.readback]}</Notice>
+        )}
         {session.said.value !== null && <Notice kind="info">{session.said.value}</Notice>}
       </div>
     </div>

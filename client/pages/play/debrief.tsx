@@ -4,6 +4,7 @@ import { OWN_SEAT } from '../../link/api/recording-info.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { Icon } from '../../components/icon.tsx'
+import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/play.ts'
 import { Decisions } from './decisions.tsx'
 import type { Game } from '../../model/student/game.ts'
@@ -71,6 +72,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                 <b>{texts.youWere(place.node, place.cluster)}</b>
               </div>
             )}
+            {score === null && lobby.readback !== '' && <p role="status">{common.readback[lobby.readback]}</p>}
             {score !== null && (
               <>
                 <p>

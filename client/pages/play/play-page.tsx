@@ -3,6 +3,7 @@ import { Blocked } from '../../components/class/blocked.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
+import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/play.ts'
 import { Briefing } from './briefing.tsx'
 import { Debrief } from './debrief.tsx'
@@ -96,6 +97,7 @@ export function PlayPage({ game }: { game: Game }) {
     case 'briefing':
       return <Briefing game={game} lobby={lobby} />
     case 'round':
+      if (lobby.readback !== '') return <Waiting game={game} text={common.readback[lobby.readback]} />
       return seat !== null && plays ? (
         <Round game={game} lobby={lobby} seat={seat} />
       ) : game.place.value === null && game.student.studentId.value !== null ? (

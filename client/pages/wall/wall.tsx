@@ -51,6 +51,8 @@ export function Wall({ link }: { link: WallLink }) {
     <>
       {view.question !== null ? (
         <Asking view={view} question={view.question} />
+      ) : view.readback !== '' ? (
+        <WallNotice title={texts.round(view.round)} note={common.readback[view.readback]} />
       ) : view.phase === 'lobby' ? (
         <WallLobby view={view} />
       ) : view.phase === 'briefing' ? (

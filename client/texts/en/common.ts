@@ -12,6 +12,13 @@ export const texts = {
   pays: (isAsked: boolean, costs: number): string =>
     `${isAsked ? 'Each customer served right earns 1' : 'Right beliefs earn up to 100'}. A severe mistake costs ${costs}. While a bot stands in for you, your share does not count.`,
   forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle or absent students.`,
+  /** Why the server cannot show a round. */
+  readback: {
+    reading: 'The round is being read from its recording.',
+    'no-room':
+      'The server has no memory for this round now. Nothing is lost: it is back when there is room, and has its replay once it is ended.',
+    unreadable: 'This version of Netsplit cannot work out the results of this round. Its replay is kept.',
+  },
   committed: 'committed',
   /** Help levels, by what is left to the student's hand. */
   levels: { L0: 'L0 Manual', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },

@@ -14,6 +14,12 @@ export const texts: Words<typeof english> = {
   pays: (isAsked, costs) =>
     `${isAsked ? 'Cada cliente bien atendido gana 1' : 'Las creencias acertadas ganan hasta 100'}. Un error grave cuesta ${costs}. Mientras un bot te sustituye, tu parte no cuenta.`,
   forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos o ausentes.`,
+  readback: {
+    reading: 'Se está leyendo la ronda de su grabación.',
+    'no-room':
+      'El servidor no tiene memoria para esta ronda ahora. No se pierde nada: vuelve cuando haya sitio, y tiene su repetición una vez terminada.',
+    unreadable: 'Esta versión de Netsplit no puede calcular los resultados de esta ronda. Su repetición se conserva.',
+  },
   committed: 'comprometido',
   levels: { L0: 'L0 A mano', L1: 'L1 Mensajes', L2: 'L2 Decisiones', L3: 'L3 Números' },
   lamp: {

@@ -118,6 +118,21 @@ export const sentences: Sayings = {
   'The disk works again. Press Go on when you are ready.': 'El disco vuelve a funcionar. Pulsa Seguir cuando quieras.',
   'The server cannot write to its disk. The round stands still; what was confirmed is kept.':
     'El servidor no puede escribir en su disco. La ronda está parada; lo confirmado se conserva.',
+  'Nobody was here, so the round was paused. Press Go on when your students are back.':
+    'No había nadie, así que la ronda se pausó. Pulsa Seguir cuando vuelvan tus estudiantes.',
+  'The server was short of memory, so the round was paused. There is room again: press Go on.':
+    'Al servidor le faltaba memoria, así que la ronda se pausó. Ya hay sitio: pulsa Seguir.',
+  'The server has no memory for this round now. Wait, or end the round.':
+    'El servidor no tiene memoria para esta ronda ahora. Espera o termina la ronda.',
+  'The round is being read. Try again in a moment.': 'Se está leyendo la ronda. Inténtalo en un momento.',
+  'This class has used its {0} MB on the server. Its rounds are kept. Open a new class to play on.':
+    'Esta clase ha usado sus {0} MB en el servidor. Sus rondas se conservan. Abre otra clase para seguir jugando.',
+  'This class has used most of its {0} MB on the server. Open a new class after this round.':
+    'Esta clase ha usado casi todos sus {0} MB en el servidor. Abre otra clase después de esta ronda.',
+  'This class has used its {0} MB for plans. Set faults off by hand, or open a new class.':
+    'Esta clase ha usado sus {0} MB para planes. Provoca los fallos a mano o abre otra clase.',
+  'Too many plans came from this network. Set faults off by hand, or try again in an hour.':
+    'Llegaron demasiados planes desde esta red. Provoca los fallos a mano o inténtalo en una hora.',
   'The server restarted. Nothing that was confirmed is lost; the round is paused where it was. Press Go on when your students are back.':
     'El servidor se reinició. No se pierde nada de lo confirmado; la ronda está en pausa donde estaba. Pulsa Seguir cuando vuelvan tus estudiantes.',
   'Round {0} {1}. It was closed at {2}; its recording is kept.':

@@ -1,16 +1,17 @@
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
 import { brief, choosePlan, closeClass, setUp, startRound } from '../../../shared/classroom/class-phases.ts'
 import { allowSharedLaptops, chooseStandIn, renameStudent } from '../../../shared/classroom/students.ts'
-import type { Commanded } from '../../../shared/classroom/class-record.ts'
+import type { Commanded, Playing } from '../../../shared/classroom/class-record.ts'
 import type { Seed } from '../../../shared/sim/model/types.ts'
 import type { HostCommand } from '../../../shared/wire/messages.ts'
 import type { Refused } from '../../../shared/wire/refused.ts'
 import { journal } from '../../infra/journal.ts'
 import { newSecret } from '../../infra/secrets.ts'
-import { createRecordings, headersOf } from '../../round/recordings.ts'
+import { createRecordings } from '../../round/recordings.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
 import type { Round } from '../../round/round.ts'
-import type { Logged } from '../../round/round-log.ts'
+import type { DiskQuota } from '../resources/disk-quota.ts'
+import type { Residency } from '../resources/residency.ts'
 import { change, changeUnseen } from './apply-change.ts'
 import type { Questions } from '../questions.ts'
 import type { Scores } from '../scores.ts'
@@ -23,10 +24,12 @@ import { inRound } from './round-commands.ts'
 export interface Commandable extends Listed, OwnedClass {
   readonly questions: Questions
   readonly scores: Scores
+  readonly quota: DiskQuota
+  readonly residency: Residency
   /** The luck of a new round. */
   newSeed(): Seed
   /** Begins a round, paused. */
-  takeUp(logged: readonly Logged[]): Round
+  begin(playing: Playing): Round
   /** Ends the lines of all pages: the class is over. */
   sendHome(): void
 }
@@ -92,7 +95,8 @@ export async function runCommand(
       return null
     }
     default:
-      return inRound(context, by, command)
+      if (context.residency.refusal === null) return inRound(context, by, command)
+      return command.kind === 'end' ? context.residency.end() : context.residency.refusal
   }
 }
 
@@ -104,6 +108,7 @@ async function plan(context: Commandable, by: Commanded, chosen: ChaosPlan | nul
 }
 
 async function start(context: Commandable, by: Commanded, chaos: boolean): Promise<string | Refused | null> {
+  if (context.quota.refusal !== null) return context.quota.refusal
   const unfit = chaos && context.record.phase === 'briefing' ? unfitPlan(context.record) : null
   if (unfit !== null) return unfit
   const sameSeed = context.newSeed()
@@ -120,11 +125,15 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
         chaos,
         context.here,
       ),
-    ({ playing }) => createRecordings(context, playing),
+    ({ playing }) => {
+      // In the very turn in which the record changes: else whoever comes meanwhile has the round read from the disk.
+      context.residency.hold()
+      return createRecordings(context, playing)
+    },
   )
   const { playing } = context.record
   if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
-  const round = context.takeUp(headersOf(playing).map(header => ({ header, entries: [] })))
+  const round = context.begin(playing)
   await round.run(null)
   journal.info({ class: context.id, round: round.number }, 'A round begins.')
   context.changed()

@@ -4,6 +4,7 @@ import type { Leaders } from '../../../shared/chaos/leaders.ts'
 import { sceneOf } from '../../../shared/chaos/run-plan.ts'
 import { watchQuality } from '../../../shared/analysis/decisions/decision-quality.ts'
 import type { QualityWatch } from '../../../shared/analysis/decisions/decision-quality.ts'
+import { inputsOf } from '../../../shared/recording/format.ts'
 import type { Entry, Header } from '../../../shared/recording/format.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import { assert } from '../../../shared/sim/model/assert.ts'
@@ -16,6 +17,8 @@ import type { SimMs } from '../../../shared/sim/model/types.ts'
 import type { PlanBegun } from '../../../shared/wire/messages.ts'
 import type { OwnPlan } from './cluster-plans.ts'
 import { Digests } from './digests.ts'
+import { Footprint } from './footprint.ts'
+import { runThrough } from '../../../shared/recording/run-steps.ts'
 import { PlannedInputs } from './planned-inputs.ts'
 import { hasUsedShare } from './replay-share.ts'
 import { ArrivalDelays, LATE_WALL_MS_MAX } from './arrival-delay.ts'
@@ -27,6 +30,11 @@ import { drawnSteps } from '../../../shared/chaos/mission-plan.ts'
  * not held up by it. While the world stands still there is nothing to hold up, and no lead.
  */
 const INPUT_LEAD_WALL_MS = 12
+/** One step of a replay runs the world for at most so long, in simulated ms. */
+const REPLAY_STEP_MS = 1_000
+
+/** Is handed the steps that bring a cluster to where its log ends. The cluster is not to be used before all are taken. */
+export type Replayer = (steps: Generator<void, void, void>) => void
 
 interface Waiting {
   readonly input: Input
@@ -62,6 +70,7 @@ export class Cluster {
   readonly sim: Simulation
   readonly pace: Pace
   readonly facts: Fact[] = []
+  readonly footprint = new Footprint()
   /** The world may run to here; what runs past it after a kill nobody knows about. */
   durableMs: SimMs = 0
   #waiting: Waiting[] = []
@@ -83,7 +92,7 @@ export class Cluster {
   /**
    * Restores what `entries` says, which are those of the log; none for a new round. Paused. Facts of the past go to
    * `events.fact` too. Throws when a digest of the log differs: better no round than one that takes back what was
-   * shown.
+   * shown. `replayer`: for a long log, which is better not replayed in one go; then its steps throw.
    */
   constructor(
     index: number,
@@ -92,6 +101,7 @@ export class Cluster {
     speed: number,
     plan: OwnPlan,
     events: ClusterEvents,
+    replayer: Replayer = runThrough,
   ) {
     const scenario = scenarios[header.scenario]
     assert(scenario !== undefined, `there is no mission ${header.scenario}`)
@@ -108,21 +118,43 @@ export class Cluster {
     this.#leaders = watchLeaders(scenario)
     this.quality = watchQuality(scenario, () => this.sim)
     this.sim = start({ scenario, faults, sink: fact => this.#take(fact) }, header.seed, header.settings)
-    for (const entry of entries) {
-      if (entry.t === 'input') {
-        while (!this.ended && this.#planned.nextLookMs() <= entry.input.atMs) this.#look()
-        this.#apply(entry.input)
-        speed = entry.input.kind === 'speed' ? entry.input.speed : speed
-      }
-      if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)
-    }
+    const inputs = inputsOf({ entries })
+    this.pace = new Pace(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
+    for (const entry of entries) if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)
     this.durableMs = Math.min(this.durableMs, header.settings.durationMs)
+    replayer(this.#replay(inputs))
+  }
+
+  *#replay(inputs: readonly Input[]): Generator<void, void, void> {
+    for (const input of inputs) {
+      while (!this.ended && this.#planned.nextLookMs() <= input.atMs) {
+        yield* this.#approach(this.#planned.nextLookMs())
+        this.#look()
+      }
+      yield* this.#approach(input.atMs)
+      this.#apply(input)
+    }
     // Where a plan puts something in that is not in the log the world stood still: it would have waited for the disk.
     const owes = (): boolean => this.#planned.owes(this.nowMs)
-    while (!this.ended && !owes() && this.#planned.nextLookMs() <= this.durableMs) this.#look()
-    if (!owes() && this.durableMs >= this.nowMs) this.sim.runUntil(this.durableMs)
+    while (!this.ended && !owes() && this.#planned.nextLookMs() <= this.durableMs) {
+      yield* this.#approach(this.#planned.nextLookMs())
+      this.#look()
+    }
+    if (!owes() && this.durableMs >= this.nowMs) {
+      yield* this.#approach(this.durableMs)
+      this.sim.runUntil(this.durableMs)
+    }
     this.#unshown = []
-    this.pace = new Pace(this.sim.world.nowMs, speed)
+    this.pace.set(this.nowMs, 0)
+  }
+
+  /** Runs the world until `atMs` is no more than one step away. */
+  *#approach(atMs: SimMs): Generator<void, void, void> {
+    yield
+    while (!this.ended && this.nowMs + REPLAY_STEP_MS < atMs) {
+      this.sim.runUntil(this.nowMs + REPLAY_STEP_MS)
+      yield
+    }
   }
 
   get nowMs(): SimMs {
@@ -168,6 +200,7 @@ export class Cluster {
 
   #take(fact: Fact): void {
     this.facts.push(fact)
+    this.footprint.take(fact)
     this.#leaders.take(fact)
     this.quality.take(fact)
     if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#unshown.push(fact)

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { expect, test, vi } from 'vitest'
-import type { ClassContext } from '../../../server/class/context.ts'
+import type { ClassSession } from '../../../server/class/class-session.ts'
 import { NO_PLAN } from '../../../server/round/cluster/cluster-plans.ts'
 import { writeLobby } from '../../../server/class/lobby.ts'
 import { ClassLog } from '../../../server/round/class-log.ts'
@@ -19,7 +19,11 @@ test('[LOBBY-1] time that merely passes is told every ten seconds; whatever else
   const record = { ...newClass('Title', { coHash: '', wallHash: '' }), phase: 'round' }
   const at = (elapsedMs: number, isRead = false): number => {
     round.elapsedMs = elapsedMs
-    writeLobby(lobby, { id: 'K7QX2M', record, round, here } as unknown as ClassContext, isRead)
+    writeLobby(
+      lobby,
+      { id: 'K7QX2M', record, round, here, residency: { readback: '' } } as unknown as ClassSession,
+      isRead,
+    )
     return lobby.elapsedMs
   }
   expect([at(1_400), at(9_000), at(20_900), at(21_500), at(41_000)]).toEqual([1_000, 1_000, 1_000, 21_000, 41_000])
@@ -41,7 +45,7 @@ async function roundOf(
     settings = settingsFor(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy]),
     beganMs = performance.now()
   return new Round([{ header: headerOf(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_PLAN, {
-    log: new ClassLog(store, 'K7QX2M', ownerEpoch, [], { failed() {}, recovered() {}, lost() {} }),
+    log: new ClassLog(store, 'K7QX2M', ownerEpoch, { failed() {}, recovered() {}, lost() {} }),
     now: () => performance.now() - beganMs,
     pageAt: () => null,
     passed() {},

@@ -1,6 +1,8 @@
 import { ClassSession } from '../../../server/class/class-session.ts'
 import type { ClassParts } from '../../../server/class/class-session.ts'
 import type { Who } from '../../../server/class/attendance/admission.ts'
+import { diskLimits } from '../../../server/class/resources/disk-quota.ts'
+import { MemoryBudget } from '../../../server/class/resources/memory-budget.ts'
 import { hashOf } from '../../../server/infra/secrets.ts'
 import type { Page } from '../../../server/round/page.ts'
 import { memoryStore } from '../../../server/store/memory.ts'
@@ -27,7 +29,8 @@ export async function sessionOf(parts: Partial<ClassParts> = {}): Promise<ClassS
     ownerEpoch,
     hostSecretHash: hashOf(SECRET),
     record,
-    stored: [],
+    memory: new MemoryBudget(),
+    disk: diskLimits(),
     now: () => performance.now(),
     dropMs: 10_000,
     ...parts,

@@ -158,7 +158,7 @@ test('a page that comes back after a restart is told of the past by the clock as
     live.push(new SeatView(cluster, 0))
     cluster.sim.submit(bump(40_000, 25_000))
     cluster.sim.runUntil(50_000)
-    const log = new ClassLog(memoryStore(), 'K7QX2M', 1, [], { failed() {}, recovered() {}, lost() {} })
+    const log = new ClassLog(memoryStore(), 'K7QX2M', 1, { failed() {}, recovered() {}, lost() {} })
     const round = new Round([{ header, entries }], 1, NO_PLAN, {
       log,
       now: () => 0,

@@ -4,7 +4,7 @@ import { Round } from '../../../server/round/round.ts'
 import { memoryStore } from '../../../server/store/memory.ts'
 import { StoreError } from '../../../server/store/types.ts'
 import type { NewRecord, Store, StoredRecord } from '../../../server/store/types.ts'
-import { entriesOf } from '../../../server/ownership/restore.ts'
+import { entriesOf } from '../../../server/class/resources/stored-round.ts'
 import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
 import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
@@ -156,7 +156,8 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, s
 async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly StoredRecord[] = []): Promise<Played> {
   const draw = dice(seed + stored.length)
   const { store, durable, underWay } = slowStore(draw, honesty, stored)
-  const log = new ClassLog(store, 'CLASS2', 1, stored, { failed() {}, recovered() {}, lost() {} })
+  const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
+  log.recall(stored)
   const shown: Fact[] = []
   const round = roundOn(log, stored, seed, shown)
   const acknowledged: number[] = []
@@ -216,7 +217,7 @@ async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly 
 function takenBack({ shown, acknowledged, durable }: Played, seed: number): string[] {
   const again: Fact[] = []
   const restored = roundOn(
-    new ClassLog(memoryStore(), 'CLASS2', 2, durable, { failed() {}, recovered() {}, lost() {} }),
+    new ClassLog(memoryStore(), 'CLASS2', 2, { failed() {}, recovered() {}, lost() {} }),
     durable,
     seed,
     again,
@@ -271,7 +272,6 @@ describe('the durability gate', () => {
       },
       'CLASS2',
       1,
-      [],
       { failed() {}, recovered() {}, lost() {} },
     )
     const round = roundOn(log, [], 7, [])
@@ -306,7 +306,7 @@ describe('the durability gate', () => {
 
   test('[ROOM-53] a round that is paused right after a click can be broken and ended all the same', async () => {
     const { store, durable } = slowStore(most => Math.min(5, most - 1), 'honest')
-    const log = new ClassLog(store, 'CLASS2', 1, [], { failed() {}, recovered() {}, lost() {} })
+    const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []
     const round = roundOn(log, [], 7, shown)
     const asked: Promise<unknown>[] = [round.run(null)]
@@ -336,7 +336,7 @@ describe('the durability gate', () => {
 
   test('[ROOM-55] a pause that is asked for after a resume wins, however slow the disk is', async () => {
     const { store } = slowStore(most => Math.min(50, most - 1), 'honest')
-    const round = roundOn(new ClassLog(store, 'CLASS2', 1, [], { failed() {}, recovered() {}, lost() {} }), [], 7, [])
+    const round = roundOn(new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} }), [], 7, [])
     const asked = [round.run(null), round.pause(null)]
     await vi.advanceTimersByTimeAsync(1_000)
     await Promise.all(asked)
@@ -350,7 +350,7 @@ describe('the durability gate', () => {
 
   test("[ROOM-54] the mission's plan runs by itself, each fault at its own millisecond and once, and halting calls it off", async () => {
     const { store, durable } = slowStore(most => Math.min(5, most - 1), 'honest')
-    const log = new ClassLog(store, 'CLASS2', 1, [], { failed() {}, recovered() {}, lost() {} })
+    const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []
     // With this seed no fault has to wait for a leader.
     const seed = 13

@@ -160,7 +160,7 @@ describe('the log of a class', () => {
     const memory = memoryStore()
     await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, hostSecretHash: '', body: {} })
     const said: string[] = []
-    const log = new ClassLog({ ...memory, ...change }, 'CLASS2', 1, [], {
+    const log = new ClassLog({ ...memory, ...change }, 'CLASS2', 1, {
       failed: () => said.push('failed'),
       recovered: () => said.push('recovered'),
       lost: () => said.push('lost'),

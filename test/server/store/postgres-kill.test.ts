@@ -35,7 +35,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     const said: string[] = []
-    const log = new ClassLog(store, 'C', 1, [], {
+    const log = new ClassLog(store, 'C', 1, {
       failed: () => said.push('failed'),
       recovered: () => said.push('recovered'),
       lost: why => said.push(`lost: ${why}`),
@@ -92,7 +92,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
       },
     }
     const said: string[] = []
-    const log = new ClassLog(cutOff, 'C', 1, [], {
+    const log = new ClassLog(cutOff, 'C', 1, {
       failed: () => said.push('failed'),
       recovered: () => said.push('recovered'),
       lost: () => said.push('lost'),

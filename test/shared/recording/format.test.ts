@@ -95,11 +95,9 @@ describe('what is no recording', () => {
 })
 
 test('a recording runs as far as its last entry says', () => {
-  const { header } = recording
-  expect(endOf({ header, entries: [] })).toBe(0)
+  expect(endOf({ entries: [] })).toBe(0)
   expect(
     endOf({
-      header,
       entries: [
         { t: 'input', input: { kind: 'halt', atMs: 5 } },
         { t: 'watermark', toMs: 900 },

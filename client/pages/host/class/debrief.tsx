@@ -7,6 +7,7 @@ import { evidence } from '../../../model/replay/evidence.ts'
 import { figureText, objectiveText, sumText } from '../../../model/cluster/figure-words.ts'
 import { isTried, safetyText } from '../../../model/cluster/standing-words.ts'
 import { texts } from '../../../texts/cockpit.ts'
+import { texts as common } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { picked } from '../lesson/ask.tsx'
 import { HostBar } from './lobby.tsx'
@@ -25,10 +26,9 @@ const breachesMost = 60
 
 /** After the round: what broke, the figures, where to watch it, what to ask, and what comes next. */
 export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView }) {
-  const seen = session.cockpit.value
+  // What the page still holds of a round that the server has to read may lack its end.
+  const seen = lobby.readback === '' ? session.cockpit.value : null
   followFacts(session)
-  const feed = seen?.feed(breachesMost) ?? [],
-    broken = seen?.clusters.reduce((sum, one) => sum + one.score().breaches, 0) ?? 0
   const replayOf = (cluster: number): string | null =>
     session.recordings.value?.recordings.find(one => one.cluster === cluster)?.id ?? null
   const pars = usePars(
@@ -42,37 +42,15 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
       <main>
         <section class="debrief-main" aria-label={words.what}>
           <h1>{words.round(lobby.round, session.scenario()?.title ?? '')}</h1>
-          <WatchThis session={session} replayOf={replayOf} pars={pars} />
-          <Figures session={session} replayOf={replayOf} pars={pars} />
-          <h2>
-            {words.broken} <span class="quiet">{broken === 0 ? '' : texts.judge.feedOf(broken)}</span>
-          </h2>
-          <div class="debrief-feed">
-            {feed.length === 0 && (
-              <p class="quiet">{isTried(seen?.clusters ?? []) ? texts.judge.empty : texts.judge.untried}</p>
-            )}
-            {feed.map(item => {
-              const id = replayOf(item.cluster)
-              return (
-                <div key={`${item.cluster} ${item.n}`} class="debrief-breach">
-                  <BreachItem
-                    claim={item.claim}
-                    severity={texts.judge.severities[item.severity]}
-                    time={`${item.clusterName} ${clockText(item.atMs)}`}
-                    sentence={item.sentence}
-                  />
-                  <p class="quiet">
-                    {item.prevention}{' '}
-                    {id !== null && (
-                      <a href={pathTo(`/replay/${id}#breach=${item.n}`)} target="_blank" rel="noreferrer">
-                        {words.watchIt}
-                      </a>
-                    )}
-                  </p>
-                </div>
-              )
-            })}
-          </div>
+          {seen === null ? (
+            <p role="status">{common.readback[lobby.readback || 'reading']}</p>
+          ) : (
+            <>
+              <WatchThis session={session} replayOf={replayOf} pars={pars} />
+              <Figures session={session} replayOf={replayOf} pars={pars} />
+              <Broken session={session} replayOf={replayOf} />
+            </>
+          )}
         </section>
         <section class="debrief-ask" aria-label={words.questions}>
           <h2>{words.ask}</h2>
@@ -140,6 +118,46 @@ interface Kept {
   replayOf: (cluster: number) => string | null
   /** What bots that play well earn under the same faults, by recording. */
   pars: ReadonlyMap<string, Par>
+}
+
+/** The claims that were broken. */
+function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
+  const seen = session.cockpit.value,
+    feed = seen?.feed(breachesMost) ?? [],
+    broken = seen?.clusters.reduce((sum, one) => sum + one.score().breaches, 0) ?? 0
+  return (
+    <>
+      <h2>
+        {words.broken} <span class="quiet">{broken === 0 ? '' : texts.judge.feedOf(broken)}</span>
+      </h2>
+      <div class="debrief-feed">
+        {feed.length === 0 && (
+          <p class="quiet">{isTried(seen?.clusters ?? []) ? texts.judge.empty : texts.judge.untried}</p>
+        )}
+        {feed.map(item => {
+          const id = replayOf(item.cluster)
+          return (
+            <div key={`${item.cluster} ${item.n}`} class="debrief-breach">
+              <BreachItem
+                claim={item.claim}
+                severity={texts.judge.severities[item.severity]}
+                time={`${item.clusterName} ${clockText(item.atMs)}`}
+                sentence={item.sentence}
+              />
+              <p class="quiet">
+                {item.prevention}{' '}
+                {id !== null && (
+                  <a href={pathTo(`/replay/${id}#breach=${item.n}`)} target="_blank" rel="noreferrer">
+                    {words.watchIt}
+                  </a>
+                )}
+              </p>
+            </div>
+          )
+        })}
+      </div>
+    </>
+  )
 }
 
 /** The one replay that is most worth showing, and why; a press opens it at that moment. */

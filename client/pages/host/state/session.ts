@@ -1,4 +1,4 @@
-import { effect, signal, untracked } from '@preact/signals'
+import { effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import { scenarios } from '../../../localized/all-missions.ts'
 import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
@@ -73,7 +73,6 @@ export function openSession(code: string, secret: string): Session {
     idle = signal<readonly IdleSeat[]>([]),
     alike = signal<ToClient['alike'] | null>(null),
     sheet = signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>(null)
-  let waiting: ToClient['cockpit'] | null = null
   let resyncedAtMs = -Infinity
   let saying: ReturnType<typeof setTimeout> | undefined
 
@@ -83,10 +82,7 @@ export function openSession(code: string, secret: string): Session {
     link.resync()
   }
   const link = hostLink(code, secret, {
-    cockpit: message => {
-      waiting = message
-      build()
-    },
+    cockpit: build,
     facts: message => {
       if (shown.value === null || shown.value.facts(message, performance.now()) === 'gap') resync()
     },
@@ -129,15 +125,13 @@ export function openSession(code: string, secret: string): Session {
     return Object.hasOwn(scenarios, id) ? (scenarios[id] ?? null) : null
   }
 
-  /** The mission's name may come after the facts: they wait for it. */
-  function build(): void {
-    const mission = scenario(),
-      level = link.lobby.value?.level
-    if (waiting === null || mission === null || level === undefined) return
-    const next = cockpit(mission, level)
-    next.snapshot(waiting, performance.now())
+  /** By the round's own mission: in a debrief the lobby may name the next one already. */
+  function build(message: ToClient['cockpit']): void {
+    const mission = scenarios[message.scenario]
+    if (mission === undefined) return
+    const next = cockpit(mission, message.level)
+    next.snapshot(message, performance.now())
     next.runs(speed(), performance.now())
-    waiting = null
     shown.value?.close()
     shown.value = next
     if (selected.value >= next.clusters.length) selected.value = 0
@@ -158,7 +152,6 @@ export function openSession(code: string, secret: string): Session {
 
   const stop = effect(() => {
     const now = speed()
-    untracked(build)
     shown.peek()?.runs(now, performance.now())
   })
   const ticking = setInterval(() => {

@@ -1,0 +1,65 @@
+import { debrief } from '../../../shared/classroom/class-phases.ts'
+import type { Playing } from '../../../shared/classroom/class-record.ts'
+import { endOf, inputsOf } from '../../../shared/recording/format.ts'
+import type { Entry, Header } from '../../../shared/recording/format.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import type { SimMs } from '../../../shared/sim/model/types.ts'
+import { SIM_VERSION } from '../../../shared/sim/simulation.ts'
+import { NotStored } from '../../round/class-log.ts'
+import { createRecordings, headersOf } from '../../round/recordings.ts'
+import type { OwnedClass } from '../../round/recordings.ts'
+import { RoundLog } from '../../round/round-log.ts'
+import { readInParts } from '../../store/read-in-parts.ts'
+import type { StoredRecord } from '../../store/types.ts'
+import type { ClassContext } from '../context.ts'
+
+/** A round as the store has it. What reads from there rejects with `StoreError`. */
+
+/**
+ * The headers as they were stored when the round began: whatever this program would write now, that is what was played.
+ */
+export async function storedHeaders(owned: OwnedClass, playing: Playing): Promise<Header[]> {
+  await createRecordings(owned, playing)
+  const stored = new Map(
+    (await owned.store.listRecordings(owned.id)).map(one => [one.recordingId, one.header as Header]),
+  )
+  return headersOf(playing).map((header, cluster) => stored.get(playing.clusters[cluster]?.recordingId ?? '') ?? header)
+}
+
+export const isOfThisVersion = ({ simVersion, scenario, scenarioVersion }: Header): boolean =>
+  simVersion === SIM_VERSION && scenarioVersion === scenarios[scenario]?.version
+
+/** The records of a round in order, a part at a time. */
+export const storedParts = ({ id, store }: OwnedClass, { round }: Playing): AsyncIterable<StoredRecord[]> =>
+  readInParts(part => store.read(id, { round, ...part }))
+
+/** The entries of one cluster of a round, in order. */
+export function entriesOf(stored: readonly StoredRecord[], round: number, cluster: number): Entry[] {
+  return stored
+    .filter(one => one.round === round && (one.cluster === null || one.cluster === cluster))
+    .map(one => one.body as Entry)
+}
+
+/** Ends a round where its log ends, without playing it, and gives that time. Rejects with `NotStored` too. */
+export async function endStored(
+  context: OwnedClass & Pick<ClassContext, 'log' | 'recordStore'>,
+  playing: Playing,
+): Promise<SimMs> {
+  await context.log.settled()
+  const ends = playing.clusters.map((_, cluster) => ({ cluster, atMs: 0, isLogged: false }))
+  for await (const part of storedParts(context, playing)) {
+    for (const end of ends) {
+      const entries = entriesOf(part, playing.round, end.cluster)
+      end.atMs = Math.max(end.atMs, endOf({ entries }))
+      end.isLogged ||= inputsOf({ entries }).some(({ kind }) => kind === 'end')
+    }
+  }
+  await new RoundLog(context.log, playing.round).append(
+    ends
+      .filter(({ isLogged }) => !isLogged)
+      .map(({ cluster, atMs }) => ({ cluster, entry: { t: 'input', input: { kind: 'end', atMs } } })),
+  )
+  const kept = await context.recordStore.change(debrief)
+  if (!kept.ok) throw new NotStored(kept.reason)
+  return Math.max(0, ...ends.map(({ atMs }) => atMs))
+}
