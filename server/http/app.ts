@@ -113,6 +113,14 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     refuse(response, REFUSED.noClass, NO_CLASS)
   })
 
+  // These two ways lead into a class, so it has to be in memory.
+  web.use(['/api/wall/:code', '/matchmake/:method/:code'], async (request, response, next) => {
+    const code = readCode(String(request.params['code']))
+    const refusal = code === null ? null : await classes.wake(code, networkOf(request.ip))
+    if (refusal === null) next()
+    else refuse(response, REFUSED.unavailable, refusal)
+  })
+
   web.get('/api/wall/:code', (request, response) => {
     const network = networkOf(request.ip)
     const code = readCode(request.params.code)

@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream'
 import type { Express } from 'express'
 import { createProxyServer } from 'httpxy'
 import { REFUSED } from '../../shared/wire/messages.ts'
+import { COMING_BACK } from '../ownership/classes.ts'
 import type { Classes } from '../ownership/classes.ts'
 import { journal } from '../infra/journal.ts'
 import { askerAddress } from '../infra/proxies.ts'
@@ -30,7 +31,6 @@ const ANSWER_MS_MAX = 4_000,
  */
 const SEEKING_MAX = 32
 const UNREACHED_EVERY_MS = 60_000
-const MOVING = 'This class is being brought back. Wait a moment.'
 
 export interface Forwarder {
   /** Puts itself before the routes of a class. */
@@ -46,7 +46,7 @@ export function forwarder(classes: Classes, store: Store, trust: Trust): Forward
 
   /** Where to go; null: nowhere at the moment; undefined: it is answered here. */
   async function wayTo(code: string, { headers }: IncomingMessage): Promise<string | null | undefined> {
-    if (classes.find(code) !== null) return undefined
+    if (classes.find(code) !== null || classes.isDormant(code)) return undefined
     if (seeking >= SEEKING_MAX) return null
     seeking++
     const home = await store.homeOf(code).finally(() => {
@@ -78,7 +78,7 @@ export function forwarder(classes: Classes, store: Store, trust: Trust): Forward
         if (target === undefined) return next()
         const moving = (): void => {
           if (response.headersSent) response.destroy()
-          else refuse(response, REFUSED.unavailable, MOVING)
+          else refuse(response, REFUSED.unavailable, COMING_BACK)
         }
         if (target === null) return moving()
         request.url = request.originalUrl

@@ -8,6 +8,8 @@ import { diskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import { hashOf, keysOf, newCode, newSecret } from '../infra/secrets.ts'
 import { journal } from '../infra/journal.ts'
+import { recordOf } from '../class/record-store.ts'
+import { whoGivesWay } from './giving-way.ts'
 import type { Lease } from './lease.ts'
 import { restoreClass } from './restore.ts'
 import { WallClock } from './wall-clock.ts'
@@ -18,7 +20,7 @@ import type { Store } from '../store/types.ts'
 
 /** Name of the one kind of room. */
 export const ROOM = 'class'
-/** Classes that are open at a time on one server. */
+/** Classes that one server has in memory. Any more that are open are dormant: on disk, until somebody comes. */
 const CLASSES_MAX = 200
 /** A code that is taken is drawn again; this often in a row happens to nobody. */
 const DRAWS_MAX = 20
@@ -28,11 +30,12 @@ const SWEEP_MS = 3_600_000
 /** And that was used within so long is not over yet. */
 const CLASS_EMPTY_MS = 2 * SWEEP_MS
 
-/** `network`: of whoever opened it; its own code when that is not known. */
+export const COMING_BACK = 'This class is being brought back. Wait a moment.'
+const FULL = `This server has ${CLASSES_MAX} classes open and takes no more. Close one.`
+
 interface Open {
   session: ClassSession
   createdAtMs: number
-  network: string
 }
 
 export type Opened = { ok: true; opened: OpenedClass } | { ok: false; status: number; reason: string }
@@ -52,6 +55,10 @@ export class Classes {
   readonly #coming = new Set<string>()
   /** Classes that a mistake of ours keeps from coming back: not tried again. */
   readonly #broken = new Set<string>()
+  /** Codes of our classes that are open and have no place in memory. */
+  readonly #dormant = new Set<string>()
+  /** By code: a whole class knocks in the same moment. */
+  readonly #waking = new Map<string, Promise<string | null>>()
   #sweeper: NodeJS.Timeout | null = null
   #disposed = false
 
@@ -88,6 +95,14 @@ export class Classes {
     return this.#open.get(code)?.session ?? null
   }
 
+  isDormant(code: string): boolean {
+    return this.#dormant.has(code)
+  }
+
+  get #isFull(): boolean {
+    return this.#open.size + this.#coming.size >= CLASSES_MAX
+  }
+
   /** Whether those of the store were brought back, and none is being let go. */
   get served(): boolean {
     return this.#sweeper !== null
@@ -95,30 +110,65 @@ export class Classes {
 
   /**
    * Brings back these classes, one after the other. One that cannot be brought back keeps none of the others from it,
-   * and one that is here already stays as it is.
+   * and one that is here already stays as it is. Those for which there is no place are dormant.
    */
   async bringBack(classIds: readonly string[]): Promise<void> {
     for (const classId of classIds) {
-      // A room that was ours until just now takes leave of its pages first.
-      const isHere =
-        this.#open.has(classId) || this.#coming.has(classId) || matchMaker.getLocalRoomById(classId) !== undefined
-      if (isHere || this.#broken.has(classId) || this.#lease?.runs === false || this.#disposed) continue
-      this.#coming.add(classId)
-      try {
-        const restored = await restoreClass(this.#store, classId, this.#parts, this.#lease)
-        if (restored !== null) await this.#serve(restored.session, restored.createdAtMs, classId)
-      } catch (error) {
-        if (error instanceof StoreError && error.code === 'leased') continue
-        if (!(error instanceof StoreError)) {
-          this.#broken.add(classId)
-          // Another server, of another version perhaps, may do better.
-          if (this.#lease !== null) await this.#store.claim(classId).catch(() => {})
-        }
-        journal.error({ class: classId, err: error }, 'A class cannot be brought back.')
-      } finally {
-        this.#coming.delete(classId)
-      }
+      if (!this.isDormant(classId)) await this.#restore(classId)
     }
+  }
+
+  /** Dormant classes that are not among these are another server's now, or closed. */
+  keepDormant(owned: ReadonlyMap<string, unknown>): void {
+    for (const classId of this.#dormant) if (!owned.has(classId)) this.#dormant.delete(classId)
+  }
+
+  #mayRestore(classId: string): boolean {
+    // A room that was ours until just now takes leave of its pages first.
+    const isHere =
+      this.#open.has(classId) || this.#coming.has(classId) || matchMaker.getLocalRoomById(classId) !== undefined
+    return !isHere && !this.#broken.has(classId) && this.#lease?.runs !== false && !this.#disposed
+  }
+
+  async #restore(classId: string, network = ''): Promise<void> {
+    if (!this.#mayRestore(classId)) return
+    try {
+      if (this.#isFull) {
+        // The lease is the way to a class, to a dormant one too.
+        if (this.#lease !== null) await this.claim(classId)
+        this.#dormant.add(classId)
+        return
+      }
+      this.#coming.add(classId)
+      const restored = await restoreClass(this.#store, classId, this.#parts, this.#lease)
+      if (restored !== null) await this.#serve(restored.session, restored.createdAtMs, network)
+      this.#dormant.delete(classId)
+    } catch (error) {
+      if (!(error instanceof StoreError && error.isPassing)) this.#dormant.delete(classId)
+      if (error instanceof StoreError && (error.code === 'leased' || error.code === 'unknown-class')) return
+      if (!(error instanceof StoreError)) {
+        this.#broken.add(classId)
+        // Another server, of another version perhaps, may do better.
+        if (this.#lease !== null) await this.#store.claim(classId).catch(() => {})
+      }
+      journal.error({ class: classId, err: error }, 'A class cannot be brought back.')
+    } finally {
+      this.#coming.delete(classId)
+    }
+  }
+
+  /** Brings a class back if it is dormant, for somebody of a network. Null unless it still is; then why. */
+  async wake(code: string, network: string): Promise<string | null> {
+    if (!this.isDormant(code)) return null
+    const waking = this.#waking.get(code) ?? this.#wake(code, network).finally(() => this.#waking.delete(code))
+    this.#waking.set(code, waking)
+    return waking
+  }
+
+  async #wake(code: string, network: string): Promise<string | null> {
+    if (this.#mayRestore(code) && !this.#makeRoom(network)) return FULL
+    await this.#restore(code, network)
+    return this.isDormant(code) ? COMING_BACK : null
   }
 
   /** Makes this server the owner of a class that it does not serve any more. */
@@ -137,10 +187,12 @@ export class Classes {
 
   async #serve(session: ClassSession, createdAtMs: number, network: string): Promise<void> {
     await matchMaker.createRoom(ROOM, { session })
-    this.#open.set(session.id, { session, createdAtMs, network })
+    session.network = network
+    this.#open.set(session.id, { session, createdAtMs })
+    this.#coming.delete(session.id)
     const { gone } = session.events
     session.events.gone = () => {
-      this.#open.delete(session.id)
+      if (this.find(session.id) === session) this.#open.delete(session.id)
       gone()
     }
   }
@@ -159,14 +211,27 @@ export class Classes {
     await clock.look()
     for (const { session, createdAtMs } of [...this.#open.values()]) {
       if (!session.isEmpty) await session.recordStore.noteUse()
-      if (!session.isEmpty || clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) continue
-      // After a restart nobody is back yet.
-      const { usedAtMs } = (await this.#store.readKeeping(session.id)) ?? { usedAtMs: null }
-      if (usedAtMs !== null && clock.sureMs - usedAtMs < CLASS_EMPTY_MS) continue
-      await this.#close(session)
+      else if (await this.#isOver(session.id, createdAtMs)) await this.#close(session)
     }
+    for (const classId of [...this.#dormant]) await this.#sweepDormant(classId)
     if (clock.doubt === null) await forgetOldShares(this.#store, clock.nowMs())
     await forgetOldClasses(this.#store, this.keepDays, clock)
+  }
+
+  async #isOver(classId: string, createdAtMs: number): Promise<boolean> {
+    const { clock } = this
+    if (clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
+    // After a restart nobody is back yet.
+    const { usedAtMs } = (await this.#store.readKeeping(classId)) ?? { usedAtMs: null }
+    return usedAtMs === null || clock.sureMs - usedAtMs >= CLASS_EMPTY_MS
+  }
+
+  async #sweepDormant(classId: string): Promise<void> {
+    const row = await this.#store.readClass(classId)
+    if (row?.open === true && !(await this.#isOver(classId, row.createdAtMs))) return
+    // Somebody may have come meanwhile.
+    if (this.#waking.has(classId) || !this.#dormant.delete(classId) || row?.open !== true) return
+    await this.#store.closeClass(classId, (await this.claim(classId)).ownerEpoch, this.clock.nowMs())
   }
 
   async #close(session: ClassSession): Promise<void> {
@@ -175,31 +240,30 @@ export class Classes {
   }
 
   /**
-   * One laptop can open as many classes as a server holds. Of those that nobody ever joined, the oldest of the network
-   * that has the most gives way; false when none has two.
+   * Whether there is a place for one more class of a network, if need be that of a class which is dormant from now on.
+   * None is closed for it: nobody can tell a class that was prepared for tomorrow from one that only takes up room.
    */
-  async #makeRoom(): Promise<boolean> {
-    const unused = [...this.#open.values()].filter(
-      ({ session }) => session.isEmpty && session.record.students.length === 0,
-    )
-    const countOf = ({ network }: Open): number => unused.filter(one => one.network === network).length
-    // They stand in the order in which they were opened, and stay in it.
-    const [oldest] = unused.toSorted((one, other) => countOf(other) - countOf(one))
-    if (oldest === undefined || countOf(oldest) < 2) return false
-    await this.#close(oldest.session)
-    return true
+  #makeRoom(network: string): boolean {
+    if (!this.#isFull) return true
+    const occupants = this.sessions.map(session => ({
+      session,
+      network: session.network,
+      isIdle: session.isEmpty && session.round === null,
+      hasPlayed: session.record.round > 0,
+      students: session.connections.students.size,
+    }))
+    const session = whoGivesWay(occupants, network)?.session
+    if (session === undefined) return false
+    this.#dormant.add(session.id)
+    session.lose('it is dormant, since the server is full.')
+    return !this.#isFull
   }
 
   /** Opens a class and its room, for somebody of a network. The secret is said once; only its hash is kept. */
   async open(rawTitle: string, network: string): Promise<Opened> {
     const title = cleanTitle(rawTitle, TITLE_LENGTH_MAX)
     if (!title.ok) return { ok: false, status: 400, reason: title.reason }
-    if (this.#open.size >= CLASSES_MAX && !(await this.#makeRoom()))
-      return {
-        ok: false,
-        status: 503,
-        reason: `This server has ${CLASSES_MAX} classes open and takes no more. Close one.`,
-      }
+    if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: FULL }
     const secret = newSecret()
     const hostSecretHash = hashOf(secret)
     const { co, wall } = keysOf(secret)
@@ -240,13 +304,14 @@ export class Classes {
 
   /** What the join page shows of a class, open or ended; null for a code without a class. */
   async glance(code: string): Promise<ClassGlance | null> {
-    const session = this.find(code)
-    if (session !== null) {
-      const { record } = session
+    const session = this.find(code),
+      isDormant = this.isDormant(code),
+      row = session === null ? await this.#store.readClass(code) : null,
+      record = session?.record ?? (isDormant && row?.open === true ? recordOf(row) : null)
+    if (record !== null) {
       const seats = record.clusters.reduce((sum, { seats: one }) => sum + one.length, 0)
-      return { code, title: record.title, here: session.here.size, seats, phase: record.phase }
+      return { code, title: record.title, here: session?.here.size ?? 0, seats, phase: record.phase }
     }
-    const row = await this.#store.readClass(code)
     return row === null || row.open ? null : { code, title: '', here: 0, seats: 0, phase: 'closed' }
   }
 

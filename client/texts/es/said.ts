@@ -50,6 +50,7 @@ export const sentences: Sayings = {
   'A latecomer now plays node {0} of {1}.': 'Alguien llegó tarde y ahora juega el nodo {0} de {1}.',
   'This server has {0} classes open and takes no more. Close one.':
     'Este servidor tiene {0} clases abiertas y no acepta más. Cierra una.',
+  'This class is being brought back. Wait a moment.': 'Se está recuperando esta clase. Espera un momento.',
   'No free class code was found. Try again.': 'No se encontró ningún código libre. Inténtalo otra vez.',
   'The server cannot write this down at the moment. Try again.':
     'Ahora el servidor no puede anotar esto. Inténtalo otra vez.',
