@@ -37,8 +37,8 @@ export class Arena {
    */
   async face(attack: Attack, frames: number): Promise<Outcome> {
     const more: Victim[] = []
-    const another = async (folder?: string): Promise<Victim> => {
-      const one = await Victim.start(folder)
+    const another = async (folder?: string, heapMb?: number): Promise<Victim> => {
+      const one = await Victim.start(folder, heapMb)
       more.push(one)
       return one
     }

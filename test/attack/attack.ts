@@ -6,9 +6,9 @@ export interface Field {
   victim: Victim
   /**
    * One more server, for what locks this machine out or may stop the program. It ends with the attack. `folder`: the
-   * data that it takes up; absent: none.
+   * data that it takes up; absent: none. `heapMb`: a heap that is smaller than usual.
    */
-  another(folder?: string): Promise<Victim>
+  another(folder?: string, heapMb?: number): Promise<Victim>
   /** How many frames to make up. */
   frames: number
 }

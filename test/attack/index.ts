@@ -32,6 +32,10 @@ import { pollution } from './rows/socket/pollution.ts'
 import { preflight } from './rows/socket/preflight.ts'
 import { recordingsCli } from './rows/http/recordings-cli.ts'
 import { recordingsPage } from './rows/http/recordings-page.ts'
+import { fullDisk } from './rows/resources/full-disk.ts'
+import { joinedOnce } from './rows/resources/joined-once.ts'
+import { leftRunning } from './rows/resources/left-running.ts'
+import { readingAgain } from './rows/resources/reading-again.ts'
 import { repeated } from './rows/class/repeated.ts'
 import { secrets } from './rows/class/secrets.ts'
 import { slowDownloads } from './rows/http/slow-downloads.ts'
@@ -60,6 +64,10 @@ export const attacks: { readonly [name: string]: Attack } = {
   'slow-downloads': slowDownloads,
   'hung-up': hungUp,
   'full-house': fullHouse,
+  'joined-once': joinedOnce,
+  'left-running': leftRunning,
+  'full-disk': fullDisk,
+  'reading-again': readingAgain,
   'many-answers': manyAnswers,
   'everything-again': everythingAgain,
   preflight,

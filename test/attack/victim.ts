@@ -34,10 +34,12 @@ export class Victim {
     this.#keepsFolder = keepsFolder
   }
 
-  static async start(given?: string): Promise<Victim> {
+  /** `heapMb`: the most that its heap may hold; absent: as Node chooses. */
+  static async start(given?: string, heapMb?: number): Promise<Victim> {
     const folder = given ?? mkdtempSync(join(tmpdir(), 'netsplit-attack-'))
+    const heap = heapMb === undefined ? [] : [`--initial-old-space-size=${heapMb}`, `--max-old-space-size=${heapMb}`]
     const child = fork(MAIN, [], {
-      execArgv: [...serverFlags, '--expose-gc', '--import', PROBE],
+      execArgv: [...serverFlags, ...heap, '--expose-gc', '--import', PROBE],
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       env: { ...process.env, HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder },
     })

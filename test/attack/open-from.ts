@@ -1,0 +1,30 @@
+import { request } from 'node:http'
+
+/** Opens a class from an address of this machine; null when that is refused. */
+export function openFrom(url: string, localAddress: string): Promise<{ code: string; secret: string } | null> {
+  return new Promise((resolve, reject) => {
+    const { hostname, port } = new URL(url)
+    const asked = request(
+      {
+        hostname,
+        port,
+        localAddress,
+        method: 'POST',
+        path: '/api/classes',
+        headers: { 'content-type': 'application/json' },
+      },
+      answer => {
+        let text = ''
+        answer
+          .setEncoding('utf8')
+          .on('data', (part: string) => {
+            text += part
+          })
+          .on('end', () =>
+            resolve(answer.statusCode === 201 ? (JSON.parse(text) as { code: string; secret: string }) : null),
+          )
+      },
+    )
+    asked.on('error', reject).end('{"title":"Full"}')
+  })
+}

@@ -1,0 +1,38 @@
+import { classOf, joinAt } from '../../../server/harness/classroom.ts'
+import { foiled } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+import { openFrom } from '../../open-from.ts'
+
+/** More than a server holds. The first network is the teacher's own. */
+const NETWORKS = 4,
+  CLASSES = 53
+
+export const joinedOnce: Attack = {
+  tried: 'more classes than a server holds are each joined once, and the server restarts',
+  long: true,
+  async run({ another }) {
+    let server = await another()
+    const { opened, host } = await classOf(server.url, 0),
+      codes: string[] = []
+    await host.leave()
+    for (let n = 0; n < NETWORKS * CLASSES; n++) {
+      const one = await openFrom(server.url, `127.0.0.${1 + (n % NETWORKS)}`)
+      if (one === null) continue
+      await (await joinAt(server.url, one.code, { role: 'student', name: 'Once' })).leave()
+      codes.push(one.code)
+    }
+    for (const when of ['before', 'after']) {
+      const { url } = server
+      foiled((await openFrom(url, '127.0.0.1')) !== null, `${when} the restart a teacher could open no class`)
+      foiled((await fetch(`${url}/api/classes/${opened.code}`)).ok, 'the code of a prepared class was unknown')
+      await Promise.all([
+        joinAt(url, opened.code, { role: 'host', secret: opened.secret }),
+        joinAt(url, opened.code, { role: 'student', name: 'Ana' }),
+        joinAt(url, codes.at(-1) ?? '', { role: 'student', name: 'Ben' }),
+      ])
+      await server.end()
+      if (when === 'before') server = await another(server.folder)
+    }
+    return `${codes.length} were joined; a teacher of the same network opened one more and found yesterday's, after the restart too`
+  },
+}

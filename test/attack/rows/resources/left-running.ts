@@ -1,0 +1,50 @@
+import { setTimeout as rest } from 'node:timers/promises'
+import { classOf, done, joinAt, until } from '../../../server/harness/classroom.ts'
+import type { OpenedClass } from '../../../../shared/wire/messages.ts'
+import { foiled } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+
+const HEAP_MB = 140,
+  CLASSES = 4,
+  STUDENTS = 84
+/** By then every round has paused, in ms. */
+const PAUSED_MS_MAX = 100_000,
+  LOOK_EVERY_MS = 5_000
+/** Of the memory that they took, no more stays. */
+const KEPT_MB_MAX = 20
+
+export const leftRunning: Attack = {
+  tried: `the longest and fastest rounds are started and left, on a heap of ${HEAP_MB} MB`,
+  long: true,
+  async run({ another }) {
+    const first = await another(undefined, HEAP_MB),
+      before = await first.health(),
+      left: OpenedClass[] = []
+    for (let n = 0; n < CLASSES; n++) {
+      const { opened, host, students } = await classOf(first.url, STUDENTS)
+      await done(host.command({ kind: 'set-up', scenario: 'quorum-store', level: 'L3', clusterSize: 7, minutes: 10 }))
+      await done(host.command({ kind: 'brief' }))
+      await Promise.all(students.map(page => page.leave()))
+      await done(host.command({ kind: 'start', chaos: false }))
+      await host.leave()
+      left.push(opened)
+    }
+    let mostMb = 0
+    for (let ms = 0; ms < PAUSED_MS_MAX; ms += LOOK_EVERY_MS) {
+      await rest(LOOK_EVERY_MS)
+      mostMb = Math.max(mostMb, (await first.health()).heapMb)
+    }
+    const keptMb = (await first.health()).heapMb - before.heapMb
+    foiled(keptMb < KEPT_MB_MAX, `rounds without anybody kept ${keptMb.toFixed(0)} MB`)
+    await first.end()
+
+    const second = await another(first.folder, HEAP_MB)
+    const hosts = await Promise.all(left.map(({ code, secret }) => joinAt(second.url, code, { role: 'host', secret })))
+    await until('each round, or why not', () =>
+      hosts.every(({ lobby }) => lobby.readback === 'no-room' || Boolean(lobby.whyPaused)),
+    )
+    await second.health()
+    const told = hosts.filter(({ lobby }) => lobby.readback === 'no-room').length
+    return `the server held ${mostMb.toFixed(0)} MB at most, and kept ${keptMb.toFixed(0)} MB for them; after a restart ${CLASSES - told} came back and ${told} were told to wait`
+  },
+}

@@ -1,0 +1,58 @@
+import { openSqliteStore } from '../../../../server/store/sqlite.ts'
+import { classOf, done, startRound } from '../../../server/harness/classroom.ts'
+import { foiled } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+import { Others } from '../../others.ts'
+
+/** Some 12 MB as text. */
+const ENTRIES = 150_000
+const ASKED_FOR_MS = 15_000
+/** 99 of 100 answers to another class take no longer. */
+const WAITED_MS_MAX = 150
+
+/** Makes the first round of a class as long as half an hour of clicking would. */
+async function lengthen(folder: string, code: string): Promise<void> {
+  const store = await openSqliteStore({ folder }),
+    { ownerEpoch } = await store.claim(code)
+  const records = Array.from({ length: ENTRIES }, (_, atMs) => ({
+    round: 1,
+    cluster: 0,
+    author: null,
+    clientSeq: null,
+    body: { t: 'input', input: { kind: 'bookmark', atMs, text: '' } },
+  }))
+  await store.append(code, ownerEpoch, (await store.lastSeq(code)) + 1, records)
+  await store.close()
+}
+
+export const readingAgain: Attack = {
+  tried: 'a recording of 12 MB is asked for again and again, by every way that leads to it',
+  long: true,
+  async run({ another }) {
+    const first = await another(),
+      { opened, host } = await classOf(first.url, 1)
+    await startRound(host)
+    await done(host.command({ kind: 'end' }))
+    const { recordings } = await host.first('recordings')
+    await first.end()
+    await lengthen(first.folder, opened.code)
+    const { url } = await another(first.folder),
+      others = await Others.join(url),
+      endMs = performance.now() + ASKED_FOR_MS
+    const askOn = async (path: string): Promise<string> => {
+      let text = ''
+      while (performance.now() < endMs)
+        text = await (await fetch(`${url}/api/recordings/${recordings[0]?.id}${path}`)).text()
+      return text
+    }
+    try {
+      const [text = ''] = await Promise.all(['', '', '/about', '/facts', '/shares'].map(askOn)),
+        { p99Ms } = await others.tell()
+      foiled(text.split('\n').length > ENTRIES, 'the recording did not come whole')
+      foiled(p99Ms < WAITED_MS_MAX, `another class waited ${p99Ms.toFixed(0)} ms for its answers`)
+      return `it came whole; a class on that server had 99 of 100 answers within ${p99Ms.toFixed(0)} ms`
+    } finally {
+      others.leave()
+    }
+  },
+}

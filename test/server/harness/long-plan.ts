@@ -1,0 +1,22 @@
+import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
+import type { HostCommand } from '../../../shared/wire/messages.ts'
+
+/** A plan of 5 KB for all clusters, in place of the one before. Nothing of it happens in the first four minutes. */
+export const LONG_PLAN: HostCommand = {
+  kind: 'run-plan',
+  cluster: null,
+  instead: true,
+  plan: {
+    format: PLAN_FORMAT,
+    title: 'Long',
+    scenario: null,
+    seed: 1,
+    steps: Array.from({ length: 60 }, (_, n) => ({
+      do: 'fault',
+      atMs: 240_000 + n * 2_000,
+      type: 'crash',
+      params: { nodes: ['A'] },
+      durationMs: 1_000,
+    })),
+  },
+}

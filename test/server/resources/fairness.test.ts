@@ -1,0 +1,56 @@
+import { PassThrough } from 'node:stream'
+import { once } from 'node:events'
+import { expect, test } from 'vitest'
+import { diskLimits, DiskQuota } from '../../../server/class/resources/disk-quota.ts'
+import { Downloads } from '../../../server/http/reading/downloads.ts'
+import { whoGivesWay } from '../../../server/ownership/giving-way.ts'
+import { memoryStore } from '../../../server/store/memory.ts'
+
+test('[QUOTA-2] plans have a quota by class and by network, which leaves each class its first MB and its play', () => {
+  const limits = diskLimits(),
+    record = (input: object) => ({ round: 1, cluster: 0, author: null, clientSeq: null, body: { t: 'input', input } }),
+    halfMb = record({ kind: 'plan', id: 'p'.repeat(500_000) })
+  const admittedMb = (network: string): number => {
+    const quota = new DiskQuota(limits, { low() {}, exceeded() {} })
+    let mb = 0
+    while (mb < 20 && quota.admit([halfMb], network, 0) === null) mb += 0.5
+    expect(quota.admit([record({ kind: 'act' })], network, 0)).toBeNull()
+    return mb
+  }
+  expect(['a', 'a', 'a', 'a', 'a', 'a', 'b'].map(admittedMb)).toEqual([10, 10, 10, 10, 10, 1, 10])
+})
+
+test('[PLACE-1] on a full server an idle class gives way, then the largest network, and no lesson to its neighbour', () => {
+  const lesson = { network: 'school', isIdle: false, hasPlayed: true, students: 40 },
+    over = { ...lesson, isIdle: true, students: 0 },
+    unplayed = { ...over, hasPlayed: false },
+    heldOpen = { ...unplayed, isIdle: false },
+    greedy = { ...lesson, network: 'greedy' }
+  expect(whoGivesWay([lesson, heldOpen, over, unplayed], 'school')).toBe(unplayed)
+  expect(whoGivesWay([lesson, heldOpen, over], 'school')).toBe(over)
+  expect(whoGivesWay([lesson, heldOpen], 'school')).toBe(heldOpen)
+  expect(whoGivesWay([heldOpen, greedy, greedy, greedy], 'school')).toBe(greedy)
+  expect(whoGivesWay([heldOpen, greedy, greedy, greedy], 'greedy')).toBeNull()
+  expect(whoGivesWay([lesson, lesson], 'school')).toBeNull()
+})
+
+test('[READ-3] a download is read once for all, not for who hung up, and a class that holds much holds up no other', async () => {
+  const read: string[] = [],
+    slow = new PassThrough(),
+    gone = new PassThrough()
+  const readFacts = async (id: string): Promise<Uint8Array> => {
+    read.push(id)
+    return new Uint8Array(10)
+  }
+  const downloads = new Downloads({ ...memoryStore(), readFacts }, 20)
+  const ask = (classId: string, round: number, answer = slow) =>
+    downloads.facts({ classId, recordingId: `${classId}${round}`, round, cluster: 0, header: {} }, answer)
+  const asked = [ask('A', 1), ask('A', 1), ask('A', 9, gone), ask('A', 2)]
+  gone.emit('close')
+  await Promise.all(asked)
+  await expect(ask('A', 3)).rejects.toMatchObject({ code: 'overloaded' })
+  await ask('B', 1)
+  await once(slow.destroy(), 'close')
+  await ask('A', 3, new PassThrough())
+  expect(read).toEqual(['A1', 'A2', 'B1', 'A3'])
+})

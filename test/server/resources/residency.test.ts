@@ -1,0 +1,170 @@
+import { expect, onTestFinished, test, vi } from 'vitest'
+import type { ClassSession } from '../../../server/class/class-session.ts'
+import { diskLimits } from '../../../server/class/resources/disk-quota.ts'
+import { MemoryBudget } from '../../../server/class/resources/memory-budget.ts'
+import type { Tenant } from '../../../server/class/resources/memory-budget.ts'
+import { DESERTED_MS, LINGER_MS } from '../../../server/class/resources/residency.ts'
+import { wallOf } from '../../../server/http/wall.ts'
+import { restoreClass } from '../../../server/ownership/restore.ts'
+import { RECORDS_READ } from '../../../server/store/limits.ts'
+import { refusals } from '../../../server/store/refusals.ts'
+import { until } from '../harness/classroom.ts'
+import { LONG_PLAN } from '../harness/long-plan.ts'
+import { sessionOf, Visitor } from '../harness/session.ts'
+
+const BUDGET_BYTES = 10_000_000
+
+/** A class whose round has some facts and runs, on a clock that the test moves. */
+async function playing(disk = diskLimits()) {
+  let nowMs = 0
+  const memory = new MemoryBudget(BUDGET_BYTES),
+    parts = { memory, disk, now: () => nowMs, dropMs: 10_000 },
+    session = await sessionOf(parts),
+    host = await Visitor.host(session),
+    ana = await Visitor.student(session, 'Ana')
+  onTestFinished(() => session.dispose())
+  await host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 })
+  await host.command({ kind: 'brief' })
+  await host.command({ kind: 'start', chaos: true })
+  await host.command({ kind: 'pause' })
+  for (let n = 0; n < 60; n++) await host.command({ kind: 'step', cluster: null })
+  await host.command({ kind: 'resume' })
+  return {
+    session,
+    host,
+    ana,
+    memory,
+    pass: (ms: number): void => {
+      nowMs += ms
+      memory.look()
+    },
+    end: async (): Promise<void> => {
+      await host.command({ kind: 'pause' })
+      await host.command({ kind: 'end' })
+      await until('the scores', () => ana.heard.score)
+    },
+    restart: async (): Promise<ClassSession> => {
+      await session.dispose()
+      const again = (await restoreClass(session.store, session.id, parts))!.session
+      onTestFinished(() => again.dispose())
+      return again
+    },
+  }
+}
+
+function tenant(network: string, heapBytes: number, isInUse = true): Tenant {
+  const made = { network, heapBytes, isInUse, look() {}, evict: () => void (made.heapBytes = 0) }
+  return made
+}
+
+const factsIn = ({ round }: ClassSession) => [...round!.clusters[0]!.facts]
+
+test('[MEMORY-1] a round outlasts a minute without wifi; a deserted one leaves the memory, and comes back paused', async () => {
+  const { session, host, ana, memory, pass } = await playing(),
+    shown = factsIn(session)
+  host.leave()
+  pass(2 * DESERTED_MS)
+  ana.leave()
+  pass(65_000)
+  expect(session.round?.running).toBe(true)
+  pass(DESERTED_MS)
+  expect([session.round, memory.freeBytes]).toEqual([null, BUDGET_BYTES])
+  await ana.comeBack()
+  await session.residency.reading
+  expect(session.round?.why).toMatch(/^Nobody was here/)
+  expect(factsIn(session).slice(0, shown.length)).toEqual(shown)
+  expect(await host.command({ kind: 'resume' })).toBeNull()
+})
+
+test('[MEMORY-2] a round that is over leaves the memory; its scores stay, and a cockpit has it read again', async () => {
+  const { session, ana, pass, end } = await playing()
+  await end()
+  const wall = wallOf(session).clusters,
+    facts = factsIn(session)
+  pass(LINGER_MS)
+  ana.leave()
+  await ana.comeBack()
+  expect([wallOf(session).clusters, session.round, session.residency.reading]).toEqual([wall, null, null])
+  expect(ana.heard.score).toEqual([wall[0]!.score, wall[0]!.score])
+  const cockpit = await Visitor.host(session)
+  await session.residency.reading
+  expect([factsIn(session), cockpit.heard.cockpit?.length]).toEqual([facts, 1])
+})
+
+test('[MEMORY-3] the network that has the most gives way: what nobody misses first, then its largest round', () => {
+  const memory = new MemoryBudget(100),
+    all = [
+      tenant('school', 45),
+      tenant('school', 2, false),
+      tenant('greedy', 30),
+      tenant('greedy', 40),
+      tenant('greedy', 5, false),
+    ]
+  for (const one of all) memory.add(one)
+  memory.look()
+  expect(all.map(({ heapBytes }) => heapBytes)).toEqual([45, 2, 30, 0, 0])
+})
+
+test.each(['waits', 'is ended'])(
+  '[MEMORY-4] a round without room says so, %s, and is back when there is some',
+  async how => {
+    const { session, host, memory, pass } = await playing(),
+      other = tenant('other', BUDGET_BYTES)
+    session.residency.evict()
+    memory.add(other)
+    pass(1)
+    expect(wallOf(session)).toMatchObject({ readback: 'no-room', paused: true })
+    expect(await host.command({ kind: 'resume' })).toMatch(/no memory/)
+    if (how === 'is ended') await host.command({ kind: 'end' })
+    memory.delete(other)
+    pass(1)
+    await session.residency.reading
+    expect([session.record.phase, session.round?.over]).toEqual(how === 'waits' ? ['round', false] : ['debrief', true])
+  },
+)
+
+test('[MEMORY-5] a start reads no log; a round is read in parts, says so, and outlasts a disk that fails', async () => {
+  const { session, host, pass, end, restart } = await playing()
+  for (let n = 0; n < RECORDS_READ; n++) await host.command({ kind: 'speed', speed: 1 })
+  await end()
+  const read = vi.spyOn(session.store, 'read'),
+    facts = factsIn(session),
+    again = await restart()
+  expect(read).not.toHaveBeenCalled()
+  read.mockRejectedValueOnce(refusals.overloaded())
+  expect(wallOf(again).readback).toBe('reading')
+  await again.residency.reading
+  expect(wallOf(again).readback).toBe('reading')
+  pass(1_000)
+  await again.residency.reading
+  expect([wallOf(again).readback, factsIn(again), again.log.lastSeq]).toEqual(['', facts, session.log.lastSeq])
+  expect(read.mock.calls.filter(([, filter]) => filter?.limit !== RECORDS_READ)).toEqual([])
+})
+
+test('[MEMORY-6] a debrief of another version says that it cannot be worked out', async () => {
+  const { session, end, restart } = await playing()
+  await end()
+  const [stored] = await session.store.listRecordings(session.id)
+  vi.spyOn(session.store, 'listRecordings').mockResolvedValue([{ ...stored!, header: { simVersion: 0 } }])
+  const again = await restart()
+  wallOf(again)
+  await again.residency.reading
+  expect(wallOf(again).readback).toBe('unreadable')
+})
+
+test('[QUOTA-1] a class is warned, then its round ends and no other begins, after a restart neither', async () => {
+  const { session, host, ana, restart } = await playing(diskLimits(100_000))
+  await host.command({ kind: 'pause' })
+  for (let n = 0; n < 30; n++) await host.command(LONG_PLAN)
+  await until('the debrief', () => ana.heard.score)
+  expect(host.heard.notice?.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/most of its/),
+    session.quota.refusal,
+  ])
+  expect(ana.heard.notice?.at(-1)?.text).toMatch(/has used its 0.1 MB/)
+  await host.command({ kind: 'brief' })
+  expect(await host.command({ kind: 'start', chaos: false })).toMatch(/has used its/)
+  const again = await restart()
+  await Visitor.host(again)
+  expect(again.quota.refusal).toMatch(/has used its/)
+})
