@@ -4,7 +4,7 @@ import type { Fact } from '../../shared/sim/model/facts.ts'
 import type { Badge } from '../../shared/sim/model/screen.ts'
 import type { SimMs } from '../../shared/sim/model/types.ts'
 import { visibleTo } from '../../shared/seat/visibility.ts'
-import type { CockpitCluster, PlanBegun } from '../../shared/wire/messages.ts'
+import type { CockpitCluster, PlanBegun, ToClient } from '../../shared/wire/messages.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
 
@@ -18,6 +18,9 @@ const FACTS_PER_MESSAGE = 400
  * so long, in ms.
  */
 const SHOW_EVERY_MS = 5_000
+
+/** Which round it is: its number, mission and level. */
+type Named = Omit<ToClient['cockpit'], 'clusters'>
 
 /** One page of an instructor, and how far it was told. */
 interface Told {
@@ -38,11 +41,11 @@ const packed = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
  */
 export class CockpitView {
   readonly #clusters: readonly Cluster[]
-  readonly #round: number
+  readonly #round: Named
   readonly #told = new Map<Page, Told>()
   readonly #due = new Set<Cluster>()
 
-  constructor(clusters: readonly Cluster[], round: number) {
+  constructor(clusters: readonly Cluster[], round: Named) {
     this.#clusters = clusters
     this.#round = round
   }
@@ -68,11 +71,8 @@ export class CockpitView {
       marks: this.#clusters.map(({ marks }) => marks),
     }
     this.#told.set(page, told)
-    const { scenario, settings } = (this.#clusters[0] as Cluster).header
     page.send('cockpit', {
-      round: this.#round,
-      scenario,
-      level: settings.level,
+      ...this.#round,
       clusters: this.#clusters.map((cluster, index) =>
         this.#cluster(cluster, packed(cluster.facts.slice(0, told.next[index]), packers[index] as FactPacker), wallMs),
       ),

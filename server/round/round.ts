@@ -1,4 +1,5 @@
 import type { PlayedBy, SeatReason, SimMs } from '../../shared/sim/model/types.ts'
+import { assert } from '../../shared/sim/model/assert.ts'
 import { actionOf } from '../../shared/seat/action.ts'
 import type { SentAction } from '../../shared/seat/action.ts'
 import { NotStored } from './class-log.ts'
@@ -69,7 +70,9 @@ export class Round {
   /** Takes up what is logged, paused. A new round has no entries yet. */
   constructor(logged: readonly Logged[], speed: number, plan: OwnPlan, ports: RoundPorts, replayer?: Replayer) {
     this.#ports = ports
-    this.number = logged[0]?.header.round ?? 0
+    assert(logged[0] !== undefined, 'a round has a cluster')
+    const { round, scenario, settings } = logged[0].header
+    this.number = round
     this.#log = new RoundLog(ports.log, this.number)
     this.seatPages = new SeatPages((cluster, seat) => ports.pageAt(cluster, seat))
     this.clusters = logged.map(({ header, entries }, index) => {
@@ -95,7 +98,7 @@ export class Round {
       return made
     })
     this.#speed = this.clusters[0]?.pace.speed ?? speed
-    this.#cockpit = new CockpitView(this.clusters, this.number)
+    this.#cockpit = new CockpitView(this.clusters, { round, scenario, level: settings.level })
     this.#pump = new ClusterPump(this.seatPages, {
       now: () => ports.now(),
       mayMove: () => this.#state.is === 'running' || this.#state.is === 'still',

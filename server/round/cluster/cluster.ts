@@ -33,7 +33,7 @@ const INPUT_LEAD_WALL_MS = 12
 /** One step of a replay runs the world for at most so long, in simulated ms. */
 const REPLAY_STEP_MS = 1_000
 
-/** Is handed the steps that bring a cluster to where its log ends. The cluster is not to be used before all are taken. */
+/** Is handed the steps that bring a cluster to where its log ends. It is not to be used before all are taken. */
 export type Replayer = (steps: Generator<void, void, void>) => void
 
 interface Waiting {

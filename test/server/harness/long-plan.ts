@@ -1,7 +1,7 @@
 import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
 import type { HostCommand } from '../../../shared/wire/messages.ts'
 
-/** A plan of 5 KB for all clusters, in place of the one before. Nothing of it happens in the first four minutes. */
+/** A plan of 3 KB for all clusters, in place of the one before. Nothing of it happens in the first four minutes. */
 export const LONG_PLAN: HostCommand = {
   kind: 'run-plan',
   cluster: null,
@@ -11,7 +11,7 @@ export const LONG_PLAN: HostCommand = {
     title: 'Long',
     scenario: null,
     seed: 1,
-    steps: Array.from({ length: 60 }, (_, n) => ({
+    steps: Array.from({ length: 40 }, (_, n) => ({
       do: 'fault',
       atMs: 240_000 + n * 2_000,
       type: 'crash',

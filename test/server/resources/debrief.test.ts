@@ -13,8 +13,8 @@ test('[DEBRIEF-1] after a restart cockpit, wall and student are told what broke,
       students,
     } = await classOf(served.url, 1),
     ana = students[0]!
-  await startRound(host)
-  await done(ana.act({ kind: 'stand', durable: false }))
+  await startRound(host, 5, false, { level: 'L2' })
+  await done(ana.act({ kind: 'stand' }))
   await done(ana.act({ kind: 'lead' }))
   await until('the breach', () => factsOf(host, 0).some(({ kind }) => kind === 'breached'))
   await done(host.command({ kind: 'end' }))

@@ -155,7 +155,7 @@ test('[MEMORY-6] a debrief of another version says that it cannot be worked out'
 test('[QUOTA-1] a class is warned, then its round ends and no other begins, after a restart neither', async () => {
   const { session, host, ana, restart } = await playing(diskLimits(100_000))
   await host.command({ kind: 'pause' })
-  for (let n = 0; n < 30; n++) await host.command(LONG_PLAN)
+  for (let n = 0; n < 40; n++) await host.command(LONG_PLAN)
   await until('the debrief', () => ana.heard.score)
   expect(host.heard.notice?.map(({ text }) => text)).toEqual([
     expect.stringMatching(/most of its/),

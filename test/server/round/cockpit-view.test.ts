@@ -10,7 +10,7 @@ afterEach(() => {
 })
 
 test('[COCKPIT-1] a page that asks for everything again and again has it every five seconds; one that left has nothing more', () => {
-  const view = new CockpitView([], 1),
+  const view = new CockpitView([], { round: 1, scenario: 'election', level: 'L2' }),
     shown: number[] = []
   const page = {
     send: (kind: string) => {

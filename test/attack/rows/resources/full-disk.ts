@@ -8,7 +8,7 @@ import type { Attack } from '../../attack.ts'
 
 /** Twelve clusters, each of which has every plan written down; no oftener than a page may send. */
 const STUDENTS = 36,
-  PLANS = 400,
+  PLANS = 600,
   SEND_EVERY_MS = 55
 const STORED_MB_MAX = 16
 

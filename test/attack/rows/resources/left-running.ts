@@ -20,6 +20,9 @@ export const leftRunning: Attack = {
     const first = await another(undefined, HEAP_MB),
       before = await first.health(),
       left: OpenedClass[] = []
+    const lesson = await classOf(first.url, 40)
+    await done(lesson.host.command({ kind: 'brief' }))
+    await done(lesson.host.command({ kind: 'start', chaos: true }))
     for (let n = 0; n < CLASSES; n++) {
       const { opened, host, students } = await classOf(first.url, STUDENTS)
       await done(host.command({ kind: 'set-up', scenario: 'quorum-store', level: 'L3', clusterSize: 7, minutes: 10 }))
@@ -36,15 +39,18 @@ export const leftRunning: Attack = {
     }
     const keptMb = (await first.health()).heapMb - before.heapMb
     foiled(keptMb < KEPT_MB_MAX, `rounds without anybody kept ${keptMb.toFixed(0)} MB`)
+    foiled(!lesson.host.lobby.paused, 'a lesson of the same network was paused')
     await first.end()
 
     const second = await another(first.folder, HEAP_MB)
     const hosts = await Promise.all(left.map(({ code, secret }) => joinAt(second.url, code, { role: 'host', secret })))
+    const teacher = await joinAt(second.url, lesson.opened.code, { role: 'host', secret: lesson.opened.secret })
     await until('each round, or why not', () =>
       hosts.every(({ lobby }) => lobby.readback === 'no-room' || Boolean(lobby.whyPaused)),
     )
-    await second.health()
+    await until('the lesson', () => Boolean(teacher.lobby.whyPaused))
+    await done(teacher.command({ kind: 'resume' }))
     const told = hosts.filter(({ lobby }) => lobby.readback === 'no-room').length
-    return `the server held ${mostMb.toFixed(0)} MB at most, and kept ${keptMb.toFixed(0)} MB for them; after a restart ${CLASSES - told} came back and ${told} were told to wait`
+    return `the server held ${mostMb.toFixed(0)} MB at most, and kept ${keptMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${told} of ${CLASSES} were told to wait`
   },
 }
