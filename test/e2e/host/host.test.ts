@@ -236,5 +236,13 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
     await page.locator('.fault-chip', { hasText: 'until healed' }).waitFor()
     await page.getByRole('button', { name: 'Go on' }).click()
     await page.getByRole('button', { name: 'Pause all' }).waitFor()
+    // After the round too: the table of the debrief is read from the recording.
+    await page.getByRole('button', { name: 'End', exact: true }).click()
+    await page.getByRole('button', { name: 'Really end' }).click()
+    await page.getByRole('rowheader', { name: 'Heron' }).waitFor()
+    await own.served.stop()
+    own.served = await serve({ folder: own.folder, port })
+    await page.reload()
+    await page.getByRole('rowheader', { name: 'Heron' }).waitFor()
   })
 })

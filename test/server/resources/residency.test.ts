@@ -1,3 +1,4 @@
+import { queryObjects } from 'node:v8'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { ClassSession } from '../../../server/class/class-session.ts'
 import { diskLimits } from '../../../server/class/resources/disk-quota.ts'
@@ -6,6 +7,7 @@ import type { Tenant } from '../../../server/class/resources/memory-budget.ts'
 import { DESERTED_MS, LINGER_MS } from '../../../server/class/resources/residency.ts'
 import { wallOf } from '../../../server/http/wall.ts'
 import { restoreClass } from '../../../server/ownership/restore.ts'
+import { Cluster } from '../../../server/round/cluster/cluster.ts'
 import { RECORDS_READ } from '../../../server/store/limits.ts'
 import { refusals } from '../../../server/store/refusals.ts'
 import { until } from '../harness/classroom.ts'
@@ -81,7 +83,9 @@ test('[MEMORY-2] a round that is over leaves the memory; its scores stay, and a 
   await end()
   const wall = wallOf(session).clusters,
     facts = factsIn(session)
+  const clustersInHeap = queryObjects(Cluster, { format: 'count' })
   pass(LINGER_MS)
+  expect(queryObjects(Cluster, { format: 'count' })).toBeLessThan(clustersInHeap)
   ana.leave()
   await ana.comeBack()
   expect([wallOf(session).clusters, session.round, session.residency.reading]).toEqual([wall, null, null])
