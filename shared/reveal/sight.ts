@@ -88,6 +88,7 @@ export function watchSight(
 ): Onlooker & { result(): { last: Sight; worst: Sight | null } } {
   let last: Sight | null = null,
     worst: Sight | null = null,
+    worstWorth = 0,
     cut: Sight['cut'] = null
   return {
     take(fact, sim) {
@@ -115,10 +116,14 @@ export function watchSight(
       )
       cut = isCut ? (cut ?? { sinceMs: nowMs, lost: 0 }) : null
       const error = runs ? errorOf(scenario, self, truth, nowMs - (cut?.sinceMs ?? nowMs)) : null,
-        isWorst = error !== null && worthOf({ error, cut }) >= (worst === null ? 0 : worthOf(worst))
+        // "You were elected" puzzles a student for whom a bot stood in: any error of their own comes first.
+        worth = worthOf({ error, cut }) / (sim.world.nodes[seat]?.playedBy === 'student' ? 1 : 10),
+        isWorst = error !== null && (worst === null || worth >= worstWorth)
       if (!isWorst && nowMs < endMs) return
       last = { ...mapOf(scenario, sim), peers: runs ? peersOf(scenario, self, truth) : [], error, cut }
-      if (isWorst) worst = last
+      if (!isWorst) return
+      worst = last
+      worstWorth = worth
     },
     result: () => ({ last: last ?? fail('the end of a round is looked at'), worst }),
   }

@@ -17,6 +17,7 @@ import { makeStudent } from './student.ts'
 import type { Student } from './known.ts'
 import { texts } from '../../texts/play.ts'
 import { keepInEntry, showAddress } from '../../link/page/history-entry.ts'
+import { keepInTab } from '../../link/storage/tab.ts'
 
 export interface OwnPlace {
   cluster: string
@@ -114,6 +115,10 @@ export function makeGame({
       place.value?.seats.find(each => each.student === student.studentId.value)?.playedBy === 'bot',
   )
   const stops = [
+    // A key that warns or opens a form sends no action. Its student is here all the same, and needs no stand-in.
+    effect(() => {
+      if (alone !== true && (hands.warned.value ?? hands.editing.value) !== null) void link.request('play', {})
+    }),
     effect(() => {
       const lobby = link.lobby.value
       student.pace(lobby === null || lobby.phase !== 'round' || lobby.paused ? 0 : lobby.speed)
@@ -183,6 +188,7 @@ export function startGame(code: string, kept: KeptSeat): Game {
       seat = { ...seat, token }
       keepSeat(code, seat)
       keepInEntry({ seat: token })
+      keepInTab('somebody-else', null)
       // The page's own address leads back to the seat: from another laptop, or in a browser that keeps nothing.
       showAddress(addressOfSeat(code, seat))
     },

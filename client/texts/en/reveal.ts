@@ -30,7 +30,7 @@ export const texts = {
     ok: (node: string): string => `${node} was alive.`,
     crashed: (node: string): string => `${node} had crashed.`,
     paused: (node: string): string => `${node} was paused.`,
-    cutOff: (node: string): string => `${node} was alive, but cut off.`,
+    cutOff: (node: string): string => `${node} was alive, beyond the cut.`,
     deaf: (node: string): string => `${node} could not hear you.`,
   },
   verdict: {
@@ -66,7 +66,7 @@ export const texts = {
     served: (count: number): string => `Customers whom your cluster served: ${count}.`,
     figure: (title: string, value: number): string => `${title} in your cluster: ${value}%.`,
     wrong: (count: number, price: number): string => `Its broken promises: ${count}, at ${price} each.`,
-    forfeited: (points: number): string => `Bots stood in: ${points} less.`,
+    forfeited: (points: number): string => `${points} not counted: a bot stood in.`,
     parIs: 'Par is what good bots get here.',
     missed: (titles: readonly string[]): string => `Target missed: ${and(titles)}.`,
   },

@@ -42,7 +42,7 @@ const base: Omit<
   messages: {
     'ask-vote': { letter: 'R', family: 'ask', name: 'REQUEST_VOTE', about: message => `${message.term}` },
     vote: {
-      letter: 'Y',
+      letter: 'V',
       family: 'answer',
       name: 'VOTE',
       about: message => `${message.term}`,

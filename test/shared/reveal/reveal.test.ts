@@ -220,3 +220,10 @@ test('a round that is ended while it runs has a watermark beyond its end, and is
     ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
   expect(runThrough(revealSteps(election, ahead, 0))).toEqual(runThrough(revealSteps(election, exact, 0)))
 })
+
+test('of two cuts the reveal shows the one that the student sat through, not the later one of their stand-in', () => {
+  const later = { ...fault(70_000, 'partition', { side: ['A'] }), id: 'later' },
+    standIn: Input = { kind: 'seat', atMs: 60_000, seat: 0, playedBy: 'bot', reason: 'idle' }
+  expect(revealed(heartbeat, 110_000, cutA, later).worst?.atMs).toBeGreaterThan(70_000)
+  expect(revealed(heartbeat, 110_000, cutA, standIn, later).worst?.atMs).toBeLessThan(60_000)
+})

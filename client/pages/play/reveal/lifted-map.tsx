@@ -87,7 +87,7 @@ export function LiftedMap({ reveal }: { reveal: Reveal }) {
                 style={{ top: `${y}px`, width: `${Math.max(0, Math.min(x, width - x) - r * 1.5)}px` }}
               >
                 <span>
-                  <Icon name={peer.believed.belief === 'alive' ? 'check' : 'help'} sizePx={18} /> {words[0]}
+                  {peer.believed.belief !== 'alive' && <Icon name="help" sizePx={18} />} {words[0]}
                 </span>
                 <p>{peer.differs ? <b>{words[1]}</b> : words[1]}</p>
               </li>
