@@ -98,11 +98,11 @@ function compressAssets(): Plugin {
 const notRunning = {
   en: [
     'Netsplit is a game that runs in the page: it needs JavaScript. Switch it on, or take another browser.',
-    'If nothing else appears here, this browser is too old for Netsplit. Take a current Chrome, Edge, Firefox or Safari, or ask your instructor.',
+    'If nothing else appears here, the files of this page do not arrive, or this browser is too old for Netsplit. Load the page anew, then ask your instructor: a proxy before the server may be set up wrongly.',
   ],
   es: [
     'Netsplit es un juego que corre en la página: necesita JavaScript. Actívalo, o usa otro navegador.',
-    'Si aquí no aparece nada más, este navegador es demasiado viejo para Netsplit. Usa un Chrome, Edge, Firefox o Safari actual, o pregunta a quien dirige.',
+    'Si aquí no aparece nada más, los archivos de esta página no llegan, o este navegador es demasiado viejo para Netsplit. Vuelve a cargarla, y luego pregunta a quien dirige: puede haber un proxy mal configurado.',
   ],
 } as const
 

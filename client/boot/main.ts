@@ -20,6 +20,7 @@ function add(parent: Element, tag: string, text: string, className = ''): HTMLEl
 function say(sentence: string, detail: string, doesReloadHelp = true): void {
   if (said.has(detail) || document.querySelector('.trouble') !== null) return
   said.add(detail)
+  document.querySelector('#app > .not-running')?.remove()
   const box = add(document.body, 'div', '', 'trouble')
   box.setAttribute('role', 'alert')
   add(add(box, 'p', `${sentence} `), 'b', detail.slice(0, DETAIL_LENGTH_MAX))

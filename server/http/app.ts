@@ -23,7 +23,7 @@ import { opensWall, wallOf } from './wall.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { readCode } from '../../shared/classroom/class-code.ts'
-import { BUILD_HEADER } from '../../shared/wire/headers.ts'
+import { BUILD_HEADER, KEYS_HEADER } from '../../shared/wire/headers.ts'
 import { TRIAL_PLACE } from '../../shared/wire/preflight.ts'
 import { buildOf, pageRoutes } from './site/pages.ts'
 import { proxyFaults } from './site/proxy-faults.ts'
@@ -72,6 +72,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   web.use((request, response, next) => {
     for (const [name, value] of Object.entries(securityHeaders(request.headers.host))) response.setHeader(name, value)
     response.setHeader(BUILD_HEADER, build)
+    request.headers.authorization = request.get(KEYS_HEADER) ?? request.headers.authorization
     // Pages of other sites may not ask us anything: no page of ours needs it, so no permission is ever given.
     if (request.method === 'GET' || request.method === 'HEAD' || isOurs(request.headers)) next()
     else refuseOrigin(request.headers, response)

@@ -47,7 +47,7 @@ function filesBelow(folder) {
 /**
  * Vite reads paths as addresses and patterns. This is the first character of ours that means something there, if any.
  */
-export const oddCharacter = /[#?%*$]/.exec(top)?.[0]
+export const oddCharacter = /[#?%*$[\]{}]/.exec(top)?.[0]
 
 function runVite(folder, nodeFlags = []) {
   const program = join(folder, 'node_modules', 'vite', 'bin', 'vite.js'),

@@ -44,7 +44,7 @@ export interface ClassRecord {
    * After so many seconds of letting things wait a student's node plays by its rules; 0: never, absent: the usual time.
    */
   standInAfterS?: number
-  /** Whether one browser may take several seats after the lobby. */
+  /** Whether one browser may take several seats. */
   sharedLaptops?: boolean
 }
 

@@ -46,7 +46,7 @@ export function chooseStandIn(record: ClassRecord, afterS: number): Change {
   return record.phase === 'closed' ? no('This class has ended.') : yes({ ...record, standInAfterS: afterS })
 }
 
-/** Lets one browser take several seats after the lobby, or no more. Seats that were taken stay. */
+/** Lets one browser take several seats, or no more. Seats that were taken stay. */
 export function allowSharedLaptops(record: ClassRecord, allowed: boolean): Change {
   return record.phase === 'closed' ? no('This class has ended.') : yes({ ...record, sharedLaptops: allowed })
 }

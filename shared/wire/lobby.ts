@@ -53,7 +53,7 @@ export const Lobby = schema(
     scoresLive: t.boolean(),
     /** After so many seconds of letting things wait a student's node plays by its rules; 0: never. */
     standInAfterS: t.number(),
-    /** Whether one browser may take several seats after the lobby. */
+    /** Whether one browser may take several seats. */
     sharedLaptops: t.boolean(),
     /** Students with a page here now. */
     here: t.number(),

@@ -106,7 +106,7 @@ export type HostCommand =
    * After so many seconds of letting things wait a student's node plays by its rules, until they touch a key; 0: never.
    */
   | { kind: 'stand-in'; afterS: number }
-  /** Whether a browser that has a seat may take another after the lobby: for students who share a laptop. */
+  /** Whether a browser that has a seat may take another: for students who share a laptop. */
   | { kind: 'shared-laptops'; allowed: boolean }
   /** One line on a student's screen; `student` null: on all of them. */
   | { kind: 'message'; student: string | null; text: string }

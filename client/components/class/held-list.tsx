@@ -15,7 +15,9 @@ export function HeldList({ page = '' }: { page?: string }) {
       <KeyNotKept />
       {held.length > 0 && (
         <section class="held">
-          <h3>{texts.heldHere}</h3>
+          <h3>
+            {texts.heldHere} ({held.length})
+          </h3>
           <ul>
             {held.map(({ code, title }) => (
               <li key={code}>

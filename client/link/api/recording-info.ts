@@ -2,6 +2,7 @@ import type { RecordingAbout } from '../../../shared/wire/about.ts'
 import { keysHeld } from '../storage/keys-held.ts'
 import { pathTo } from '../page/paths.ts'
 import { heldClass, holdClass } from '../storage/held-classes.ts'
+import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 
 /** At the end of a link to a report: it opens at the reader's own seat. */
 export const OWN_SEAT = '#own'
@@ -14,7 +15,7 @@ const WAIT = 429
  * are refused, because somebody of the same network guessed too often, it is asked again as anybody would.
  */
 export async function askAbout(id: string): Promise<RecordingAbout | null> {
-  const ask = (headers: { authorization?: string }): Promise<Response> =>
+  const ask = (headers: { [KEYS_HEADER]?: string }): Promise<Response> =>
     fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}/about`), {
       headers: { ...headers },
       signal: AbortSignal.timeout(answerMsMax),
@@ -29,7 +30,7 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
         held = heldClass(about.classCode ?? '')
       // An old class comes to the front, where all other questions about it find its key.
       if (batch > 0 && held !== undefined) holdClass(held)
-      if (about.viewer !== 'anyone' || keysHeld(batch + 1).authorization === undefined) return about
+      if (about.viewer !== 'anyone' || keysHeld(batch + 1)[KEYS_HEADER] === undefined) return about
     }
   } catch {
     return null

@@ -1,6 +1,7 @@
 import type { ClassKeeping, Keep, ServerKeeps } from '../../../shared/wire/keeping.ts'
 import { askServer } from './http.ts'
 import type { Asked, Question } from './http.ts'
+import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 
 /** How long the server keeps a class, and how whoever opened it deletes it. `key`: the host's own. */
 
@@ -9,7 +10,7 @@ const answerMsMax = 20_000
 const ask = <T>(path: string, key: string | null, method?: Question['method'], body?: object): Promise<Asked<T>> =>
   askServer(path, {
     answerMsMax,
-    ...(key === null ? {} : { headers: { authorization: `Bearer ${key}` } }),
+    ...(key === null ? {} : { headers: { [KEYS_HEADER]: `Bearer ${key}` } }),
     ...(method === undefined ? {} : { method }),
     ...(body === undefined ? {} : { body }),
   })

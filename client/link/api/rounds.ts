@@ -1,6 +1,7 @@
 import type { PlayedRound, PlayedRounds } from '../../../shared/wire/rounds.ts'
 import { askServer } from './http.ts'
 import type { Asked } from './http.ts'
+import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 
 const answerMsMax = 8_000
 
@@ -13,7 +14,7 @@ const ask = (code: string, headers: Record<string, string> = {}): Promise<Asked<
  * more.
  */
 export async function askRounds(code: string, key: string): Promise<readonly PlayedRound[] | 'silent' | 'deleted'> {
-  const told = await ask(code, { authorization: `Bearer ${key}` })
+  const told = await ask(code, { [KEYS_HEADER]: `Bearer ${key}` })
   return told.ok ? told.value.rounds : told.gone ? 'deleted' : 'silent'
 }
 

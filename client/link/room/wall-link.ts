@@ -9,6 +9,7 @@ import { pathTo } from '../page/paths.ts'
 import { proxyFault } from '../api/proxy-fault.ts'
 import { reloadIfOutdated } from '../page/updates.ts'
 import { showAddress } from '../page/history-entry.ts'
+import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 
 const everyMs = 500,
   hiddenMs = 5_000,
@@ -64,7 +65,7 @@ export function wallLink({ code, key }: WallKey): WallLink {
   const ask = async (): Promise<WallState> => {
     try {
       const answer = await fetch(pathTo(`/api/wall/${code}`), {
-        headers: { authorization: `Bearer ${key}` },
+        headers: { [KEYS_HEADER]: `Bearer ${key}` },
         signal: AbortSignal.timeout(answerMsMax),
       })
       if (reloadIfOutdated(answer) || proxyFault(answer) !== null) return 'lost'

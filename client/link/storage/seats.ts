@@ -48,9 +48,6 @@ export function wayToPlay(code: string, name: string, kept: boolean): string {
   return pathTo(`/play?code=${code}${kept ? '' : `#name=${encodeURIComponent(name)}`}`)
 }
 
-/** Ends the way to play of somebody else than the student whose seat this browser keeps. */
-export const SOMEBODY_ELSE = '&else'
-
 /**
  * The address of a seat, to come back to it in any browser, on another laptop too. The token stands behind the `#`,
  * which no browser sends to a server.

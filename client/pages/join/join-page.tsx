@@ -7,7 +7,7 @@ import { CodeBoxes } from '../../components/class/code-boxes.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { glance } from '../../link/api/classes.ts'
-import { keepSeat, keptSeat, SOMEBODY_ELSE, wayToPlay } from '../../link/storage/seats.ts'
+import { keepSeat, keptSeat, wayToPlay } from '../../link/storage/seats.ts'
 import { LANGUAGES, chooseLanguage, language } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -18,6 +18,7 @@ import { inOwnWords } from '../../texts/said.ts'
 import type { LeftOut } from '../../../shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
+import { keepInTab } from '../../link/storage/tab.ts'
 
 /** What is known of the class with the typed code. */
 type Looked =
@@ -163,8 +164,9 @@ function StudentForm({ start }: { start: string }) {
       return
     }
     // The seat that is kept stays until the class has given another.
-    if (typeof keptSeat(code)?.token === 'string') location.assign(wayToPlay(code, clean.name, false) + SOMEBODY_ELSE)
-    else location.assign(wayToPlay(code, clean.name, keepSeat(code, { name: clean.name, token: null })))
+    const isSecond = typeof keptSeat(code)?.token === 'string'
+    if (isSecond) keepInTab('somebody-else', clean.name)
+    location.assign(wayToPlay(code, clean.name, !isSecond && keepSeat(code, { name: clean.name, token: null })))
   }
 
   return (

@@ -1,6 +1,6 @@
 import '../../style/index.css'
 import './style/index.css'
-import { codeInAddress, keptSeat, keptTheme, seatInAddress, SOMEBODY_ELSE } from '../../link/storage/seats.ts'
+import { codeInAddress, keptSeat, keptTheme, seatInAddress } from '../../link/storage/seats.ts'
 import { startGame } from '../../model/student/game.ts'
 import { PlayPage } from './play-page.tsx'
 import { mount } from '../../components/mount.ts'
@@ -9,6 +9,7 @@ import { pathTo } from '../../link/page/paths.ts'
 import type { KeptSeat } from '../../link/storage/seats.ts'
 import { WhoseSeat } from './whose-seat.tsx'
 import { historyEntry } from '../../link/page/history-entry.ts'
+import { keptInTab } from '../../link/storage/tab.ts'
 
 const code = codeInAddress({ search: location.search, hash: '', pathname: '' })
 const carried = seatInAddress(location.hash),
@@ -21,9 +22,9 @@ function play(seat: KeptSeat | null): void {
 }
 
 if (!isCode(code)) play(null)
-// A mere name wants a seat only where this browser keeps none, or for somebody else.
+// A mere name wants a seat only where this browser keeps none, or where this very tab said "I am somebody else".
 else if (carried === null || carried.token === null)
-  play(location.hash.endsWith(SOMEBODY_ELSE) ? carried : (kept ?? carried))
+  play(keptInTab('somebody-else') === carried?.name ? carried : (kept ?? carried))
 else if (carried.token === kept?.token || carried.token === historyEntry().seat) play(carried)
 else {
   const own = kept === null || kept.token === null ? null : kept

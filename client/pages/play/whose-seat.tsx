@@ -18,12 +18,12 @@ export function WhoseSeat({ carried, own, onTake, onLeave }: Props) {
     <FogPanel>
       <main class="play-refused">
         <Wordmark sizePx={40} />
-        <h1>{words.title(carried.name)}</h1>
+        <h1>{own === null ? words.title(carried.name) : words.notYours}</h1>
         <p>{own === null ? words.putsOut : words.givesUp(own.name)}</p>
         <Button kind="primary" onClick={onLeave}>
           {own === null ? words.ownName : texts.back(own.name)}
         </Button>
-        <Button onClick={onTake}>{words.take(carried.name)}</Button>
+        <Button onClick={onTake}>{own === null ? words.take(carried.name) : words.change}</Button>
       </main>
     </FogPanel>
   )

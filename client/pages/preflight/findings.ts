@@ -184,7 +184,11 @@ export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen
 export type Findings = { readonly [Part in keyof Seen]: Finding }
 
 export function findingsOf(seen: Seen, host: string, done: boolean): Findings {
-  const line = lineFinding(seen.line, host, done)
+  // A proxy that spoils the join shuts the line too: the network is not to blame.
+  const line =
+    seen.join.state === 'proxy' && seen.line.state === 'shut'
+      ? finding('untested', texts.join.proxy)
+      : lineFinding(seen.line, host, done)
   return {
     line,
     join: joinFinding(seen.join, line, done),

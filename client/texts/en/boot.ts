@@ -4,7 +4,7 @@ export const texts = {
   take: (chrome: number, firefox: number, safari: number): string =>
     `Take Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or a newer one.`,
   failed:
-    'Something on this page has failed. Load it anew: you keep your seat or your class. If it fails again, show this to your instructor:',
+    'Something on this page has failed. Load it anew: you keep your seat or your class. If it fails again, report this:',
   missing: 'A file of this page did not arrive. Check your network, then load the page anew.',
   reload: 'Load anew',
   close: 'Close',

@@ -55,7 +55,7 @@ export const texts = {
   copyLink: { copy: 'Copy', copied: 'Copied.', select: 'Marked. Press Ctrl and C.' },
   /** Above the classes whose keys this browser holds. */
   keyNotKept:
-    'This browser keeps nothing, so the key of your class stays in its address. Bookmark the page of the class, and keep its address off the projector.',
+    'This browser keeps nothing: are cookies blocked? The key of your class stays in the address bar. Bookmark that page, and do not project it. Reports will have no names.',
   heldHere: 'Opened in this browser',
   rounds: {
     round: (n: number): string => `Round ${n}`,

@@ -77,7 +77,7 @@ export const texts = {
     bots: (bots: number): string => (bots === 1 ? '1 seat played by a bot' : `${bots} seats played by bots`),
     sharedLaptops: {
       label: 'Shared laptops',
-      words: 'A browser that has a seat may take another in the middle of the lesson.',
+      words: 'Several seats in one browser: for two students at one laptop, or to try the game alone.',
       no: 'not allowed',
       yes: 'allowed',
     },

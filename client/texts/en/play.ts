@@ -31,12 +31,14 @@ export const texts = {
   whoseSeat: {
     title: (name: string) => `Are you ${name}, on another laptop?`,
     putsOut: 'This address leads to one seat. If you take it, the student who plays there is put out.',
-    givesUp: (own: string) => `This browser holds another seat, as ${own}. If you take this one, you give that one up.`,
+    givesUp: (own: string) => `This browser holds another seat, as ${own}. You would give it up.`,
+    notYours: 'This address leads to a seat that is not yours.',
+    change: 'Take that seat instead',
     ownName: 'Join with your own name',
     take: (name: string) => `Yes, I am ${name}`,
   },
   secondSeat: {
-    ask: 'Each student sees one node only. If two of you share this laptop, ask your instructor to allow shared laptops.',
+    ask: 'Each student sees one node only. If two of you share this laptop, ask your instructor to allow “Shared laptops”, under “Students”.',
     back: 'Back to that seat',
     again: 'Try again',
   },

@@ -6,7 +6,7 @@ export const texts: Words<typeof english> = {
   take: (chrome, firefox, safari) =>
     `Usa Chrome o Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, o uno más nuevo.`,
   failed:
-    'Algo ha fallado en esta página. Vuelve a cargarla: conservas tu puesto o tu clase. Si falla otra vez, enseña esto a quien dirige:',
+    'Algo ha fallado en esta página. Vuelve a cargarla: conservas tu puesto o tu clase. Si falla otra vez, informa de esto:',
   missing: 'Un archivo de esta página no ha llegado. Revisa tu red y vuelve a cargar la página.',
   reload: 'Volver a cargar',
   close: 'Cerrar',

@@ -53,7 +53,7 @@ export const texts: Words<typeof english> = {
   close: 'Cerrar',
   copyLink: { copy: 'Copiar', copied: 'Copiado.', select: 'Marcado. Pulsa Ctrl y C.' },
   keyNotKept:
-    'Este navegador no guarda nada, así que la clave de tu clase queda en su dirección. Guarda la página de la clase en marcadores, y no proyectes su dirección.',
+    'Este navegador no guarda nada: ¿bloquea las cookies? La clave de tu clase queda en la barra de direcciones. Guarda esa página en marcadores, y no la proyectes. Los informes no tendrán nombres.',
   heldHere: 'Abiertas en este navegador',
   rounds: {
     round: n => `Ronda ${n}`,

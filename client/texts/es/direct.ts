@@ -74,7 +74,7 @@ export const texts: Words<typeof english> = {
     bots: bots => (bots === 1 ? 'un bot juega 1 puesto' : `los bots juegan ${bots} puestos`),
     sharedLaptops: {
       label: 'Portátiles compartidos',
-      words: 'Un navegador con un puesto puede ocupar otro en mitad de la lección.',
+      words: 'Varios puestos en un navegador: para dos estudiantes con un portátil, o para probar a solas.',
       no: 'no permitido',
       yes: 'permitido',
     },

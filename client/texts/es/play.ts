@@ -29,12 +29,14 @@ export const texts: Words<typeof english> = {
   whoseSeat: {
     title: name => `¿Eres ${name}, en otro portátil?`,
     putsOut: 'Esta dirección lleva a un puesto. Si lo ocupas, la persona que juega allí se queda fuera.',
-    givesUp: own => `Este navegador guarda otro puesto, como ${own}. Si ocupas este, dejas aquel.`,
+    givesUp: own => `Este navegador guarda otro puesto, como ${own}. Lo dejarías.`,
+    notYours: 'Esta dirección lleva a un puesto que no es el tuyo.',
+    change: 'Ocupar ese puesto en su lugar',
     ownName: 'Entrar con tu propio nombre',
     take: name => `Sí, soy ${name}`,
   },
   secondSeat: {
-    ask: 'Cada estudiante ve un solo nodo. Si dos personas comparten este portátil, pide a quien dirige que permita portátiles compartidos.',
+    ask: 'Cada estudiante ve un solo nodo. Si dos personas comparten este portátil, pide a quien dirige que permita «Portátiles compartidos», en «Estudiantes».',
     back: 'Volver a ese puesto',
     again: 'Intentar otra vez',
   },
@@ -238,7 +240,7 @@ export const texts: Words<typeof english> = {
     below: by => `Tu grupo está ${by} por debajo del par.`,
     above: by => `Tu grupo está ${by} por encima del par.`,
     stoodIn: 'Unos bots sustituyeron a estudiantes inactivos o ausentes.',
-    level: 'Tu clúster está cerca del par. La diferencia puede ser suerte.',
+    level: 'Tu grupo está cerca del par. La diferencia puede ser suerte.',
     what: (total, low, high) =>
       `Unos bots que juegan bien ganan ${total} con los mismos fallos: ${low} con mala suerte, ${high} con buena.`,
   },

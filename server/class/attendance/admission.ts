@@ -63,8 +63,8 @@ export interface Inside {
 }
 
 /**
- * Whether a newcomer would see a second node. In the lobby anybody may, as an instructor does to try things out.
- * A laptop may pass to another student once the first has left, and has no seat in a round.
+ * Whether a newcomer would see a second node. A laptop may pass to another student once the first has left, and has no
+ * seat in a round.
  */
 function sitsAlready(
   record: ClassRecord,
@@ -72,8 +72,11 @@ function sitsAlready(
   inside: Inside,
 ): boolean {
   const first = beside === undefined ? null : studentOf(record, beside)
-  if (first === null || record.sharedLaptops === true || record.phase === 'lobby') return false
-  return inside.isElsewhere(first.id, load) || (record.phase !== 'debrief' && seatOf(record, first.id) !== null)
+  if (first === null || record.sharedLaptops === true) return false
+  return (
+    inside.isElsewhere(first.id, load) ||
+    (['briefing', 'round'].includes(record.phase) && seatOf(record, first.id) !== null)
+  )
 }
 
 /** Whether somebody may come into this class, and as whom. Changes nothing. */

@@ -10,9 +10,12 @@ import { isOurs } from './same-origin.ts'
 export function proxyFaults(trust: Trust | undefined): RequestHandler {
   const untold = new Map<string, (request: Request) => boolean>([
     [
-      'A proxy seems to change the Host header, so that our own pages are refused. Pass Host on as it came.',
-      ({ headers }) =>
-        !isOurs(headers) && (headers['sec-fetch-site'] === 'same-origin' || 'x-forwarded-for' in headers),
+      'A page of another address was refused. If it was ours, a proxy seems to change the Host header: pass Host on as it came.',
+      ({ headers }) => !isOurs(headers),
+    ],
+    [
+      'A proxy seems to leave a path before ours, or a second slash. Set BASE_PATH to that path, or take all of it off.',
+      ({ path }) => path.indexOf('/assets/boot-') > 0,
     ],
     [
       'A proxy seems to turn WebSocket connections into plain requests. Pass the headers Upgrade and Connection on.',

@@ -16,6 +16,7 @@ import { encodeRecording, RECORDING_CHARS_MAX } from '../../../shared/recording/
 import { election } from '../../../shared/scenarios/election/index.ts'
 import type { AboutViewer } from '../../../shared/wire/about.ts'
 import { KEYS_SHOWN_MAX } from '../../../shared/wire/share.ts'
+import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 
 const kept = new Map<string, string>()
 beforeEach(() => {
@@ -45,7 +46,7 @@ interface Asked {
 function server(...answers: readonly { status: number; body?: unknown }[]): Asked[] {
   const asked: Asked[] = []
   vi.stubGlobal('fetch', async (url: string, { method = 'GET', headers }: RequestInit = {}) => {
-    asked.push({ url, method, authorization: new Headers(headers).get('authorization') })
+    asked.push({ url, method, authorization: new Headers(headers).get(KEYS_HEADER) })
     const { status, body } = answers[asked.length - 1] ?? { status: 500 }
     return body === undefined ? new Response(null, { status }) : Response.json(body, { status })
   })
@@ -63,7 +64,7 @@ describe('the keys of this browser', () => {
     keepSeat('XYZ788', { name: 'Ann', token: null })
     holdClass({ code: 'ABC234', secret: 'secret', title: 'A class' })
     kept.set('netsplit-theme', 'light')
-    const { authorization } = keysHeld()
+    const authorization = keysHeld()[KEYS_HEADER]
     expect(authorization).toBe('Bearer ABC234.secret,XYZ789.abcdef123456.token')
     expect(keysShown(authorization)).toEqual([
       { code: 'ABC234', key: 'secret' },
@@ -77,7 +78,7 @@ describe('the keys of this browser', () => {
         `AB${String(n).padStart(2, '2').replaceAll(/[01]/g, 'X')}${'CDEFGHJK'[n % 8]}${'CDEFGHJK'[Math.floor(n / 8)]}`,
         { name: 'Ann', token: 'abcdef123456.token' },
       )
-    expect(keysShown(keysHeld().authorization)).toHaveLength(KEYS_SHOWN_MAX)
+    expect(keysShown(keysHeld()[KEYS_HEADER])).toHaveLength(KEYS_SHOWN_MAX)
     const no = (): never => {
       throw new Error('denied')
     }

@@ -2,7 +2,7 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { needs } from '../../needs.ts'
 import { classOf, done, openAt, startRound } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
-import { ownLaptop } from './own-laptop.ts'
+import { blockStorage, ownLaptop } from './own-laptop.ts'
 import { annAt } from '../student/ann.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 import { age } from './aged.ts'
@@ -25,18 +25,23 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
   const at = site('browsers'),
     ann = annAt(at)
 
-  test('[OLD-1] a whole round with only what the oldest browsers have, below the path of a proxy', async () => {
-    const page = await ownLaptop(at.browser),
+  test('[OLD-1] a whole round with only what the oldest browsers have, without storage, below the path of a proxy', async () => {
+    const page = await ownLaptop(at.browser, blockStorage),
       proxy = await BlockingProxy.before(at.served.url, 'open')
     onTestFinished(() => proxy.stop())
     // Six letters, as a code has.
     proxy.path = '/course'
     await age(page.context())
+    // A school's proxy may ask for a password of its own, in this header.
+    const withAuthorization: string[] = []
+    page.on('request', request => {
+      if ('authorization' in request.headers()) withAuthorization.push(request.url())
+    })
     await wholeRound(byPlaywright(page), proxy.url + proxy.path, { isCutShort: true })
     expect(await page.evaluate(() => ['Segmenter' in Intl, 'any' in AbortSignal])).toEqual([false, false])
     await page.goto(`${proxy.url}/course/`)
     expect(await page.getByLabel('Code on the wall').inputValue()).toBe('')
-    expect(proxy.astray).toEqual([])
+    expect([...proxy.astray, ...withAuthorization]).toEqual([])
   })
 
   test('[OLD-2] the first page names what the browser lacks, and /preflight does not call it ready', async () => {

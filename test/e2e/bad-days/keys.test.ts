@@ -31,7 +31,7 @@ describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them'
     await greeted(ben, 'Ben')
     await greeted(ana, 'Ana')
     await ben.evaluate(address => location.assign(address), ana.url())
-    await press(ben, 'Yes, I am Ana')
+    await press(ben, 'Take that seat instead')
     await ana.getByText('opened in another tab').waitFor()
   })
 

@@ -36,8 +36,11 @@ test.each([
 )
 
 test('[PROXY-3] a changed Host is named, to the asker and once to the journal; X-Forwarded-Host mends it', async () => {
+  // The cases above have been told already.
+  await served.stop()
+  served = await serve({ basePath: '/cs/netsplit' })
   const warn = vi.spyOn(journal, 'warn').mockImplementation(() => {}),
-    headers = { host: 'inner:2567', origin: 'https://school.example', 'sec-fetch-site': 'same-origin' }
+    headers = { host: 'inner:2567', origin: 'https://school.example' }
   for (let n = 0; n < 2; n++) expect(await open(headers)).toMatch(/^403 .*school\.example.*inner:2567.*proxy.*Host/)
   expect(warn.mock.calls).toEqual([[{}, expect.stringContaining('change the Host header')]])
   warn.mockRestore()

@@ -47,9 +47,9 @@ export function PeopleSheet({
       ) : (
         <>
           <Message session={session} student={null} label={words.all} />
-          <div class="host-row">
+          <div class="people-choice">
             <span>
-              {words.standIn.label} <small>{words.standIn.words}</small>
+              <b>{words.standIn.label}</b> <small>{words.standIn.words}</small>
             </span>
             <Segmented
               label={words.standIn.label}
@@ -60,9 +60,9 @@ export function PeopleSheet({
               options={STAND_IN_S.map(seconds => ({ value: String(seconds), label: words.standIn.after(seconds) }))}
             />
           </div>
-          <div class="host-row">
+          <div class="people-choice">
             <span>
-              {words.sharedLaptops.label} <small>{words.sharedLaptops.words}</small>
+              <b>{words.sharedLaptops.label}</b> <small>{words.sharedLaptops.words}</small>
             </span>
             <Segmented
               label={words.sharedLaptops.label}

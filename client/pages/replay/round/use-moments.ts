@@ -11,7 +11,7 @@ import {
   toggledBookmark,
   withBookmarks,
 } from '../../../model/replay/bookmarks.ts'
-import type { Asked, Bookmark } from '../../../model/replay/bookmarks.ts'
+import type { Asked, Bookmark, Keeping } from '../../../model/replay/bookmarks.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 
@@ -31,17 +31,23 @@ export interface MomentsHeld {
   inFile(text: string): string
 }
 
+/** Where storage is blocked, even its name throws: it is named only inside of the calls, which are guarded. */
+const storage: Keeping = {
+  getItem: key => localStorage.getItem(key),
+  setItem: (key, value) => localStorage.setItem(key, value),
+}
+
 /** Bookmarks of the recording and of this browser, which keeps its own by the round's digest. */
 export function useMoments({ replayed }: Round): MomentsHeld {
   const { digest, recording } = replayed
   const recorded = useMemo(() => recordedBookmarks(recording), [recording]),
     asked = useMemo(() => askedIn(recording), [recording])
-  const [own, setOwn] = useState<readonly Bookmark[]>(() => keptBookmarks(digest, localStorage)),
+  const [own, setOwn] = useState<readonly Bookmark[]>(() => keptBookmarks(digest, storage)),
     [said, setSaid] = useState('')
   const keep = (marks: readonly Bookmark[] | null): void => {
     if (marks === null) return setSaid(texts.full)
     setOwn(marks)
-    setSaid(keepBookmarks(digest, marks, localStorage) ? '' : texts.notKept)
+    setSaid(keepBookmarks(digest, marks, storage) ? '' : texts.notKept)
   }
   const bookmarks = useMemo(() => allBookmarks(recorded, own), [recorded, own])
   return {
