@@ -123,6 +123,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
       student = await at.visit(addressOfSeat(code, { name: 'Ann', token })),
       host = await at.visit(`/host#${code}.${secret}`)
     await wall.locator('.wall-reveal').waitFor()
+    await student.getByRole('button', { name: 'Yes, I am' }).click()
     await student.getByText('The round is over.').waitFor()
     await host.getByRole('heading', { name: /^Round 1/ }).waitFor()
     expect(

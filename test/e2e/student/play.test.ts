@@ -56,10 +56,10 @@ describe.skipIf(needs('chromium'))('a student', () => {
   }
   const clockOf = async (page: Page): Promise<string> => (await page.locator('.own-clock time').textContent()) ?? ''
 
-  /** What would have to be scrolled to be seen. */
+  /** What would have to be scrolled to be seen. After a round more stands below the reveal, on purpose. */
   const overflowing = (page: Page): Promise<string[]> =>
     page.evaluate(() =>
-      [...document.querySelectorAll('*')]
+      [...document.querySelectorAll(':not(.after-round)')]
         .filter(element => {
           const style = getComputedStyle(element),
             scrolls = element === document.documentElement || /auto|scroll/.test(style.overflowY + style.overflowX)
@@ -328,13 +328,14 @@ describe.skipIf(needs('chromium'))('a student', () => {
     const address = first.url()
     const second = await at.laptop()
     await second.goto(address)
+    await second.getByRole('button', { name: 'Yes, I am' }).click()
     await plate(second, 'You are').getByText('A').waitFor()
     await plate(second, 'Role').getByText('Candidate').waitFor()
     await first.getByText('This seat was opened in another tab').waitFor()
     expect(host.lobby.here).toBe(1)
     // A token that nobody has opens nothing, and costs this browser no seat that it keeps.
     await second.goto(address.replace(/seat=[^&]+/, `seat=${'0'.repeat(16)}.${'x'.repeat(24)}`))
-    await second.reload()
+    await second.getByRole('button', { name: 'Take that seat instead' }).click()
     await second.getByRole('button', { name: 'Join again' }).waitFor()
     await second.goto(`${at.served.url}/play?code=${code}`)
     await plate(second, 'You are').getByText('A').waitFor()
