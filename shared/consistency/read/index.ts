@@ -1,8 +1,8 @@
 import type { History } from '../history.ts'
 import type { Parsed, ReadOptions } from './fit.ts'
 import { historyOfJson } from './history-json.ts'
-import { entriesOfEdn, entriesOfJson, entriesOfLines, isJepsenJson } from './jepsen-forms.ts'
-import { historyOfJepsen } from './jepsen.ts'
+import { entriesOfEdn, entriesOfJson, entriesOfLines, isJepsenJson } from './jepsen/forms.ts'
+import { historyOfJepsen } from './jepsen/index.ts'
 import { readJson } from './json-text.ts'
 import { attempt, CONTROL, Lines, Scanner, Unreadable } from './text.ts'
 

@@ -1,11 +1,11 @@
-import type { Operation } from '../history.ts'
-import { sameJson } from '../json.ts'
-import type { Edn } from './edn-json.ts'
-import { ednElements, ednJson, ednText, keywordOf, untagged } from './edn-json.ts'
-import type { ReadOptions } from './fit.ts'
-import { readingOf } from './jepsen-dialects.ts'
-import type { Dialect } from './jepsen-dialects.ts'
-import { quoted, Unreadable } from './text.ts'
+import type { Operation } from '../../history.ts'
+import { sameJson } from '../../json.ts'
+import type { Edn } from '../edn-json.ts'
+import { ednElements, ednJson, ednText, keywordOf, untagged } from '../edn-json.ts'
+import type { ReadOptions } from '../fit.ts'
+import { readingOf } from './dialects.ts'
+import type { Dialect } from './dialects.ts'
+import { quoted, Unreadable } from '../text.ts'
 
 /** One line of a Jepsen history. `value` undefined: it says none. */
 export interface JepsenEvent {

@@ -1,6 +1,6 @@
-import type { Json } from '../../sim/model/json.ts'
-import { modelNamed } from './fit.ts'
-import { quoted, Unreadable } from './text.ts'
+import type { Json } from '../../../sim/model/json.ts'
+import { modelNamed } from '../fit.ts'
+import { quoted, Unreadable } from '../text.ts'
 
 /**
  * How Jepsen's `:f` and `:value` read as a model's operation, whose name is `f` where that is another. `nil`: what
