@@ -45,7 +45,7 @@ ${table(Object.entries(checks).map(([name, { words }]) => [name, words]))
                    (as the file says; for Jepsen the first of these that fits all its operations)
   --init VALUE     the state of each object at the start, in JSON or EDN (as the file says, or else the model's usual one)
   --nil MEANING    a read of nil in a Jepsen history: unknown, any answer will do, as in Knossos; or absent, nothing was there (unknown)
-  --keyed          the values of a Jepsen history are [key value], as jepsen.independent writes them
+  --keyed          the values of a Jepsen history are [key value], as jepsen.independent writes them, or the names of locks
   --budget-ms N    ms for each file, 1 to ${BUDGET_MS_MAX}; a search that needs more says unknown (${BUDGET_MS_USUAL})
   --svg FILE       draws the first violation into FILE: clients as rows, operations as bars, the witness numbered
   --json           one JSON object instead of text; a value that JSON has no word for is {"#edn": its text}
@@ -60,7 +60,9 @@ ${table(Object.entries(OPERATIONS))
 
 Jepsen: an :info, or no completion, may take effect at any later time, or never; its process is dead, and may invoke no more. The value
 of an :ok goes before that of its invocation. A :delete is a write of nil. Keys are in :key, or in [key value]: without --keyed that is
-assumed when every invocation's value is a vector of two, [key nil] for a read and [key [from to]] for a cas.
+assumed when every invocation's value is a vector of two, [key nil] for a read and [key [from to]] for a cas. An answer such as "OK"
+means done, and false from a cas or an acquire means refused. A counter changes by what was invoked. Writes of [nil value] are answered
+and read as [version value]. A :drain dequeues until the queue is empty. Notes say what was assumed, and what was not judged.
 
 Transactions are not judged yet: Elle and elle-cli read them.
 

@@ -1,5 +1,5 @@
 import type { Json } from '../../sim/model/json.ts'
-import { EDN_MARK, isObject, literal } from '../json.ts'
+import { EDN_MARK, isObject, literal, sameJson } from '../json.ts'
 
 /**
  * A value of EDN, the notation of Clojure's data (github.com/edn-format/edn). Texts are strings and whole numbers that
@@ -96,6 +96,9 @@ export function ednJson(value: Edn): Json {
 /** The same, but a set is an array too: for models whose states are collections. */
 export const ednElements = (value: Edn): Json =>
   typeof value === 'object' && value?.kind === 'set' ? value.items.map(ednJson) : ednJson(value)
+
+/** Whether two values are equal, as `ednJson` tells. */
+export const sameEdn = (a: Edn, b: Edn): boolean => sameJson(ednJson(a), ednJson(b))
 
 /** The name of a keyword; null for any other value. */
 export const keywordOf = (value: Edn | undefined): string | null =>

@@ -3,6 +3,7 @@ import type { History, Operation } from '../history.ts'
 import { valueText } from '../json.ts'
 import type { ModelKind } from '../model.ts'
 import { models } from '../models/index.ts'
+import { elementsOf, sizeOf } from '../models/set.ts'
 import { quoted, Unreadable } from './text.ts'
 
 /** What whoever asks says of a history beforehand; null or undefined: as the history says. */
@@ -53,6 +54,19 @@ export function modelNamed(type: string, at: number | null): ModelKind {
 export const startNote = ({ model: { init } }: History): Note => ({
   text: `Taken to begin as ${said(init)}; --init says otherwise.`,
 })
+
+/** A note if a read of a set lists an element twice, which the model does not mind. */
+export function duplicateNotes({ history, placed }: Parsed): Note[] {
+  if (history.model.type !== 'set') return []
+  const read = placed.find(({ operation: { result } }) => sizeOf(result) < elementsOf(result).length)
+  if (read === undefined) return []
+  return [
+    {
+      text: 'A read lists an element more than once. It was counted once. If the store must keep no duplicates, that is a violation, whatever the verdict says.',
+      at: read.at,
+    },
+  ]
+}
 
 /**
  * A history of these operations, which come in the order of their calls. Throws `Unreadable` at the first that does not

@@ -1,4 +1,5 @@
 import type { History } from '../history.ts'
+import { duplicateNotes } from './fit.ts'
 import type { Parsed, ReadOptions } from './fit.ts'
 import { historyOfJson } from './history-json.ts'
 import { entriesOfEdn, entriesOfJson, entriesOfLines, isJepsenJson } from './jepsen/forms.ts'
@@ -47,7 +48,7 @@ export function readHistory(text: string, options: ReadOptions): ReadHistory {
   if (parsed instanceof Unreadable) return { ok: false, line: lineAt(parsed.at), error: `${parsed.message}.` }
   const { history, placed } = parsed,
     places = new Map(placed.map(({ operation, at }) => [operation.id, at])),
-    notes = parsed.notes.map(note =>
+    notes = [...duplicateNotes(parsed), ...parsed.notes].map(note =>
       note.at === undefined ? note.text : `${note.text} First on line ${lineAt(note.at)}.`,
     )
   if (placed.length === 0) notes.push('It holds no operation, so nothing in it can be wrong.')

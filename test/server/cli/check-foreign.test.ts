@@ -99,6 +99,103 @@ describe('values', () => {
   })
 })
 
+describe('answers', () => {
+  test.each([
+    ['increment', 'nil'],
+    ['add', '1'],
+  ])('a counter changes by what was invoked: %s %s', async (f, amount) => {
+    const text = did(0, f, amount, '1') + did(0, f, amount, '2')
+    expect(await told(text + read('2'))).toMatch(/fine.*NOT judged/)
+    expect(await told(text + read('3'))).toContain(VIOLATED)
+  })
+
+  test.each(['"OK"', ':ok', 'true'])('%s means done', async reply => {
+    const text = did(0, 'write', '4', reply) + did(0, 'cas', '[4 5]', reply)
+    expect(await told(text + read('5'))).toMatch(/fine.*taken to mean done/)
+    expect(await told(text + read('4'))).toContain(VIOLATED)
+    expect(await told(did(0, 'add', '4', reply) + read('[4]'))).toContain(FINE)
+    expect(await told(did(0, 'put', '[:k "a"]', reply) + did(0, 'get', '[:k nil]', '[:k "a"]'))).toContain(FINE)
+  })
+
+  test('false means refused', async () => {
+    const cas = did(0, 'cas', '[4 5]', 'false')
+    expect(await told(did(0, 'write', '3') + cas + read('3'))).toContain(FINE)
+    expect(await told(did(0, 'write', '4') + cas)).toMatch(/violated.*log it as :fail/)
+    expect(await told(did(0, 'acquire') + did(1, 'acquire', 'nil', 'false'))).toMatch(/fine.*taken as failed/)
+  })
+
+  test('an element that is read twice gets a note', async () => {
+    expect(await told(did(0, 'add', '4') + read('[4 4]'))).toMatch(/more than once.* line 3/)
+    expect(await told(file({ type: 'set', init: [4] }, { f: 'read', result: [4, 4] }))).toContain('more than once')
+    expect(await told(did(0, 'add', '4') + read('[4]'))).not.toContain('more than once')
+  })
+})
+
+describe('keys that do not show are not guessed, but offered', () => {
+  test.each([
+    ['locks', did(0, 'acquire', ':a') + did(1, 'acquire', ':b'), did(2, 'acquire', ':a')],
+    [
+      'registers',
+      did(0, 'write', '[:a 4]') + did(0, 'write', '[:b 5]') + failed('read', 'nil') + read('[:a 4]'),
+      read('[:b 4]'),
+    ],
+  ])('%s', async (_, text, wrong) => {
+    expect(await told(text)).toMatch(/violated.*--keyed judges each/)
+    expect(await told(text, '--keyed')).toContain(FINE)
+    expect(await told(text + wrong, '--keyed')).toContain(VIOLATED)
+  })
+})
+
+describe.each(['_', '[:k _]'])('versions in %s', form => {
+  const put = (value: string): string => form.replace('_', value)
+  const first = did(0, 'write', put('[nil 4]'), put('[1 4]'))
+  const lost = (process: number, type = 'info'): string => did(process, 'write', put('[nil 5]'), ':timed-out', type)
+  const saw = (value: string): string => did(9, 'read', put('[nil nil]'), put(value))
+
+  test('are no keys, and tell equal values apart', async () => {
+    expect(await told(first + saw('[1 4]'))).toMatch(/fine.*\[version value\]/)
+    expect(await told(first + did(0, 'write', put('[nil 4]'), put('[2 4]')) + saw('[1 4]'))).toContain(VIOLATED)
+  })
+
+  test('a write without an answer explains one new version', async () => {
+    expect(await told(lost(1) + saw('[1 5]') + lost(2) + saw('[2 5]'))).toMatch(/fine.*was given the version/)
+    for (const text of [
+      lost(1) + saw('[1 5]') + saw('[2 5]'),
+      first + lost(1) + saw('[1 5]'),
+      saw('[1 5]') + lost(1),
+      lost(1, 'fail') + saw('[1 5]'),
+    ])
+      expect(await told(text)).toContain(VIOLATED)
+  })
+
+  test('with a compare-and-set the values are judged', async () => {
+    const text = first + did(0, 'cas', put('[nil [4 5]]'), put('[2 [4 5]]'))
+    expect(await told(text + saw('[2 5]'))).toMatch(/fine.*versions were NOT judged/)
+    expect(await told(text + saw('[1 4]'))).toContain(VIOLATED)
+  })
+})
+
+describe('a drain', () => {
+  const filled = did(0, 'enqueue', '4') + did(0, 'enqueue', '5')
+  const drain = (items: string, meanwhile = ''): string => did(1, 'drain', 'nil', items).replace('\n', `\n${meanwhile}`)
+
+  test('takes all, once and in order', async () => {
+    expect(await told(filled + drain('[4 5]'))).toContain(FINE)
+    for (const items of ['[]', '[4]', '[5 4]', '[4 5 5]']) expect(await told(filled + drain(items))).toContain(VIOLATED)
+    expect(await told(filled + drain('[5 4]'), '--model', 'unordered-queue')).toContain(FINE)
+  })
+
+  test('may share the items with others', async () => {
+    const others = did(2, 'dequeue', 'nil', '5') + did(2, 'enqueue', '6')
+    expect(await told(filled + drain('[4 6]', others))).toMatch(/fine.*To judge their order/)
+    expect(await told(filled + drain('[6]', others))).toContain(VIOLATED)
+    expect(await told(filled + drain('[4 6]', others), '--check', 'sequential')).toMatch(/h: (fine|unknown)/)
+  })
+
+  test('without an answer is refused', async () =>
+    expect(await told(filled + did(1, 'drain', 'nil', 'nil', 'info'))).toMatch(/line 6: .*Log each :dequeue/))
+})
+
 describe('what failed is in the witness', () => {
   test.each(Object.keys(checks))('of %s', async check => {
     const text = await told(

@@ -35,7 +35,7 @@ const cas: Reading = { ...sets, result: true }
 const register = { read: reads, write: sets, delete: { ...plain, f: 'write' } },
   store = { get: { ...reads, f: 'read' }, put: { ...sets, f: 'write' }, delete: register.delete },
   lock = { acquire: plain, release: plain },
-  queue = { enqueue: sets, dequeue: { kind: 'takes' } } as const
+  queue = { enqueue: sets, dequeue: { kind: 'takes' }, drain: { kind: 'takes' } } as const
 
 /** The likelier first. */
 const dialects: readonly Dialect[] = [

@@ -6,13 +6,16 @@ import { fit, startNote } from '../fit.ts'
 import type { Note, Parsed, Placed, ReadOptions } from '../fit.ts'
 import { initOf } from '../init.ts'
 import type { Notation } from '../init.ts'
-import { dialectsOf } from './dialects.ts'
-import type { Dialect } from './dialects.ts'
-import type { Entries, Entry } from './forms.ts'
-import { callsOf, showsKeys } from './values.ts'
-import type { Call, JepsenEvent, Pair } from './values.ts'
 import { attempt, quoted, Unreadable } from '../text.ts'
 import { refuseTransaction } from '../transactions.ts'
+import { dialectsOf } from './dialects.ts'
+import type { Dialect } from './dialects.ts'
+import { withoutDrains } from './drains.ts'
+import type { Entries, Entry } from './forms.ts'
+import { withKeys } from './keys.ts'
+import type { JepsenEvent, Pair } from './pair.ts'
+import { callsOf } from './values.ts'
+import { withVersions } from './versions.ts'
 
 const shown = (value: Edn | undefined): string => (value === undefined ? 'nothing' : quoted(ednText(value)))
 
@@ -39,7 +42,7 @@ function eventOf({ fields, at }: Entry): JepsenEvent | null {
     type,
     process,
     f,
-    key: fields.get('key'),
+    key: fields.get('key') ?? undefined,
     value: fields.get('value'),
     timeMs: timeNs === null ? null : Math.floor(timeNs / 1e6),
     at,
@@ -99,6 +102,7 @@ function firstBlankRead(placed: readonly Placed[]): Placed | undefined {
       since = filledAt.get(key) ?? Infinity
     if (status !== 'ok') return false
     if (isRead(operation) && result === undefined) return since < call
+    if (f === 'cas' && result === false) return false
     if (f !== 'write' || arg !== null) filledAt.set(key, Math.min(since, ret!))
     return false
   })
@@ -106,14 +110,15 @@ function firstBlankRead(placed: readonly Placed[]): Placed | undefined {
 
 function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation, options: ReadOptions): Parsed {
   const { model, assumes } = dialect,
-    keyed = options.keyed || showsKeys(pairs, dialect)
-  const { calls, revisedAt } = callsOf(pairs, dialect, { ...options, keyed })
-  const placed = pairs.map((pair, id): Placed => {
+    keyed = withKeys(pairs, dialect, options.keyed),
+    versioned = withVersions(keyed.pairs, dialect),
+    drained = withoutDrains(versioned.pairs, dialect)
+  const { calls, notes: ofAnswers } = callsOf(drained.pairs, dialect, options.nil)
+  const placed = drained.pairs.map((pair, id): Placed => {
     const { invoke, end, call, ret } = pair
-    const status = end === null || end.type === 'invoke' ? 'info' : end.type
     const times =
       invoke.timeMs === null ? {} : { atMs: [invoke.timeMs, ret === null ? null : (end?.timeMs ?? null)] as const }
-    const operation: Operation = { id, client: invoke.process, ...(calls[id] as Call), status, call, ret, ...times }
+    const operation: Operation = { id, client: invoke.process, ...calls[id]!, call, ret, ...times }
     return { operation, at: invoke.at }
   })
   const history = fit(
@@ -128,13 +133,9 @@ function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation,
     blank = firstBlankRead(placed)
   if (options.model === null) notes.push({ text: `Model ${model}, by the names of its operations.` })
   if (options.model === null && assumes !== undefined) notes.push({ text: assumes })
-  if (keyed && !options.keyed) notes.push({ text: 'Its values were taken as [key value].' })
+  notes.push(...keyed.notes, ...versioned.notes, ...drained.notes)
   if (options.init === undefined) notes.push(startNote(history))
-  if (revisedAt !== undefined)
-    notes.push({
-      text: 'An :ok says another value than was invoked. That of the :ok counts, as in Knossos.',
-      at: revisedAt,
-    })
+  notes.push(...ofAnswers)
   if (blank !== undefined)
     notes.push({
       text: 'A read answered nil after a write was acknowledged or seen. As in Knossos, nil was taken as an unknown answer. If it means "not there", a write may be lost: --nil absent judges so.',

@@ -1,0 +1,65 @@
+import { ednText } from '../edn-json.ts'
+import type { Edn } from '../edn-json.ts'
+import { quoted, Unreadable } from '../text.ts'
+import type { Dialect } from './dialects.ts'
+import { answerOf } from './pair.ts'
+import type { Pair, Rewritten } from './pair.ts'
+
+const isDrain = ({ invoke }: Pair): boolean => invoke.f === 'drain'
+
+/** Whether nothing else began or ended meanwhile. Only then is it known where among the others its dequeues stand. */
+const isUndisturbed = ({ call, ret }: Pair): boolean => ret === call + 1
+
+function itemsOf(drain: Pair): readonly Edn[] {
+  if (drain.end?.type === 'fail') return []
+  const answer = answerOf(drain)
+  if (typeof answer === 'object' && (answer?.kind === 'vector' || answer?.kind === 'list')) return answer.items
+  throw new Unreadable(
+    `expected a :drain to answer a vector of all that it took, found ${drain.ret === null ? 'no answer' : quoted(ednText(answer))}. Log each :dequeue instead`,
+    (drain.end ?? drain.invoke).at,
+  )
+}
+
+/** The dequeues of a drain. Their positions are fractions, just after those of the drain. */
+function dequeuesOf(drain: Pair): Pair[] {
+  const answers = [...itemsOf(drain), null]
+  return answers.map((value, n) => ({
+    invoke: { ...drain.invoke, f: 'dequeue' },
+    end: { ...drain.end!, f: 'dequeue', value },
+    call: drain.call + n / answers.length,
+    ret: (isUndisturbed(drain) ? drain.call : drain.ret!) + (n + 0.5) / answers.length,
+  }))
+}
+
+function renumbered(pairs: readonly Pair[]): Pair[] {
+  const positions = pairs.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret])).sort((a, b) => a - b),
+    ranks = new Map(positions.map((position, rank) => [position, rank]))
+  return pairs.map(pair => ({
+    ...pair,
+    call: ranks.get(pair.call)!,
+    ret: pair.ret === null ? null : ranks.get(pair.ret)!,
+  }))
+}
+
+/**
+ * Makes of each `:drain` of a queue a dequeue for each item, as `jepsen.checker/expand-queue-drain-ops` does, and one
+ * that finds it empty, so that a lost item shows. Throws `Unreadable` at a drain of which nobody knows what it took.
+ */
+export function withoutDrains(pairs: readonly Pair[], { readings }: Dialect): Rewritten {
+  if (!Object.hasOwn(readings, 'drain') || !pairs.some(isDrain)) return { pairs, notes: [] }
+  const disturbed = pairs.find(pair => isDrain(pair) && !isUndisturbed(pair))
+  return {
+    pairs: renumbered(pairs.flatMap(pair => (isDrain(pair) ? dequeuesOf(pair) : pair))),
+    notes: [
+      { text: 'A :drain was taken as a dequeue of each item, and one more that found the queue empty.' },
+      ...(disturbed === undefined
+        ? []
+        : [
+            {
+              text: 'A :drain overlaps other operations, so its dequeues were taken to overlap each other. To judge their order, log each :dequeue.',
+              at: disturbed.invoke.at,
+            },
+          ]),
+    ],
+  }
+}

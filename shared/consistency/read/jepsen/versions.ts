@@ -1,0 +1,91 @@
+import { grouped } from '../../grouped.ts'
+import { identityOf } from '../../json.ts'
+import { ednJson, sameEdn } from '../edn-json.ts'
+import type { Edn } from '../edn-json.ts'
+import { readingOf } from './dialects.ts'
+import type { Dialect } from './dialects.ts'
+import { answerOf, askedOf, two } from './pair.ts'
+import type { JepsenEvent, Pair, Rewritten } from './pair.ts'
+
+/** Whether a change was invoked as `[nil value]` and, if it was answered, then as `[version value]`. */
+function asksForVersion(pair: Pair): boolean {
+  const asked = two(askedOf(pair)),
+    answer = two(answerOf(pair))
+  if (asked?.[0] !== null) return false
+  return pair.end?.type !== 'ok' || (answer !== null && answer[0] !== null && sameEdn(answer[1], asked[1]))
+}
+
+/** A key for a `Map`: a version or a value, in the object of this pair. */
+const within = ({ invoke }: Pair, part: Edn): string | number => identityOf([invoke.key ?? null, part].map(ednJson))
+
+/**
+ * What unanswered writes wrote, as far as reads show it. Each gets at most one version, which no other write has. Of
+ * several with one value, the first invoked gets the version first read: that leaves each the most time.
+ */
+function versionsRead(writes: readonly Pair[], reads: readonly Pair[]): Map<Pair, Edn> {
+  const done = writes.filter(({ end }) => end?.type === 'ok'),
+    lastFirst = writes.filter(({ ret }) => ret === null).reverse()
+  const taken = new Set(done.map(write => within(write, two(answerOf(write))![0]))),
+    open = grouped(lastFirst, write => within(write, two(askedOf(write))![1])),
+    written = new Map<Pair, Edn>()
+  for (const read of reads.toSorted((a, b) => a.ret! - b.ret!)) {
+    const [version, value] = two(answerOf(read))!
+    const write = taken.has(within(read, version)) ? undefined : open.get(within(read, value))?.pop()
+    if (write === undefined) continue
+    taken.add(within(read, version))
+    written.set(write, answerOf(read))
+  }
+  return written
+}
+
+function withoutVersion(event: JepsenEvent): JepsenEvent {
+  const parts = two(event.value)
+  return parts === null ? event : { ...event, value: parts[1] }
+}
+
+/**
+ * Reads a register whose store adds a version to each value, as in Jepsen's test of etcd. The version counts as part of
+ * the value, unless there is a compare-and-set, which does not say from which version. Other histories are kept.
+ */
+export function withVersions(pairs: readonly Pair[], dialect: Dialect): Rewritten {
+  const kindOf = ({ invoke }: Pair): string => readingOf(dialect, invoke.f).kind
+  const changes = pairs.filter(pair => kindOf(pair) === 'sets'),
+    swaps = changes.filter(({ invoke }) => invoke.f === 'cas'),
+    isRegister = dialect.model === 'register' || dialect.model === 'cas-register'
+  if (!isRegister || changes.length === swaps.length || !changes.every(asksForVersion)) return { pairs, notes: [] }
+  const taken = 'Its values were taken as [version value].'
+  if (swaps.length > 0)
+    return {
+      pairs: pairs.map(pair => ({
+        ...pair,
+        invoke: withoutVersion(pair.invoke),
+        end: pair.end && withoutVersion(pair.end),
+      })),
+      notes: [
+        {
+          text: `${taken} The versions were NOT judged, since a :cas names only values. To judge them, log it as [[version from] [version to]].`,
+        },
+      ],
+    }
+  const written = versionsRead(
+      changes,
+      pairs.filter(pair => kindOf(pair) === 'reads' && two(answerOf(pair)) !== null),
+    ),
+    first = changes.find(write => written.has(write))
+  return {
+    pairs: pairs.map(pair =>
+      written.has(pair) ? { ...pair, invoke: { ...pair.invoke, value: written.get(pair) } } : pair,
+    ),
+    notes: [
+      { text: `${taken} Whether versions rise was not judged.` },
+      ...(first === undefined
+        ? []
+        : [
+            {
+              text: 'A write without an answer was given the version with which its value was read.',
+              at: first.invoke.at,
+            },
+          ]),
+    ],
+  }
+}
