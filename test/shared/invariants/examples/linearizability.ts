@@ -5,12 +5,15 @@ import { example, instead } from '../example.ts'
 import type { Step } from '../stage.ts'
 
 type Asks = { f: string; key: string | null; arg: Json }
-/** What puppets' customers ask is a call as it stands, and what they are answered its result. */
+/** What puppets' customers ask is a call as it stands, and what a read is answered its result. */
 const register: HistorySpec<Shape> = {
   model: 'register',
   init: null,
   call: operation => (operation as unknown as { says: Asks | null }).says ?? { f: 'read', key: 'idle', arg: null },
-  answer: (_operation, reply) => ({ status: 'ok', result: (reply as unknown as { says: Json }).says }),
+  answer: (operation, reply) => ({
+    status: 'ok',
+    result: register.call(operation)?.f === 'write' ? undefined : (reply as unknown as { says: Json }).says,
+  }),
 }
 const write = (arg: number): Asks => ({ f: 'write', key: 'x', arg }),
   read: Asks = { f: 'read', key: 'x', arg: null }
