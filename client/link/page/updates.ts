@@ -31,14 +31,22 @@ export function reloadIfOutdated({ headers }: Response): boolean {
   return build !== undefined && served !== null && served !== build && reload()
 }
 
-let isWaiting = false
+let isWaiting = false,
+  loadingAhead = 0
+
+/** Loads what is needed only later. If it fails nobody's round is interrupted: whoever needs it asks again. */
+export async function loadAhead(load: () => Promise<unknown>): Promise<void> {
+  loadingAhead++
+  await load().catch(() => undefined)
+  loadingAhead--
+}
 
 /**
  * A file of the page did not come: an update took it away, or the network lost it and the browser will not ask again.
  * Loads the page anew as soon as the server answers. Any sooner, the browser's own error would take the page's place.
  */
 export function reloadForMissingFile(): void {
-  if (isWaiting) return
+  if (isWaiting || loadingAhead > 0) return
   isWaiting = true
   const ask = async (): Promise<void> => {
     const answer = await fetch(pathTo('/api/addresses'), { signal: AbortSignal.timeout(askEveryMs) }).catch(() => null)

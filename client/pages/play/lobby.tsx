@@ -95,7 +95,9 @@ export function Practise({ onPart }: { onPart: (part: TutorialPart) => void }) {
   const [failed, setFailed] = useState(false),
     again = hasPractised()
   const load = (): void => {
-    import('./tutorial.tsx').then(
+    // Vite would put a `then` on the import inside of its own loading, whose failure nobody would catch.
+    const loading = import('./tutorial.tsx')
+    loading.then(
       part => onPart(part.Tutorial),
       () => setFailed(true),
     )

@@ -55,6 +55,24 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     expect(loads).toBe(2)
   })
 
+  test('[UPDATE-3] the reveal is loaded ahead: if it is lost on its way, the round goes on undisturbed', async () => {
+    const { opened, host } = await classOf(at.served.url, 0),
+      page = await ownLaptop(at.browser, () => {
+        Math.random = () => 0.001234
+      }),
+      asked: string[] = []
+    await page.goto(`${at.served.url}/play?code=${opened.code}#name=Ana`)
+    await page.waitForURL(/seat=/)
+    await page.route('**/assets/in-class-*', route => route.abort())
+    page.on('request', request => asked.push(request.url()))
+    await startRound(host)
+    await until('the reveal to be asked for', () => asked.some(url => url.includes('/in-class-')))
+    await page.waitForTimeout(1_000)
+    expect(asked.filter(url => !url.includes('/assets/') && url.startsWith('http'))).toEqual([])
+    expect(await page.locator('.trouble').count()).toBe(0)
+    await done(host.command({ kind: 'end' }))
+  })
+
   test('[ADDRESS-1] a cockpit follows its laptop into another network, also after a reload in a round', async () => {
     const { opened, host } = await classOf(at.served.url, 1),
       page = await at.laptop(),

@@ -35,6 +35,8 @@ export function annAt(at: Site): (scenario?: string) => Promise<Ann> {
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos: false }))
     await inRound(page)
+    // A page that loses its picture on the way loads itself anew.
+    await page.locator('.stage-host canvas').waitFor()
     return { page, air, host, code, secret }
   }
 }

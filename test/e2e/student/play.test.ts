@@ -280,6 +280,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
       `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`,
     )
     await toRound(host, page)
+    await page.locator('.stage-host canvas').waitFor()
     air.dead = true
     await page.getByText('Your network is gone', { exact: true }).waitFor()
     air.dead = false
