@@ -40,7 +40,8 @@ export class PulsedTransport extends WebSocketTransport {
   #lines = 0
 
   constructor(options: Options, trust: Trust) {
-    super(Object.assign({}, options, { pingInterval: 0, closeTimeout: CLOSE_MS }))
+    // Lines take turns, one message each: who sends sixty at once does not keep every class waiting for all of them.
+    super(Object.assign({}, options, { pingInterval: 0, closeTimeout: CLOSE_MS, allowSynchronousEvents: false }))
     // Before Colyseus hears of the line: its room asks where it comes from.
     this.wss.prependListener('connection', (line: WebSocket, request: IncomingMessage) => {
       networks.set(line, networkOf(askerAddress(request, trust)))
