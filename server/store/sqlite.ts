@@ -65,7 +65,9 @@ function workerEngine(options: WorkerOptions): Engine {
     started.on('error', error => {
       why = error instanceof Error ? error : new Error(String(error))
     })
-    started.on('message', ({ outcomes }: FromWorker) => {
+    started.on('message', ({ outcomes }: Partial<FromWorker>) => {
+      // Under `node --watch`, Node itself tells on this port which files the thread has read.
+      if (outcomes === undefined) return
       started.unref() // an idle store keeps no process alive
       asked?.answer(outcomes)
     })
