@@ -6,6 +6,7 @@ import { parseJoin, parseOpening } from '../../shared/wire/parse.ts'
 import { reachableHosts } from '../infra/reachable-hosts.ts'
 import type { Classes } from '../ownership/classes.ts'
 import type { Forwarder } from './forward-to-owner.ts'
+import { onlyKeyShown } from './bearer-keys.ts'
 import { roundRoutes } from './class-rounds.ts'
 import { KnownNetworks, networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
@@ -23,7 +24,7 @@ import { opensWall, wallOf } from './wall.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { readCode } from '../../shared/classroom/class-code.ts'
-import { BUILD_HEADER, KEYS_HEADER } from '../../shared/wire/headers.ts'
+import { BUILD_HEADER } from '../../shared/wire/headers.ts'
 import { TRIAL_PLACE } from '../../shared/wire/preflight.ts'
 import { buildOf, pageRoutes } from './site/pages.ts'
 import { proxyFaults } from './site/proxy-faults.ts'
@@ -72,7 +73,6 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   web.use((request, response, next) => {
     for (const [name, value] of Object.entries(securityHeaders(request.headers.host))) response.setHeader(name, value)
     response.setHeader(BUILD_HEADER, build)
-    request.headers.authorization = request.get(KEYS_HEADER) ?? request.headers.authorization
     // Pages of other sites may not ask us anything: no page of ours needs it, so no permission is ever given.
     if (request.method === 'GET' || request.method === 'HEAD' || isOurs(request.headers)) next()
     else refuseOrigin(request.headers, response)
@@ -126,7 +126,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     const network = networkOf(request.ip)
     const code = readCode(request.params.code)
     const session = code === null ? null : classes.find(code)
-    const key = /^Bearer (\S{1,200})$/.exec(request.headers.authorization ?? '')?.[1] ?? ''
+    const key = onlyKeyShown(request.headers)
     response.setHeader('Cache-Control', 'no-store')
     // Who has the key comes in, however many others of the network guessed wrong.
     if (session !== null && opensWall(session, key)) return void response.json(wallOf(session))

@@ -1,3 +1,5 @@
+import type { IncomingHttpHeaders } from 'node:http'
+import { KEYS_HEADER } from '../../shared/wire/headers.ts'
 import { KEYS_SHOWN_MAX } from '../../shared/wire/share.ts'
 import { rankOf, studentOf } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
@@ -18,12 +20,19 @@ export interface ShownKey {
 
 const KEY_LENGTH_MAX = 200
 
-/**
- * The keys in an Authorization header, `Bearer KEY,KEY`; none for no header or another scheme, null for what is no such
- * list.
- */
-export function keysShown(authorization: string | undefined): readonly ShownKey[] | null {
-  const list = /^Bearer (.*)$/.exec(authorization ?? '')?.[1]
+/** What follows `Bearer` in our pages' own header, or else in `Authorization`; undefined for none or another scheme. */
+const bearerOf = (headers: IncomingHttpHeaders): string | undefined =>
+  /^Bearer (.*)$/.exec(String(headers[KEYS_HEADER] ?? headers.authorization ?? ''))?.[1]
+
+/** The key of a request that shows one, as `Bearer KEY`; '' for anything else. */
+export function onlyKeyShown(headers: IncomingHttpHeaders): string {
+  const key = bearerOf(headers) ?? ''
+  return key.length > KEY_LENGTH_MAX || /\s/.test(key) ? '' : key
+}
+
+/** The keys of a request, `Bearer KEY,KEY`; none for no header or another scheme, null for what is no such list. */
+export function keysShown(headers: IncomingHttpHeaders): readonly ShownKey[] | null {
+  const list = bearerOf(headers)
   if (list === undefined) return []
   const keys = list.split(',').map(key => key.trim())
   if (keys.length > KEYS_SHOWN_MAX || keys.some(key => key === '' || key.length > KEY_LENGTH_MAX)) return null
@@ -56,6 +65,6 @@ export function whoShows(row: ClassRow, keys: readonly ShownKey[]): { asker: Ask
   return { asker, wrong }
 }
 
-/** Whether an Authorization header has the key of an instructor or a student of this class; null is no class. */
-export const isOfClass = (row: ClassRow | null, authorization: string | undefined): boolean =>
-  row !== null && whoShows(row, keysShown(authorization) ?? []).asker.role !== 'anyone'
+/** Whether a request shows the key of an instructor or a student of this class; null is no class. */
+export const isOfClass = (row: ClassRow | null, headers: IncomingHttpHeaders): boolean =>
+  row !== null && whoShows(row, keysShown(headers) ?? []).asker.role !== 'anyone'

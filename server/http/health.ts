@@ -6,6 +6,7 @@ import { networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
 import { journal } from '../infra/journal.ts'
 import { counted } from '../infra/metrics.ts'
+import { onlyKeyShown } from './bearer-keys.ts'
 import { refuse } from './errors.ts'
 import type { Store } from '../store/types.ts'
 
@@ -63,7 +64,7 @@ export function operationRoutes(
     if (metricsToken === '') return refuse(response, 403, 'Set METRICS_TOKEN on the server to read the figures.')
     if (failures.isOver(network, performance.now()))
       return refuse(response, 429, 'Too many wrong tokens came from this network. Wait five minutes.')
-    const token = /^Bearer (\S{1,200})$/.exec(request.headers.authorization ?? '')?.[1] ?? ''
+    const token = onlyKeyShown(request.headers)
     if (!fits(token, tokenHash)) {
       failures.note(network, performance.now())
       return refuse(

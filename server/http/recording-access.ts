@@ -76,7 +76,7 @@ export function askerOf(
   request: Pick<Request, 'headers' | 'ip'>,
   response: Response,
 ): Asker | null {
-  const keys = keysShown(request.headers.authorization)
+  const keys = keysShown(request.headers)
   if (keys === null) return no(response, 400, `Show at most ${KEYS_SHOWN_MAX} keys, with commas between them.`)
   const { asker, wrong } = whoShows(row, keys)
   const network = networkOf(request.ip),

@@ -22,7 +22,7 @@ export function recordingRoutes(web: Express, ports: RecordingPorts): void {
     if (found === null) return
     const { stored, share, isErased } = found
     // A question may name a student: its words are for the class, and for a link with names.
-    const isWhole = share?.names ?? isOfClass(await store.readClass(stored.classId), request.headers.authorization)
+    const isWhole = share?.names ?? isOfClass(await store.readClass(stored.classId), request.headers)
     const text = await downloads.text(stored, { isWhole, isErased }, response)
     if (text !== null) sendPacked(response.type('text/plain; charset=utf-8'), found, text.packed)
   })

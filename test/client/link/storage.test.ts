@@ -66,7 +66,7 @@ describe('the keys of this browser', () => {
     kept.set('netsplit-theme', 'light')
     const authorization = keysHeld()[KEYS_HEADER]
     expect(authorization).toBe('Bearer ABC234.secret,XYZ789.abcdef123456.token')
-    expect(keysShown(authorization)).toEqual([
+    expect(keysShown(keysHeld())).toEqual([
       { code: 'ABC234', key: 'secret' },
       { code: 'XYZ789', key: 'abcdef123456.token' },
     ])
@@ -78,7 +78,7 @@ describe('the keys of this browser', () => {
         `AB${String(n).padStart(2, '2').replaceAll(/[01]/g, 'X')}${'CDEFGHJK'[n % 8]}${'CDEFGHJK'[Math.floor(n / 8)]}`,
         { name: 'Ann', token: 'abcdef123456.token' },
       )
-    expect(keysShown(keysHeld()[KEYS_HEADER])).toHaveLength(KEYS_SHOWN_MAX)
+    expect(keysShown(keysHeld())).toHaveLength(KEYS_SHOWN_MAX)
     const no = (): never => {
       throw new Error('denied')
     }

@@ -2,9 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { keysOf } from '../../../server/infra/secrets.ts'
+import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
+import { REFUSED } from '../../../shared/wire/messages.ts'
 import { needs } from '../../needs.ts'
 import { DatabaseServer } from '../store/database.ts'
 import { judgeOwnership } from './one-holder.ts'
+import { joinAt, openAt } from '../harness/classroom.ts'
 import { Programs } from '../harness/program.ts'
 import { surviveTwo } from './two-servers.ts'
 
@@ -35,6 +39,22 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
     expect(Math.max(...backMs)).toBeLessThanOrEqual(BACK_MS_MAX)
     expect(moves).toBeGreaterThanOrEqual(4)
     expect(acknowledged).toBeGreaterThan(40)
+  })
+
+  // Behind one address a page that tries again may reach the right server by luck. Here none does.
+  test('[TWO-3] a server that does not have the class passes on questions, keys and lines, at the first try', async () => {
+    const env = { DATABASE_URL: await database.emptyUrl() }
+    const [owner, other] = [await programs.serve(env), await programs.serve(env)]
+    const { code, secret } = await openAt(owner.url)
+    const statusOf = async (path: string, headers = {}): Promise<number> =>
+      (await fetch(`${other.url}/api/${path}`, { headers })).status
+    expect(await statusOf(`classes/${code}`)).toBe(200)
+    for (const header of ['authorization', KEYS_HEADER])
+      expect(await statusOf(`wall/${code}`, { [header]: `Bearer ${keysOf(secret).wall}` })).toBe(200)
+    expect(await statusOf(`wall/${code}`)).toBe(REFUSED.badSecret)
+    const student = await joinAt(other.url, code, { role: 'student', name: 'Ana' })
+    expect(student.all('welcome')).toHaveLength(1)
+    await student.leave()
   })
 })
 
