@@ -1,7 +1,7 @@
 import { missionOf } from './replay.ts'
 import type { Replayed } from './replay.ts'
 import { Runner } from './seek.ts'
-import type { Badge } from '../sim/model/screen.ts'
+import type { Badge } from '../sim/model/shown/screen.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'

@@ -1,4 +1,4 @@
-import type { DiaryLine } from '../sim/model/screen.ts'
+import type { DiaryLine } from '../sim/model/shown/screen.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Scenario } from '../sim/model/scenario.ts'

@@ -1,6 +1,6 @@
 import type { NodeId, Self, SimMs } from '../sim/model/types.ts'
 import type { Onlooker } from './play-again.ts'
-import type { PeerView, Surprise, Truth } from '../sim/model/screen.ts'
+import type { PeerView, Surprise, Truth } from '../sim/model/shown/screen.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { TrueMap } from './truth.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'

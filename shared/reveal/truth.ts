@@ -1,4 +1,4 @@
-import type { Badge, TrueNode, Truth } from '../sim/model/screen.ts'
+import type { Badge, TrueNode, Truth } from '../sim/model/shown/screen.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'

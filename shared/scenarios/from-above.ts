@@ -1,6 +1,6 @@
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId, Shape } from '../sim/model/types.ts'
-import type { TrueNode, Truth } from '../sim/model/screen.ts'
+import type { TrueNode, Truth } from '../sim/model/shown/screen.ts'
 
 /** What missions ask of the truth, when they settle a bet or look back on a decision. */
 

@@ -1,6 +1,6 @@
 import { secondsText } from '../i18n/format.ts'
 import { fail } from '../sim/model/assert.ts'
-import type { Timed } from '../sim/model/screen.ts'
+import type { Timed } from '../sim/model/shown/screen.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Level } from '../sim/model/types.ts'
 

@@ -1,5 +1,5 @@
 import type { ClaimWords } from '../sim/model/claim.ts'
-import type { Timed } from '../sim/model/screen.ts'
+import type { Timed } from '../sim/model/shown/screen.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Shape } from '../sim/model/types.ts'
 

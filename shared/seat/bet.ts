@@ -1,4 +1,4 @@
-import type { Bet } from '../sim/model/screen.ts'
+import type { Bet } from '../sim/model/shown/screen.ts'
 import type { PlacedBet } from '../sim/model/inputs.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 

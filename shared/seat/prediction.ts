@@ -1,6 +1,6 @@
 import type { Input } from '../sim/model/inputs.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
-import type { PlateValue } from '../sim/model/screen.ts'
+import type { PlateValue } from '../sim/model/shown/screen.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Self } from '../sim/model/types.ts'

@@ -5,7 +5,7 @@ import type { ChaosPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, ToSeat } from '../seat/messages.ts'
 import type { CaughtHow, PlacedBet } from '../sim/model/inputs.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs } from '../sim/model/types.ts'
-import type { Badge } from '../sim/model/screen.ts'
+import type { Badge } from '../sim/model/shown/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Refused } from './refused.ts'
 

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../shared/sim/model/screen.ts'
+import type { Lesson } from '../../../shared/sim/model/shown/screen.ts'
 import type { PlanCondition, PlanStep } from '../../../shared/sim/model/plan.ts'
 import type { SimMs } from '../../../shared/sim/model/types.ts'
 import type { FaultSeen } from '../cluster/fault-effects.ts'

@@ -1,7 +1,7 @@
 import type { Action, Asked, Choice, Picked, Desk, LetterCard, Ticket } from './desk.ts'
 import type { Field } from '../../../shared/sim/model/fields.ts'
 import type { ActionSpec, Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { StudentView, Told } from '../../../shared/sim/model/screen.ts'
+import type { StudentView, Told } from '../../../shared/sim/model/shown/screen.ts'
 import type { Letter, Level, NodeId, OpenRequest, Self, Shape } from '../../../shared/sim/model/types.ts'
 import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'

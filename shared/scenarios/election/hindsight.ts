@@ -1,6 +1,6 @@
 import type { HindsightWords } from './words/hindsight-en.ts'
 import type { Action, Election, Self } from './types.ts'
-import type { Hindsight, Review, Truth } from '../../sim/model/screen.ts'
+import type { Hindsight, Review, Truth } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { holdsLease, leaseEndsAtMs, majority, mustWait, otherVote, timeoutOf } from './state.ts'
 import { inReach, nodesWhere } from '../from-above.ts'

@@ -1,4 +1,4 @@
-import type { Badge, PeerView, StudentView, Told } from '../../sim/model/screen.ts'
+import type { Badge, PeerView, StudentView, Told } from '../../sim/model/shown/screen.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import type { Letter, NodeId, OpenRequest } from '../../sim/model/types.ts'
 import { holdsLease, leaseEndsAtMs, majority, timeoutOf } from './state.ts'

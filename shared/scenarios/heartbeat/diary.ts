@@ -1,6 +1,6 @@
 import type { HindsightWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
-import type { DiaryLine } from '../../sim/model/screen.ts'
+import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { clears, silentMs, suspects, timing } from './state.ts'
 import { secondsText } from '../../i18n/format.ts'
 

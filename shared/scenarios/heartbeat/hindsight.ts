@@ -1,6 +1,6 @@
 import type { HindsightWords } from './words/hindsight-en.ts'
 import type { Heartbeat } from './types.ts'
-import type { Hindsight, Truth } from '../../sim/model/screen.ts'
+import type { Hindsight, Truth } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { nodesWhere } from '../from-above.ts'
 import { secondsText } from '../../i18n/format.ts'

@@ -1,4 +1,4 @@
-import type { Badge, Panel, PeerView, StudentView, Told } from '../../sim/model/screen.ts'
+import type { Badge, Panel, PeerView, StudentView, Told } from '../../sim/model/shown/screen.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import type { Letter, NodeId } from '../../sim/model/types.ts'
 import { clears, doubtAtMs, isSetByHand, knownOf, silentMs, silentSinceMs, timing, waitMs } from './state.ts'

@@ -1,6 +1,6 @@
 import type { HindsightWords } from './words/hindsight-en.ts'
 import type { Entry, LogicalClocks, Relation, Stamp } from './types.ts'
-import type { Hindsight, Review, Truth } from '../../sim/model/screen.ts'
+import type { Hindsight, Review, Truth } from '../../sim/model/shown/screen.ts'
 import { applied, broughtBy, entryOf, isReady, nextStamp, pairOf } from './state.ts'
 import { isSame } from '../../sim/engine/disk.ts'
 import { letterOf, rightAnswer, waitingOf } from './actions.ts'

@@ -1,6 +1,6 @@
 import { heardView } from '../last-heard.ts'
 import { stampText } from '../../sim/model/fields.ts'
-import type { Badge, Panel, PeerView, StudentView, Told } from '../../sim/model/screen.ts'
+import type { Badge, Panel, PeerView, StudentView, Told } from '../../sim/model/shown/screen.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { Letter, NodeId, OpenRequest } from '../../sim/model/types.ts'

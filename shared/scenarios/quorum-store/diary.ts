@@ -1,6 +1,6 @@
 import type { HindsightWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
-import type { DiaryLine } from '../../sim/model/screen.ts'
+import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { knownHolders, newest, next, under } from './state.ts'
 
 /** What a bot notes of its own play. */

@@ -1,5 +1,5 @@
 import type { HindsightWords } from './words/hindsight-en.ts'
-import type { Hindsight, Review, Truth } from '../../sim/model/screen.ts'
+import type { Hindsight, Review, Truth } from '../../sim/model/shown/screen.ts'
 import type { QuorumStore, Self, Version } from './types.ts'
 import { answered, copyOf, isNewer, knownHolders, newest, underOf } from './state.ts'
 import { inReach, nodesWhere } from '../from-above.ts'

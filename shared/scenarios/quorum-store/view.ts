@@ -1,5 +1,5 @@
 import { heardView } from '../last-heard.ts'
-import type { Badge, Panel, StudentView, Told } from '../../sim/model/screen.ts'
+import type { Badge, Panel, StudentView, Told } from '../../sim/model/shown/screen.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import type { Letter, OpenRequest } from '../../sim/model/types.ts'
 import { answered, copyOf, holders, quorumOf, timingOf, under, underOf } from './state.ts'

@@ -1,4 +1,4 @@
-import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told } from './screen.ts'
+import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told } from './shown/screen.ts'
 import type { MissionStep, PlanStep } from './plan.ts'
 import type { Fields } from './fields.ts'
 import type { Claim, ClusterInfo } from './claim.ts'

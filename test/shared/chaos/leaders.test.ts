@@ -4,7 +4,7 @@ import { playRound } from '../../../shared/recording/play-headless.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Input } from '../../../shared/sim/model/inputs.ts'
 import type { PlannedFault, PlanStep } from '../../../shared/sim/model/plan.ts'
-import type { Badge } from '../../../shared/sim/model/screen.ts'
+import type { Badge } from '../../../shared/sim/model/shown/screen.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { inSpanish } from '../scenarios/in-spanish.ts'
 

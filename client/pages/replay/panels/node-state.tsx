@@ -1,7 +1,7 @@
 import { bodyWords } from '../../../../shared/describe/facts.ts'
 import type { StateAt } from '../../../../shared/recording/cursor.ts'
 import type { NodeId, Self, SimMs } from '../../../../shared/sim/model/types.ts'
-import type { PeerView } from '../../../../shared/sim/model/screen.ts'
+import type { PeerView } from '../../../../shared/sim/model/shown/screen.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { Icon } from '../../../components/index.ts'
 import { offsetText } from '../../../model/cluster/figure-words.ts'

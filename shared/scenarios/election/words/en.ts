@@ -1,4 +1,4 @@
-import type { Lesson, Time } from '../../../sim/model/screen.ts'
+import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Words } from '../../../i18n/catalogue.ts'
 import type { ClaimWords } from '../../../sim/model/claim.ts'

@@ -1,7 +1,7 @@
 import { and } from '../../../i18n/format.ts'
 import type { Words } from '../../../i18n/catalogue.ts'
 import type { ClaimWords } from '../../../sim/model/claim.ts'
-import type { Lesson, Time } from '../../../sim/model/screen.ts'
+import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import { claims } from '../claims/index.ts'
 import type { ClaimId } from '../claims/index.ts'
 import { english as facts } from './facts-en.ts'

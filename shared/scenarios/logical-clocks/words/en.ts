@@ -1,6 +1,6 @@
 import type { Words } from '../../../i18n/catalogue.ts'
 import type { ClaimWords } from '../../../sim/model/claim.ts'
-import type { Lesson, Time } from '../../../sim/model/screen.ts'
+import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import { claims } from '../claims/index.ts'
 import type { ClaimId } from '../claims/index.ts'

@@ -24,7 +24,7 @@ import type { Fault, FaultRegistry } from '../../../../shared/sim/model/fault.ts
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import { wrongDuration, wrongParams } from '../../../../shared/sim/fault-check.ts'
 import type { Json } from '../../../../shared/sim/model/types.ts'
-import type { Badge } from '../../../../shared/sim/model/screen.ts'
+import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 
 const election = scenarios['election'] as Scenario

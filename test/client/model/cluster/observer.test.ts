@@ -4,7 +4,7 @@ import type { Look } from '../../../../client/model/cluster/observer.ts'
 import { measuredWords } from '../../../../client/model/cluster/fault-effects.ts'
 import { playRound } from '../../../../shared/recording/play-headless.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Badge } from '../../../../shared/sim/model/screen.ts'
+import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { rulesAt, saidAt } from '../../../../shared/scenarios/said-at.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
-import type { Timed } from '../../../../shared/sim/model/screen.ts'
+import type { Timed } from '../../../../shared/sim/model/shown/screen.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { LEVELS } from '../../../../shared/sim/model/types.ts'
 import { inSpanish } from '../in-spanish.ts'

@@ -1,4 +1,4 @@
-import type { ClockMs, NodeId, Self, Shape } from './types.ts'
+import type { ClockMs, NodeId, Self, Shape } from '../types.ts'
 
 /** What a mission shows and says: on screens, and in the lesson around the round. */
 
