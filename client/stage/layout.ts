@@ -18,13 +18,14 @@ const ringPx = 10,
  * All lengths in CSS pixels.
  */
 export function layoutNodes(
-  scene: Pick<StageScene, 'viewport' | 'bare'> & { nodes: readonly Pick<StageNode, 'id' | 'own'>[] },
+  scene: Pick<StageScene, 'viewport' | 'bare' | 'framed'> & { nodes: readonly Pick<StageNode, 'id' | 'own'>[] },
   width: number,
   height: number,
 ): Record<string, Spot> {
   const spots: Record<string, Spot> = {}
   const own = scene.viewport === 'student' ? scene.nodes.find(node => node.own) : undefined
   const ring = scene.nodes.filter(node => node !== own)
+  if (own && scene.framed === true) return roundDrawing(own, ring, width, height)
   const base = Math.max(12, Math.min(width / 7, height / 7))
   // Labels hang below a node, so the ellipse sits a little high.
   const labelPx = scene.bare === true ? 16 : 44,
@@ -80,6 +81,39 @@ function inRows(ids: readonly string[], r: number, width: number, height: number
       return [id, { x: width / 2 + side * (row === 0 ? Math.min(far, 340) : near), y: height / 2 + row * up, r }]
     }),
   )
+}
+
+/** A stage with a drawing that is lower or narrower has smaller nodes, with one line of words: see `drawing.css`. */
+const framedPx = { height: 540, width: 680 }
+
+/** On a stage with a drawing: the size of a peer, the heights of the two rows of nodes, and the room between them. */
+export function frameOf(width: number, height: number) {
+  const isSmall = height < framedPx.height || width < framedPx.width,
+    r = isSmall ? 17 : 25,
+    belowPx = r + ringPx + linePx * (isSmall ? 1 : 2) + 12,
+    upperY = r + ringPx + 2,
+    lowerY = height - belowPx - (isSmall ? 0 : 8),
+    top = upperY + belowPx
+  return { r, upperY, lowerY, drawing: { top, width: width - 20, height: lowerY - r - ringPx * 2 - top } }
+}
+
+/** Two peers stand in the upper corners, the others below, beside the own node: clockwise, as on the ellipse. */
+function roundDrawing(
+  own: { id: string },
+  peers: readonly { id: string }[],
+  width: number,
+  height: number,
+): Record<string, Spot> {
+  const { r, upperY, lowerY } = frameOf(width, height),
+    far = Math.min(width * 0.385, 480),
+    at = (side: number, y: number): Spot => ({ x: width / 2 + side * far, y, r }),
+    upper = [at(-1, upperY), at(1, upperY)],
+    lower = (peers.length > 4 ? [1, 0.52, -0.52, -1] : peers.length > 3 ? [1, -1] : [-1]).map(side => at(side, lowerY)),
+    places = peers.length > 5 ? [...lower.slice(-1), ...upper, ...lower] : [...upper, ...lower]
+  return Object.fromEntries([
+    [own.id, { x: width / 2, y: lowerY - r * 0.15, r: r * 1.3 }],
+    ...peers.map(({ id }, index) => [id, places[index] ?? at(0, upperY)]),
+  ])
 }
 
 /** The node under a point, or null. Fingers get some slack. */

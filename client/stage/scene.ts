@@ -85,6 +85,8 @@ export interface StageScene {
   frozen?: boolean
   /** Too small for words below the nodes: none are drawn, and the nodes have their room. */
   bare?: boolean
+  /** A mission's drawing lies in the middle of a student's stage, and the nodes stand round it. */
+  framed?: boolean
 }
 
 export interface StageOptions {

@@ -5,6 +5,8 @@ export interface Walk {
   browser: Browser
   url: string
   look(name: string, page: Page, fits?: boolean): Promise<void>
+  /** Whether stops whose name begins so are looked at: a long way to others can be saved. */
+  wants(name: string): boolean
   /** A page of its own, as on another laptop. */
   visit(path: string): Promise<Page>
 }

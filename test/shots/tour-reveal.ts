@@ -11,8 +11,9 @@ const SLIPS: { readonly [mission: string]: string } = { election: '5577', heartb
 /** For each mission: a bet, a sleeping node, and the end of a round, on a laptop and on the wall. */
 export async function reveal(walk: Walk): Promise<void> {
   for (const mission of Object.values(scenarios)) {
-    await inPractice(walk, mission)
-    await inClass(walk, mission)
+    if (['bet', 'reveal'].some(stop => walk.wants(`${stop}-${mission.id}`))) await inPractice(walk, mission)
+    if (['asleep', 'reveal-class', 'wall-reveal'].some(stop => walk.wants(`${stop}-${mission.id}`)))
+      await inClass(walk, mission)
   }
 }
 

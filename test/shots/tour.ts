@@ -4,6 +4,7 @@ import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { aside } from './tour-aside.ts'
 import { hostRound, hostSheets } from './tour-host.ts'
+import { missions } from './tour-missions.ts'
 import { others } from './tour-other.ts'
 import { solo } from './tour-solo.ts'
 import { studentAsked, studentDown, studentVotes } from './tour-student.ts'
@@ -24,9 +25,9 @@ export type Look = (stop: Stop) => Promise<void>
 
 /**
  * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
- * other colours, and the end of a round of each mission.
+ * other colours, the end of a round of each mission, and the middle of one.
  */
-const PARTS = { aside, solo, lesson, others, reveal }
+const PARTS = { aside, solo, lesson, others, reveal, missions }
 export type Part = keyof typeof PARTS
 export const ALL = Object.keys(PARTS) as Part[]
 
@@ -45,6 +46,7 @@ export async function tour(
   const walk: Walk = {
     browser,
     url,
+    wants: name => name.includes(only) || only.includes(name),
     look: async (name, page, fits = false) => {
       if (name.includes(only)) await look({ name, page, fits })
     },

@@ -16,6 +16,8 @@ export interface SceneNow {
   picked: NodeId | null
   alarms: readonly RunningAlarm[]
   isBot(id: NodeId): boolean
+  /** The mission's drawing has the middle. */
+  framed?: boolean
 }
 
 function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
@@ -38,7 +40,10 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
       state: 'silent',
       ring: null,
       freshness: 0,
-      lines: [texts.notHeard, texts.nothingSince],
+      lines:
+        now.framed === true && peer !== undefined && peer.note !== null
+          ? [peer.note, texts.notHeard]
+          : [texts.notHeard, texts.nothingSince],
     }
   }
   const silentMs = now.clockMs - peer.heardAtMs
@@ -66,7 +71,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
     state: 'ok',
     ring: { fraction: freshness },
     freshness,
-    lines: [...words, ...(peer.note === null ? [] : [peer.note])],
+    lines: peer.note === null ? words : [...(now.framed === true ? words.slice(0, 1) : words), peer.note],
   }
 }
 
@@ -93,7 +98,7 @@ export function sceneOf(own: NodeId, peers: readonly NodeId[], view: StudentView
             ? [view.role]
             : [leftMs > 0 ? texts.ringIn(ring.label, secondsText(leftMs, 'running')) : texts.ringNow(ring.label)]),
           ...now.alarms.map(alarm => texts.ringIn(alarm.label, secondsText(alarm.leftMs, 'running'))),
-        ],
+        ].slice(0, now.framed === true ? 2 : undefined),
   }
   return {
     viewport: 'student',
@@ -101,6 +106,7 @@ export function sceneOf(own: NodeId, peers: readonly NodeId[], view: StudentView
     cuts: [],
     dark: now.crashed,
     frozen: now.frozen,
+    framed: now.framed === true,
     nodes: [self, ...peers.map(id => peerNode(id, view, now))],
     packets: now.crashed ? [] : now.flights,
   }

@@ -1,5 +1,6 @@
 import { fogStep, paintFog } from '../fog.ts'
 import type { Clearing } from '../fog.ts'
+import { frameOf } from '../layout.ts'
 import type { StageNode, StageScene } from '../scene.ts'
 import type { Placed } from './placed.ts'
 import { hideSheet, showSheet } from './surface.ts'
@@ -12,11 +13,24 @@ export function drawFog(surface: Surface, scene: StageScene, placed: Placed): vo
     hideSheet(surface, 'fog')
     return
   }
-  const look = `${size.width},${size.height},${scene.dark === true},${scene.nodes.map(node => fogStep(node.freshness)).join()}`
+  const look = `${size.width},${size.height},${scene.dark === true},${scene.framed},${scene.nodes.map(node => fogStep(node.freshness)).join()}`
   showSheet(surface, { key: 'fog', look, depth: 0 }, context => {
-    const clearings = scene.dark ? [] : scene.nodes.flatMap(node => clearingOf(node, placed, size) ?? [])
-    paintFog(context, size.width, size.height, clearings, palette.fog)
+    const clearings = scene.nodes.flatMap(node => clearingOf(node, placed, size) ?? [])
+    if (scene.framed === true) clearings.push(roundDrawing(size))
+    paintFog(context, size.width, size.height, scene.dark ? [] : clearings, palette.fog)
   })
+}
+
+function roundDrawing({ width, height }: Surface['size']): Clearing {
+  const { drawing } = frameOf(width, height),
+    innerPx = Math.max(1, drawing.height * 0.55)
+  return {
+    x: width / 2,
+    y: drawing.top + drawing.height / 2,
+    innerPx,
+    outerPx: innerPx + 45,
+    stretch: (width * 0.6) / innerPx,
+  }
 }
 
 function clearingOf(node: StageNode, { spots }: Placed, size: Surface['size']): Clearing | null {

@@ -8,14 +8,15 @@ import type { Placed } from './placed.ts'
 const pitchPx = 9,
   offPx = 12
 
-/** A dotted line between any two nodes. A student sees those of the own node only. */
+/** A dotted line between any two nodes. A student sees those of the own node only, and none across a drawing. */
 export function drawLinks(
   dots: Phaser.GameObjects.Graphics,
   palette: Palette,
-  { nodes, viewport }: StageScene,
+  { nodes, viewport, framed }: StageScene,
   { spots }: Placed,
 ): void {
   dots.clear().fillStyle(colourNumber(palette.edge), 0.55)
+  if (framed === true) return
   for (const [at, a] of nodes.entries())
     for (const b of nodes.slice(at + 1)) {
       const from = spots[a.id],

@@ -58,11 +58,12 @@ export function createPicture(
 }
 
 /** What a scene looks like but for its packets and its fog, in steps as fine as anybody could see. */
-function lookOf({ viewport, dark, nodes, aim, cuts }: StageScene, size: Surface['size']): string {
+function lookOf({ viewport, dark, framed, nodes, aim, cuts }: StageScene, size: Surface['size']): string {
   return JSON.stringify([
     size,
     viewport,
     dark,
+    framed,
     nodes.map(node => ({
       ...node,
       lines: 0,

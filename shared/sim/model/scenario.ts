@@ -1,5 +1,6 @@
 import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told } from './shown/screen.ts'
 import type { MissionStep, PlanStep } from './plan.ts'
+import type { Canvas, Drawing } from './shown/drawing.ts'
 import type { Fields } from './fields.ts'
 import type { Claim, ClusterInfo } from './claim.ts'
 import type {
@@ -341,6 +342,8 @@ export interface Scenario<S extends Shape = Shape> {
   /** For the search for a wrong idea: a bot's note on what it is about to do, or (null) on what it leaves undone. */
   diary?(self: Self<S>, action: S['action'] | null): DiaryLine | null
   view(self: Self<S>): StudentView
+  /** A picture of what the node believes, in the place of the plate. `request`: the one in the student's hand. */
+  drawing?(self: Self<S>, canvas: Canvas, request: OpenRequest<S['operation']> | null): Drawing
   tellLetter(self: Self<S>, letter: Letter<S['message']>): Told
   tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): { command: string; hold: string }
   tellReply(reply: S['reply']): string

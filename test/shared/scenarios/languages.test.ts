@@ -11,6 +11,7 @@ import { draws } from '../../draws.ts'
 import { inSpanish } from './in-spanish.ts'
 import type { Refusal } from '../../../shared/sim/model/refusals.ts'
 import type { Timed } from '../../../shared/sim/model/shown/screen.ts'
+import { CANVASES } from '../../../shared/sim/model/shown/drawing.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { start } from '../../../shared/sim/simulation.ts'
 import type { Self } from '../../../shared/sim/model/types.ts'
@@ -53,6 +54,10 @@ function said(mission: Scenario, self: Self, { refusalWords }: Refusing): string
       return [command, hold]
     }),
     ...keys,
+    ...CANVASES.flatMap(canvas => {
+      const { summary, marks = [] } = mission.drawing?.(self, canvas, self.requests[0] ?? null) ?? {}
+      return [summary, ...marks.map(mark => (mark.kind === 'text' ? mark.text : null))]
+    }),
   ].map(text => text ?? '')
 }
 

@@ -14,6 +14,7 @@ import type { Seat } from '../../../model/student/known.ts'
 import type { StageScene } from '../../../stage/scene.ts'
 import { texts } from '../../../texts/play.ts'
 import { Crashed } from './crashed.tsx'
+import { MissionDrawing } from '../../../components/stage/mission-drawing.tsx'
 import { Dock } from './dock.tsx'
 import type { Game } from '../../../model/student/game.ts'
 import { Explained, Glossed, Meanings } from './glossed.tsx'
@@ -171,7 +172,8 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   useSounds(game, desk, self.clockMs, seat.level, watched !== true)
   const { glossary } = seat.scenario.lesson,
     glossed = (text: string) => <Glossed text={text} glossary={glossary} />,
-    asked = isAsked(seat.scenario, seat.self.peers.length + 1)
+    asked = isAsked(seat.scenario, seat.self.peers.length + 1),
+    framed = seat.scenario.drawing !== undefined
   const openRules = useMemo(() => () => setRulesOpen(true), [])
   useKeys(event => {
     if (watched !== true) hearKey(event, game, desk, openRules)
@@ -188,6 +190,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
       crashed: student.crash.value !== null,
       picked: hands.target.value,
       alarms: alarms(now.scenario, { ...now.self, clockMs }, clockMs),
+      framed,
       isBot: id => game.place.value?.seats.find(each => each.node === id)?.playedBy === 'bot',
     })
   }
@@ -221,7 +224,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
           onRules={openRules}
         />
         <main class="centre">
-          <div class="world">
+          <div class={framed ? 'world is-framed' : 'world'}>
             <Stage
               scene={scene}
               theme={game.theme.value}
@@ -230,6 +233,13 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
                 if (id !== seat.self.id) hands.aim(id)
               }}
             />
+            {framed && !crashed && (
+              <MissionDrawing
+                scenario={seat.scenario}
+                self={self}
+                request={desk.tickets.find(({ hot }) => hot)?.request ?? null}
+              />
+            )}
             {crashed ? <Crashed game={game} speed={lobby.paused ? 0 : lobby.speed} /> : <OwnClock game={game} />}
             <SaidLine game={game} />
             <ToldLine game={game} />
@@ -237,19 +247,21 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
             <QuestionSheet game={game} />
             {coach}
           </div>
-          <Explained label={texts.youAre(seat.self.id)}>
-            <Plate
-              items={[
-                { label: texts.youAreLabel, value: seat.self.id, note: game.name.value },
-                ...desk.view.plate.map(({ label, value, note = '', where }) => ({
-                  label: glossed(label),
-                  value: glossed(value),
-                  note: note === '' ? null : glossed(note),
-                  keptIn: where,
-                })),
-              ]}
-            />
-          </Explained>
+          {!framed && (
+            <Explained label={texts.youAre(seat.self.id)}>
+              <Plate
+                items={[
+                  { label: texts.youAreLabel, value: seat.self.id, note: game.name.value },
+                  ...desk.view.plate.map(({ label, value, note = '', where }) => ({
+                    label: glossed(label),
+                    value: glossed(value),
+                    note: note === '' ? null : glossed(note),
+                    keptIn: where,
+                  })),
+                ]}
+              />
+            </Explained>
+          )}
           <Dock game={game} desk={desk} seat={seat} clockMs={self.clockMs} crashed={crashed} />
         </main>
         <Requests

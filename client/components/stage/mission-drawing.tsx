@@ -1,0 +1,119 @@
+import { useRef } from 'preact/hooks'
+import { unreachable } from '../../../shared/sim/model/assert.ts'
+import { CANVASES } from '../../../shared/sim/model/shown/drawing.ts'
+import type { Mark, Point } from '../../../shared/sim/model/shown/drawing.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { OpenRequest, Self } from '../../../shared/sim/model/types.ts'
+import { useSize } from '../hooks/use-size.ts'
+import { PacketGlyph } from './glyphs.tsx'
+import { frameOf, layoutNodes } from '../../stage/layout.ts'
+import type { Spot } from '../../stage/scene.ts'
+
+/** On a large screen a drawing grows no more than the words around it can bear. */
+const SCALE_MAX = 1.5
+/** A thread ends so far from its node, in px: below a node stand its words. */
+const TIE_GAP_PX = { fromBelow: 58, fromAbove: 14 }
+
+interface Props {
+  scenario: Scenario
+  self: Self
+  /** The customer whose ticket is hot. */
+  request: OpenRequest | null
+}
+
+/** The mission's drawing, between the nodes of the stage on which it lies. */
+export function MissionDrawing({ scenario, self, request }: Props) {
+  const place = useRef<HTMLDivElement>(null),
+    { width, height } = useSize(place),
+    room = frameOf(width, height).drawing,
+    canvas = CANVASES.find(one => one.width <= room.width && one.height <= room.height) ?? CANVASES[1],
+    scale = Math.min(SCALE_MAX, room.width / canvas.width, room.height / canvas.height),
+    left = (width - canvas.width * scale) / 2,
+    top = room.top + (room.height - canvas.height * scale) / 2,
+    drawing = scale > 0 ? scenario.drawing?.(self, canvas, request) : undefined
+  const nodes = [self.id, ...self.peers].map(id => ({ id, own: id === self.id })),
+    spots = layoutNodes({ viewport: 'student', framed: true, nodes }, width, height)
+  const endAt = ({ x, y, r }: Spot): Point => [
+    (x - left) / scale,
+    (y - top + (y < top ? r + TIE_GAP_PX.fromBelow : -r - TIE_GAP_PX.fromAbove)) / scale,
+  ]
+  const drawn = (mark: Mark) => {
+    if (mark.kind !== 'tie') return <Marked mark={mark} scenario={scenario} />
+    const spot = spots[mark.to]
+    return spot && <polyline class="mark-line is-dotted" points={[mark.at, endAt(spot)].join(' ')} />
+  }
+  return (
+    <div class="drawing" ref={place}>
+      {drawing && (
+        <svg width={width} height={height} role="img" aria-label={drawing.summary}>
+          <defs>
+            <pattern id="mark-dots" width="7" height="7" patternUnits="userSpaceOnUse">
+              <circle cx="3.5" cy="3.5" r="1.4" fill="var(--fog-dot)" />
+            </pattern>
+            <marker id="mark-arrow" orient="auto" overflow="visible" markerUnits="userSpaceOnUse">
+              <path class="mark-line" d="M-7-5L0 0L-7 5" />
+            </marker>
+          </defs>
+          <g transform={`translate(${left} ${top}) scale(${scale})`}>{drawing.marks.map(drawn)}</g>
+        </svg>
+      )}
+    </div>
+  )
+}
+
+const classes = (base: string, ...states: (string | false | undefined)[]): string =>
+  [base, ...states.flatMap(state => (state ? `is-${state}` : []))].join(' ')
+
+function Marked({ mark, scenario }: { mark: Exclude<Mark, { kind: 'tie' }>; scenario: Scenario }) {
+  if (mark.kind === 'line')
+    return (
+      <polyline
+        class={classes('mark-line', mark.dash, mark.ink)}
+        points={mark.points.join(' ')}
+        marker-end={mark.arrow && 'url(#mark-arrow)'}
+      />
+    )
+  const [x, y] = mark.at
+  switch (mark.kind) {
+    case 'box':
+      return <rect class={classes('mark-box', mark.tone)} x={x} y={y} width={mark.width} height={mark.height} />
+    case 'text':
+      return (
+        <text
+          class={classes('mark-text', mark.ink, mark.mono && 'mono')}
+          x={x}
+          y={y}
+          font-size={mark.sizePx ?? 13}
+          text-anchor={mark.anchor ?? 'middle'}
+        >
+          {mark.text}
+        </text>
+      )
+    case 'node':
+      return (
+        <g class={classes('mark-node', mark.own && 'own')}>
+          <circle cx={x} cy={y} r="19" />
+          <text x={x} y={y}>
+            {mark.id}
+          </text>
+        </g>
+      )
+    case 'packet': {
+      const spec = scenario.messages[mark.message]
+      return spec === undefined ? null : (
+        <g transform={`translate(${x - 18} ${y - 18})`}>
+          <PacketGlyph
+            family={spec.family}
+            letter={spec.letter}
+            hollow={mark.hollow === true}
+            dim={mark.dim === true}
+          />
+        </g>
+      )
+    }
+    case 'cross':
+      return <path class="mark-line is-strong" d={`M${x - 8} ${y - 8}l16 16m0-16l-16 16`} />
+    default:
+      return unreachable(mark)
+  }
+}

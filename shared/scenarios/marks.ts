@@ -1,0 +1,37 @@
+import type { LineStyle, Mark, Point, TextStyle, Tone } from '../sim/model/shown/drawing.ts'
+
+/** Short names for the marks of a mission's drawing. Lengths in px of its canvas. */
+
+export const box = (at: Point, width: number, height: number, tone: Tone): Mark => ({
+  kind: 'box',
+  at,
+  width,
+  height,
+  tone,
+})
+
+export const text = (at: Point, words: string, style: TextStyle = {}): Mark => ({
+  kind: 'text',
+  at,
+  text: words,
+  ...style,
+})
+
+export const line = (points: readonly Point[], style: LineStyle = {}): Mark => ({ kind: 'line', points, ...style })
+
+/** The ink that can be read on a box of this tone. */
+export const inkOn = (tone: Tone): TextStyle =>
+  tone === 'own' ? { ink: 'on-own' } : tone === 'told' ? { ink: 'on-told' } : tone === 'empty' ? { ink: 'strong' } : {}
+
+/** A box with one line of words in its middle. */
+export const labelled = (
+  [x, y]: Point,
+  width: number,
+  height: number,
+  tone: Tone,
+  words: string,
+  style: TextStyle = {},
+): Mark[] => [
+  box([x, y], width, height, tone),
+  text([x + width / 2, y + height / 2], words, { ...inkOn(tone), ...style }),
+]

@@ -1,0 +1,69 @@
+import type { NodeId } from '../types.ts'
+
+/**
+ * A mission's picture of what its node believes, in the middle of the student's stage. It is plain data, so a mission
+ * needs no code in the pages; `shared/scenarios/marks.ts` has a short name for each mark.
+ */
+
+/** The room for a drawing, in px. The page makes it larger where it can; x runs to the right, y down. */
+export interface Canvas {
+  width: number
+  height: number
+  isCompact: boolean
+}
+
+/** A stage of 1366x768 has room for the first; one of 1024x600 still has room for the second. */
+export const CANVASES = [
+  { width: 660, height: 270, isCompact: false },
+  { width: 470, height: 170, isCompact: true },
+] as const satisfies readonly Canvas[]
+
+export type Point = readonly [x: number, y: number]
+
+/**
+ * What a box says of its content. `own`: it is this node's (solid yellow). `told`: others have told it (solid ink).
+ * `unknown`: the node cannot know (dots). `quiet`: one of many. `empty`: a place. `leaving`: on its way (dashes).
+ */
+export type Tone = 'own' | 'told' | 'unknown' | 'quiet' | 'empty' | 'leaving'
+
+export interface TextStyle {
+  /** Absent: 13. */
+  sizePx?: 13 | 15 | 18 | 22 | 28
+  /** Absent: the middle. */
+  anchor?: 'start' | 'end'
+  /** Absent: quiet. `on-own` and `on-told` are for words on a solid box. */
+  ink?: 'strong' | 'on-own' | 'on-told'
+  /** For values, commands and keys. */
+  mono?: true
+}
+
+export interface LineStyle {
+  /** Absent: solid. */
+  dash?: 'dashed' | 'dotted'
+  /** Absent: quiet. */
+  ink?: 'strong' | 'own'
+  /** It ends in an arrow's head. */
+  arrow?: true
+}
+
+export type Mark =
+  /** `at`: its upper left corner. */
+  | { kind: 'box'; at: Point; width: number; height: number; tone: Tone }
+  /** One line of words. `at`: its anchor, at half its height. */
+  | ({ kind: 'text'; at: Point; text: string } & TextStyle)
+  | ({ kind: 'line'; points: readonly Point[] } & LineStyle)
+  /** A node in small, 40 px wide, as a part of a story. */
+  | { kind: 'node'; at: Point; id: NodeId; own: boolean }
+  /** A message of the mission, by its kind, 30 px wide. */
+  | { kind: 'packet'; at: Point; message: string; hollow?: true; dim?: true }
+  /** Something ends here. */
+  | { kind: 'cross'; at: Point }
+  /** A dotted thread to where a node stands on the stage. */
+  | { kind: 'tie'; at: Point; to: NodeId }
+
+export interface Drawing {
+  /** All that it shows, in a sentence or two, for a screen reader. */
+  summary: string
+  /** Later ones lie on earlier ones. */
+  marks: readonly Mark[]
+}

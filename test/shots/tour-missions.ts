@@ -1,0 +1,45 @@
+import { scenarios } from '../../shared/scenarios/index.ts'
+import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import type { Level, SimMs } from '../../shared/sim/model/types.ts'
+import type { Recording } from '../../shared/recording/format.ts'
+import { takeUp } from '../e2e/student/played-so-far.ts'
+import { sit } from '../shared/reveal/students.ts'
+import type { Walk } from './tour-class.ts'
+
+/** Seeds among which a student at A has had every role. */
+const SEEDS = 12
+/** By then the mission's plan is at work; at L3 figures have grown. */
+const FROM_MS = { L1: 70_000, L2: 70_000, L3: 280_000 } as const
+
+/** A student's screen in each mission, role and level, at a moment when there is something to decide. */
+export async function missions({ visit, look, wants }: Walk): Promise<void> {
+  for (const mission of Object.values(scenarios))
+    for (const level of ['L1', 'L2', 'L3'] as const) {
+      if (!wants(`mission-${mission.id}-${level}`)) continue
+      for (const [role, { recording, atMs }] of moments(mission, level)) {
+        const page = await visit('/solo')
+        await takeUp(page, mission, recording, atMs)
+        await page.locator('.stage-host canvas').waitFor()
+        await look(`mission-${mission.id}-${level}${role === undefined ? '' : `-${role}`}`, page, true)
+        await page.close()
+      }
+    }
+}
+
+type Moment = { recording: Recording; atMs: SimMs }
+
+function moments(mission: Scenario, level: Level & keyof typeof FROM_MS): Map<string | undefined, Moment> {
+  const found = new Map<string | undefined, Moment>()
+  for (let seed = 1; seed <= (mission.cast === undefined ? 1 : SEEDS); seed++) {
+    let role: string | undefined
+    const { recording, things } = sit(mission, {
+      seed,
+      level,
+      seats: [0],
+      onFact: (_, sim) => void (role = sim.world.nodes[0]?.self.role),
+    })
+    const asked = things[0]?.find(({ what, atMs }) => what === 'decision' && atMs >= FROM_MS[level])
+    if (!found.has(role)) found.set(role, { recording, atMs: (asked?.atMs ?? FROM_MS[level]) + 1_000 })
+  }
+  return found
+}
