@@ -1,7 +1,7 @@
-import { scenarios } from '../../shared/scenarios/index.ts'
+import { missionsAsked } from './sim/missions-asked.ts'
 import { NODE_IDS } from '../../shared/sim/model/types.ts'
 import type { Thing } from '../shared/reveal/students.ts'
-import { jsonAsked, median, print } from './table.ts'
+import { median, print } from './table.ts'
 import { secondsText } from '../../shared/i18n/format.ts'
 import { gapsOf, sit } from '../shared/reveal/students.ts'
 
@@ -10,8 +10,8 @@ import { gapsOf, sit } from '../shared/reveal/students.ts'
  * each mission's plan. It counts with the page's own `watchBets`. Hand work with one right key is not counted.
  */
 
-const ROUNDS = 200,
-  ROUND_MS = 300_000,
+const { json, missions, rounds: ROUNDS } = missionsAsked(200)
+const ROUND_MS = 300_000,
   SEATS = [0, 1, 2, 3, 4],
   LIMITS_MS = { first: 20_000, median: 20_000, longest: 40_000 }
 
@@ -31,8 +31,7 @@ function paceOf(rounds: readonly Thing[][]) {
   }
 }
 
-const json = jsonAsked(process.argv.slice(2))
-const results = Object.values(scenarios).flatMap(mission =>
+const results = missions.flatMap(mission =>
   (['L1', 'L2'] as const).flatMap(level => {
     const rounds = Array.from({ length: ROUNDS }, (_, n) => sit(mission, { seed: n + 1, level, seats: SEATS }).things)
     return SEATS.map(seat => ({

@@ -1,17 +1,15 @@
-import { scenarios } from '../../shared/scenarios/index.ts'
+import { missionsAsked } from './sim/missions-asked.ts'
 import { meanOf } from '../shared/analysis/nights.ts'
-import { jsonAsked, print } from './table.ts'
+import { print } from './table.ts'
 
 /**
  * What ways of playing earn, with the price that each mission sets on a wrong answer: waiting, refusing and gambling
  * must end below playing well. `breakEven`: the price from which on a gamble no longer pays.
  */
 
-const NIGHTS = 300
+const { json, missions, rounds: NIGHTS } = missionsAsked(300)
 
-const json = jsonAsked(process.argv.slice(2))
-const results = Object.values(scenarios).flatMap(mission => {
-  if (mission === undefined) return []
+const results = missions.flatMap(mission => {
   const good = meanOf(mission, 'good', NIGHTS)
   return ['good', 'idle', 'refusing', ...Object.keys(mission.misconceptions)].map(way => {
     const { right, wrong, total } = way === 'good' ? good : meanOf(mission, way, NIGHTS)

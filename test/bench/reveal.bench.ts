@@ -1,5 +1,5 @@
-import { scenarios } from '../../shared/scenarios/index.ts'
-import { jsonAsked, median, print, timed } from './table.ts'
+import { missionsAsked } from './sim/missions-asked.ts'
+import { median, print, timed } from './table.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { captionOf, headlineOf, momentWords } from '../../client/localized/reveal-words.ts'
 import { chiefMoments } from '../../shared/reveal/chief-moments.ts'
@@ -16,8 +16,8 @@ import { liftingTimes } from './page/lifting.ts'
  * many of its texts differ, and how long it takes beside a plain replay. Some are printed, to be read by eye.
  */
 
-const ROUNDS = 50,
-  PRINTED = 8
+const { json, missions, rounds: ROUNDS } = missionsAsked(50)
+const PRINTED = 8
 
 function told(mission: Scenario, seed: number, slips: number) {
   const seat = seed % 5,
@@ -34,8 +34,7 @@ function told(mission: Scenario, seed: number, slips: number) {
   return { ms, replayMs: timed(() => replay(recording).facts.length).ms, text, moments }
 }
 
-const json = jsonAsked(process.argv.slice(2))
-const results = Object.values(scenarios).flatMap(mission =>
+const results = missions.flatMap(mission =>
   [0, 4].map(slips => {
     const rounds = Array.from({ length: ROUNDS }, (_, n) => told(mission, n + 1, slips))
     return {
@@ -50,7 +49,7 @@ const results = Object.values(scenarios).flatMap(mission =>
     }
   }),
 )
-const lifting = await liftingTimes(Object.values(scenarios))
+const lifting = await liftingTimes(missions)
 print(
   json,
   { bench: 'reveal', rounds: ROUNDS, results, lifting },

@@ -1,15 +1,15 @@
 import { playSeeds } from '../../server/cli/swarm/play-seeds.ts'
 import { Crew } from '../../server/cli/swarm/worker-pool.ts'
 import type { RoundPlan } from '../../shared/recording/play-headless.ts'
-import { scenarios } from '../../shared/scenarios/index.ts'
-import { hashLoop, inTurn, jsonAsked, print, rateOf, short } from './table.ts'
+import { missionsAsked } from './sim/missions-asked.ts'
+import { hashLoop, inTurn, print, rateOf, short } from './table.ts'
 
 /**
  * How long `netsplit sim` takes for ten thousand rounds of a monkey on two threads. The reference is a plain hash loop
  * just before each mission: the ratio says what a round costs whatever the machine.
  */
-const SEEDS = 10_000,
-  ROUND_MS = 300_000,
+const { json, missions, rounds: SEEDS } = missionsAsked(10_000)
+const ROUND_MS = 300_000,
   THREADS = 2,
   HASHED_WORDS = 20_000_000,
   WARM_UPS = 2,
@@ -18,9 +18,9 @@ const SEEDS = 10_000,
 const TOOK_MS_MAX = 60_000,
   TOOK_MS_MAX_OF: { readonly [id: string]: number } = { 'logical-clocks': 150_000 }
 
-const json = jsonAsked(process.argv.slice(2))
 const results = []
-for (const [id, scenario] of Object.entries(scenarios)) {
+for (const scenario of missions) {
+  const { id } = scenario
   const { reference } = inTurn({ reference: () => hashLoop(HASHED_WORDS) }, WARM_UPS, RUNS)
   const plan: RoundPlan = { seed: 1, rules: 'good', nodes: scenario.nodes.usual, durationMs: ROUND_MS, chaos: 'monkey' }
   const crew = new Crew(THREADS),

@@ -1,9 +1,9 @@
 import { watchEarned } from '../../shared/analysis/earned.ts'
 import { replay } from '../../shared/recording/replay.ts'
-import { scenarios } from '../../shared/scenarios/index.ts'
+import { missionsAsked } from './sim/missions-asked.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { play } from '../shared/analysis/decisions.ts'
-import { jsonAsked, print } from './table.ts'
+import { print } from './table.ts'
 import { parSteps } from '../../shared/report/par.ts'
 import { originOf } from '../../shared/fork/run.ts'
 import { runThrough } from '../../shared/recording/run-steps.ts'
@@ -13,8 +13,8 @@ import { runThrough } from '../../shared/recording/run-steps.ts'
  * well, at L2 under each mission's plan. What they earn beside par, and how many of their decisions were good.
  */
 
-const ROUNDS = 10,
-  WAYS = ['idle', 'refusing', 'agreeing', 'good'] as const
+const { json, missions, rounds: ROUNDS } = missionsAsked(10)
+const WAYS = ['idle', 'refusing', 'agreeing', 'good'] as const
 
 /** Means over rounds in which five students play in one way. */
 function playedBy(mission: Scenario, who: string): { earned: number; par: number; quality: number } {
@@ -39,9 +39,7 @@ function playedBy(mission: Scenario, who: string): { earned: number; par: number
   return { earned, par, quality: offered === 0 ? 0 : (100 * agreed) / offered }
 }
 
-const json = jsonAsked(process.argv.slice(2))
-const results = Object.values(scenarios).flatMap(mission => {
-  if (mission === undefined) return []
+const results = missions.flatMap(mission => {
   return WAYS.map(way => ({ mission: mission.id, way, ...playedBy(mission, way) }))
 })
 const wrong = results.filter(({ way, earned, par }) => (way === 'good') !== earned > par * 0.8)
