@@ -97,10 +97,10 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
       .getByRole('button', { name: /Ask for copies/ })
       .first()
       .click()
-    await asked.locator('.ticket-hot', { hasText: /[3-5] of 3 answered/ }).waitFor()
+    await asked.locator('.ticket-hot', { hasText: /(3 of 3|[45]) answered/ }).waitFor()
     if (command.startsWith('write')) {
       await asked.getByRole('button', { name: /^\d?\s*Store as version/ }).click()
-      await asked.locator('.ticket-hot', { hasText: /[3-5] of 3 stored/ }).waitFor()
+      await asked.locator('.ticket-hot', { hasText: /(3 of 3|[45]) stored/ }).waitFor()
       await asked.getByRole('button', { name: /Say: stored/ }).click()
     } else {
       await asked.getByRole('button', { name: /^\d?\s*Answer/ }).click()
