@@ -1,5 +1,7 @@
 import type { Words } from '../../../i18n/catalogue.ts'
 
+const operations = (count: number): string => `${count} ${count === 1 ? 'operation' : 'operations'}`
+
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
 export const hindsight = {
   bets: {
@@ -15,7 +17,7 @@ export const hindsight = {
     concurrent: (first: string, second: string): string => `You said that ${first} and ${second} were concurrent.`,
   },
   believed: {
-    book: (count: number): string => `You knew ${count} ${count === 1 ? 'operation' : 'operations'}.`,
+    book: (count: number): string => `You knew ${operations(count)}.`,
   },
   was: {
     there: 'It was in your book.',
@@ -24,7 +26,7 @@ export const hindsight = {
     books: (count: number, nodes: number): string => `It was in ${count} of ${nodes} books.`,
     all: (count: number): string => `There were ${count}.`,
     unseen: (count: number): string =>
-      count === 0 ? 'You knew every operation so far.' : `It was concurrent with ${count} that you lacked.`,
+      count === 0 ? 'You knew every operation so far.' : `It was concurrent with ${operations(count)} that you lacked.`,
     rightStamp: (stamp: string): string => `The rule gives ${stamp}.`,
     early: 'It had to wait for an operation that you lacked.',
     ready: 'You had all that it depended on.',
@@ -32,7 +34,7 @@ export const hindsight = {
     neither: (first: number, second: number): string =>
       `Neither knew of the other, with clocks ${first} and ${second}.`,
     holds: (count: number): string =>
-      count === 0 ? 'It had nothing new for you.' : `It had ${count} that you lacked.`,
+      count === 0 ? 'It had nothing new for you.' : `It had ${operations(count)} that you lacked.`,
   },
   diary: {
     apply: (own: number, told: number, next: number): string =>

@@ -1,5 +1,7 @@
 import type { HindsightWords } from './hindsight-en.ts'
 
+const operations = (count: number): string => `${count} ${count === 1 ? 'operación' : 'operaciones'}`
+
 export const hindsight: HindsightWords = {
   bets: {
     noYes: ['No', 'Sí'],
@@ -14,7 +16,7 @@ export const hindsight: HindsightWords = {
     concurrent: (first, second) => `Dijiste que ${first} y ${second} eran concurrentes.`,
   },
   believed: {
-    book: count => `Conocías ${count} ${count === 1 ? 'operación' : 'operaciones'}.`,
+    book: count => `Conocías ${operations(count)}.`,
   },
   was: {
     there: 'Estaba en tu libro.',
@@ -23,13 +25,13 @@ export const hindsight: HindsightWords = {
     books: (count, nodes) => `Estaba en ${count} de ${nodes} libros.`,
     all: count => `Había ${count}.`,
     unseen: count =>
-      count === 0 ? 'Conocías todas las operaciones.' : `Era concurrente con ${count} que te faltaban.`,
+      count === 0 ? 'Conocías todas las operaciones.' : `Era concurrente con ${operations(count)} que no tenías.`,
     rightStamp: stamp => `La regla da ${stamp}.`,
     early: 'Debía esperar a una operación que te faltaba.',
     ready: 'Tenías todo aquello de lo que dependía.',
     knew: (node, first, second) => `${node} sabía de ${first} cuando hizo ${second}.`,
     neither: (first, second) => `Ninguna sabía de la otra, con relojes ${first} y ${second}.`,
-    holds: count => (count === 0 ? 'No tenía nada nuevo para ti.' : `Tenía ${count} que te faltaban.`),
+    holds: count => (count === 0 ? 'No tenía nada nuevo para ti.' : `Tenía ${operations(count)} que tú no tenías.`),
   },
   diary: {
     apply: (own, told, next) => `Mi reloj marca ${own}. Un mensaje trae ${told}. Pongo mi reloj en ${next}.`,
