@@ -1,6 +1,6 @@
 import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario, Sums } from '../sim/model/scenario.ts'
-import type { RoundStart, SimMs } from '../sim/model/types.ts'
+import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
 import { figureFolds, figureValues, foldFigures } from './figures.ts'
 
 /** How far recent figures look back, in simulated ms: twelve seconds at L3, and room for an election or a crash. */
@@ -12,8 +12,11 @@ type Values = ReturnType<typeof figureValues>
 
 export interface FiguresWatch {
   take(fact: Fact): void
-  /** Of the whole round so far, and of its last `RECENT_MS`. All facts before `nowMs` must have been taken. */
-  at(nowMs: SimMs): { values: Values; recent: Values }
+  /**
+   * Of the whole round so far, and of its last `RECENT_MS`; with what the mission's chart tells, if it has one. All
+   * facts before `nowMs` must have been taken.
+   */
+  at(nowMs: SimMs): { values: Values; recent: Values; chart?: Json }
 }
 
 const less = (sums: Sums, before: Sums = {}): Sums =>
@@ -24,6 +27,8 @@ export function watchFigures(scenario: Scenario, round: RoundStart): FiguresWatc
   const folds = figureFolds(scenario, round),
     /** The sums of every figure at each step of the stretch, the oldest first. */
     marks: (Sums | undefined)[][] = []
+  const { chart } = scenario,
+    charted = chart?.init() ?? {}
   let nextMs = 0
   const markUntil = (nowMs: SimMs): void => {
     for (; nextMs <= nowMs; nextMs += STEP_MS) {
@@ -35,6 +40,7 @@ export function watchFigures(scenario: Scenario, round: RoundStart): FiguresWatc
     take(fact) {
       markUntil(fact.atMs)
       foldFigures(folds, fact)
+      chart?.fold(charted, fact)
     },
     at(nowMs) {
       markUntil(nowMs)
@@ -43,7 +49,7 @@ export function watchFigures(scenario: Scenario, round: RoundStart): FiguresWatc
       for (const [place, { id, figure, state }] of folds.entries())
         if (figure.sums !== undefined)
           recent[id] = figure.sums.value(less(figure.sums.at(state, nowMs), marks[0]?.[place]))
-      return { values, recent }
+      return chart === undefined ? { values, recent } : { values, recent, chart: chart.told(charted) }
     },
   }
 }

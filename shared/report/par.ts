@@ -38,9 +38,17 @@ export interface Par extends Range {
 
 type ParRound = Earned & { course?: readonly number[] }
 
-/** Where bots begin. To play well is also to put numbers right with which nobody can, such as R = W = 1. */
+/**
+ * Where bots begin. To play well is also to put numbers right with which nobody can, such as R = W = 1, and those that
+ * a mission leaves to be improved.
+ */
 function startOfPar(origin: Origin): Origin {
-  const { scenario, header } = origin
+  const { scenario, header } = origin,
+    { parTimings } = scenario
+  if (parTimings !== undefined) {
+    const tuned: Scenario = { ...scenario, timings: level => ({ ...scenario.timings(level), ...parTimings(level) }) }
+    return { ...origin, ready: createWorld(tuned, header.seed, header.settings) }
+  }
   return scenario.isSafeWith?.(clusterOf(scenario, header)) === false
     ? { ...origin, ready: createWorld(scenario, header.seed, { ...header.settings, chosen: {} }) }
     : broughtTo(origin, 0)

@@ -39,4 +39,8 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
   ),
+  'latency-budget': mission(
+    () => import('./latency-budget/index.ts'),
+    () => import('./latency-budget/words/es.ts'),
+  ),
 }

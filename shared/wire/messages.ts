@@ -247,6 +247,8 @@ export interface FiguresTold {
   values: { readonly [figure: string]: number | null }
   /** Of its last `RECENT_MS`. */
   recent: FiguresTold['values']
+  /** What the mission's chart is drawn from; absent where it has none. */
+  chart?: Json
 }
 
 /**

@@ -3,7 +3,7 @@ import { unreachable } from '../../../shared/sim/model/assert.ts'
 import { CANVASES } from '../../../shared/sim/model/shown/drawing.ts'
 import type { Mark, Point } from '../../../shared/sim/model/shown/drawing.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { OpenRequest, Self } from '../../../shared/sim/model/types.ts'
+import type { Json, OpenRequest, Self } from '../../../shared/sim/model/types.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { PacketGlyph } from './glyphs.tsx'
 import { frameOf, layoutNodes } from '../../stage/layout.ts'
@@ -19,10 +19,12 @@ interface Props {
   self: Self
   /** The customer whose ticket is hot. */
   request: OpenRequest | null
+  /** What the mission's chart shows, where it may be known: it takes the place of the node's own drawing. */
+  charted?: Json | undefined
 }
 
 /** The mission's drawing, between the nodes of the stage on which it lies. */
-export function MissionDrawing({ scenario, self, request }: Props) {
+export function MissionDrawing({ scenario, self, request, charted }: Props) {
   const place = useRef<HTMLDivElement>(null),
     { width, height } = useSize(place),
     room = frameOf(width, height).drawing,
@@ -30,7 +32,12 @@ export function MissionDrawing({ scenario, self, request }: Props) {
     scale = Math.min(SCALE_MAX, room.width / canvas.width, room.height / canvas.height),
     left = (width - canvas.width * scale) / 2,
     top = room.top + (room.height - canvas.height * scale) / 2,
-    drawing = scale > 0 ? scenario.drawing?.(self, canvas, request) : undefined
+    drawing =
+      scale <= 0
+        ? undefined
+        : charted === undefined
+          ? scenario.drawing?.(self, canvas, request)
+          : scenario.chart?.draw(charted, canvas)
   const nodes = [self.id, ...self.peers].map(id => ({ id, own: id === self.id })),
     spots = layoutNodes({ viewport: 'student', framed: true, nodes }, width, height)
   const endAt = ({ x, y, r }: Spot): Point => [

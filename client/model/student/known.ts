@@ -62,6 +62,8 @@ export interface Student {
   readonly figures: ReadonlySignal<FiguresTold['values'] | null>
   /** The same of the last minutes, to watch at L3. */
   readonly recentFigures: ReadonlySignal<FiguresTold['recent'] | null>
+  /** What the mission's chart shows, to watch at L3. */
+  readonly chart: ReadonlySignal<FiguresTold['chart']>
   /** How the own decisions were, after a round. */
   readonly quality: ReadonlySignal<QualityTold | null>
   readonly studentId: ReadonlySignal<string | null>

@@ -42,6 +42,7 @@ export function makeStudent(
     question = signal<AskedQuestion | null>(null),
     score = signal<Score | null>(null)
   const figures = signal<FiguresTold['values'] | null>(null),
+    chart = signal<FiguresTold['chart']>(undefined),
     recentFigures = signal<FiguresTold['recent'] | null>(null),
     quality = signal<QualityTold | null>(null)
   const clock = nodeClock(),
@@ -134,6 +135,7 @@ export function makeStudent(
       clock.reset(0)
       recording.value = null
       score.value = figures.value = recentFigures.value = quality.value = null
+      chart.value = undefined
     }
     operations.clear()
     answered.clear()
@@ -212,7 +214,9 @@ export function makeStudent(
     figures: message => {
       figures.value = message.values
       // A screen that stands still shows nothing new.
-      if (!frozen.value) recentFigures.value = message.recent
+      if (frozen.value) return
+      recentFigures.value = message.recent
+      chart.value = message.chart
     },
   }
 
@@ -230,6 +234,7 @@ export function makeStudent(
     score,
     figures,
     recentFigures,
+    chart,
     quality,
     studentId,
     hear,

@@ -1,6 +1,6 @@
 import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told } from './shown/screen.ts'
 import type { MissionStep, PlanStep } from './plan.ts'
-import type { Canvas, Drawing } from './shown/drawing.ts'
+import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
 import type { Fields } from './fields.ts'
 import type { Claim, ClusterInfo } from './claim.ts'
 import type {
@@ -73,6 +73,8 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
   ): { readonly [field: string]: Json }
   /** The values that its number fields have now, for a form or a slider. Absent: the usual ones, and no slider. */
   now?(self: Self<S>, to: NodeId | null): { readonly [field: string]: number }
+  /** Below its slider: what it costs to move it, e.g. `sooner: more asks`. */
+  price?: string
   /**
    * For numbers that a rule sets as well: what hands them back to it, nothing while it has them. What was set by hand
    * stays until then. Absent: no rule sets them.
@@ -266,6 +268,8 @@ export interface Scenario<S extends Shape = Shape> {
   leading?: Leading
   /** Named durations. One has a meaning for the world too: no clock begins more than `clockErrorMs` off. */
   timings(level: Level): Timings
+  /** Where a round begins with numbers that students are to improve: those with which bots play for par. */
+  parTimings?(level: Level): Timings
   /** Deals the roles of a cluster, once a round, from its seed; absent where all nodes are alike. */
   cast?(nodes: readonly NodeId[], dice: Dice): Roles
   /** Where a round may begin other than at its beginning. */
@@ -344,6 +348,7 @@ export interface Scenario<S extends Shape = Shape> {
   view(self: Self<S>): StudentView
   /** A picture of what the node believes, in the place of the plate. `request`: the one in the student's hand. */
   drawing?(self: Self<S>, canvas: Canvas, request: OpenRequest<S['operation']> | null): Drawing
+  chart?: Chart
   tellLetter(self: Self<S>, letter: Letter<S['message']>): Told
   tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): { command: string; hold: string }
   tellReply(reply: S['reply']): string

@@ -64,10 +64,25 @@ export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Sea
           })}
         </div>
       )}
-      <MissionFigures scenario={seat.scenario} values={student.recentFigures.value} before={dials.before.value} />
+      {!isCharted(seat) && <RecentFigures game={game} seat={seat} />}
     </div>
   )
 }
+
+const RecentFigures = ({ game: { student, dials }, seat }: { game: Game; seat: Seat }) => (
+  <MissionFigures scenario={seat.scenario} values={student.recentFigures.value} before={dials.before.value} />
+)
+
+/** Whether the stage shows a chart of the cluster. It needs the height, so the figures stand beside it. */
+export const isCharted = ({ scenario, level }: Seat): boolean => level === 'L3' && scenario.chart !== undefined
+
+/** The figures beside a chart, in the place of the customers. */
+export const Costs = ({ game, seat }: { game: Game; seat: Seat }) => (
+  <section class="side side-right" aria-label={texts.clusterFigures}>
+    <h2 class="side-head">{texts.clusterFigures}</h2>
+    <RecentFigures game={game} seat={seat} />
+  </section>
+)
 
 interface MissionFiguresProps {
   scenario: Scenario

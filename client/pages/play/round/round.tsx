@@ -20,6 +20,7 @@ import type { Game } from '../../../model/student/game.ts'
 import { Explained, Glossed, Meanings } from './glossed.tsx'
 import { Inbox } from './inbox.tsx'
 import { QuestionSheet, pressAnswer } from './question.tsx'
+import { Costs, isCharted } from './policy.tsx'
 import { Requests } from './requests.tsx'
 import { RuleSheet } from './rule-card.tsx'
 import { Scores } from './scores.tsx'
@@ -173,7 +174,8 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   const { glossary } = seat.scenario.lesson,
     glossed = (text: string) => <Glossed text={text} glossary={glossary} />,
     asked = isAsked(seat.scenario, seat.self.peers.length + 1),
-    framed = seat.scenario.drawing !== undefined
+    framed = seat.scenario.drawing !== undefined,
+    charted = isCharted(seat)
   const openRules = useMemo(() => () => setRulesOpen(true), [])
   useKeys(event => {
     if (watched !== true) hearKey(event, game, desk, openRules)
@@ -238,6 +240,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
                 scenario={seat.scenario}
                 self={self}
                 request={desk.tickets.find(({ hot }) => hot)?.request ?? null}
+                charted={charted ? student.chart.value : undefined}
               />
             )}
             {crashed ? <Crashed game={game} speed={lobby.paused ? 0 : lobby.speed} /> : <OwnClock game={game} />}
@@ -264,16 +267,20 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
           )}
           <Dock game={game} desk={desk} seat={seat} clockMs={self.clockMs} crashed={crashed} />
         </main>
-        <Requests
-          game={game}
-          desk={desk}
-          clockMs={self.clockMs}
-          peers={seat.self.peers}
-          asked={asked}
-          glossary={glossary}
-        >
-          {aside?.() ?? (watched !== true && <BetCard game={game} lobby={lobby} seat={seat} />)}
-        </Requests>
+        {charted ? (
+          <Costs game={game} seat={seat} />
+        ) : (
+          <Requests
+            game={game}
+            desk={desk}
+            clockMs={self.clockMs}
+            peers={seat.self.peers}
+            asked={asked}
+            glossary={glossary}
+          >
+            {aside?.() ?? (watched !== true && <BetCard game={game} lobby={lobby} seat={seat} />)}
+          </Requests>
+        )}
       </div>
       <LostBanner game={game} />
       {rulesOpen && (

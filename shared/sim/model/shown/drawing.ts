@@ -1,4 +1,5 @@
-import type { NodeId } from '../types.ts'
+import type { Fact } from '../facts.ts'
+import type { Json, NodeId } from '../types.ts'
 
 /**
  * A mission's picture of what its node believes, in the middle of the student's stage. It is plain data, so a mission
@@ -66,4 +67,16 @@ export interface Drawing {
   summary: string
   /** Later ones lie on earlier ones. */
   marks: readonly Mark[]
+}
+
+/**
+ * A picture of what a whole cluster did, folded over its facts. It tells a node what it cannot know, so it travels with
+ * the cluster's figures and is shown where they are: at L3, in the place of the node's own drawing.
+ */
+export interface Chart<State extends object = object, Told = Json> {
+  init(): State
+  fold(state: State, fact: Fact): void
+  /** What is sent to the pages, a few times a second: small, plain and without words. */
+  told(state: State): Told
+  draw(told: Told, canvas: Canvas): Drawing
 }

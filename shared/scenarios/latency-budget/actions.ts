@@ -1,0 +1,197 @@
+import { fail } from '../../sim/model/assert.ts'
+import { integer, letter, request } from '../../sim/model/fields.ts'
+import { placeOf } from '../../sim/engine/inbox.ts'
+import type { Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Letter, NodeId } from '../../sim/model/types.ts'
+import { isFull, isReady, placesOf, readyAtMs } from './desk.ts'
+import { canFailOver, hedgesOf, holdersOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf } from './pages.ts'
+import { UNTUNED, timingOf } from './timings.ts'
+import { PARTS } from './types.ts'
+import type { LatencyBudget, Message, Part, Refusal, Reply, Request, Self } from './types.ts'
+import type { LatencyWords } from './words/en.ts'
+
+type On = Letter<Message> | Request | null
+type Specs = Scenario<LatencyBudget>['actions']
+type Say = LatencyWords['keys']
+
+const isLetter = (on: On): on is Letter<Message> => on !== null && 'message' in on
+const isRequest = (on: On): on is Request => on !== null && 'operation' in on
+const letterOf = (self: Self, n: number): Letter<Message> =>
+  self.inbox[placeOf(self.inbox, n)] ?? fail(`letter ${n} is not in the inbox`)
+const waitingOf = (self: Self, n: number): Request => requestOf(self, n) ?? fail(`request ${n} does not wait`)
+const isNew = (self: Self, on: On): boolean => isRequest(on) && pageOf(self, on) === undefined
+const isOpenGet = (_self: Self, on: On): boolean => isLetter(on) && !on.handled && on.message.kind === 'get'
+const askedAlready = (self: Self, action: { request: number }): Refusal | null =>
+  isNew(self, waitingOf(self, action.request)) ? null : { code: 'asked-already' }
+
+function askFor(self: Self, waiting: Request, part: Part, to: NodeId, out: Out<LatencyBudget>): void {
+  const page = pageOf(self, waiting) ?? fail(`request ${waiting.n} has no page`)
+  page[part].asks.push({ to, atMs: self.clockMs, isBusy: false })
+  out.send(to, { kind: 'get', request: waiting.n, page: waiting.operation.page, part })
+}
+
+/** Begins a page, and asks one holder of each part or both. */
+function fanOut(self: Self, n: number, holders: 1 | 2, out: Out<LatencyBudget>): void {
+  const waiting = waitingOf(self, n),
+    { pages } = self.memory
+  // No event tells a node that a customer has left.
+  for (const old of Object.keys(pages)) if (requestOf(self, Number(old)) === undefined) delete pages[old]
+  pages[n] = { picture: { asks: [], got: null }, text: { asks: [], got: null }, prices: { asks: [], got: null } }
+  for (const part of PARTS)
+    for (const to of holdersOf(self, waiting.operation.page, part).slice(0, holders))
+      askFor(self, waiting, part, to, out)
+}
+
+function answer(self: Self, n: number, said: Reply['kind'], out: Out<LatencyBudget>): void {
+  const waiting = waitingOf(self, n),
+    { page } = waiting.operation,
+    missing = missingOf(self, waiting)
+  self.memory.answered = { page, said, missing, atMs: self.clockMs }
+  delete self.memory.pages[n]
+  out.reply(waiting, said === 'whole' ? { kind: said, page } : { kind: said, page, missing: [...missing] })
+}
+
+/** What a node does for its own customers. */
+const forCustomers = (say: Say): Pick<Specs, 'whole' | 'degrade' | 'ask' | 'ask-both' | 'hedge' | 'fail-over'> => ({
+  whole: {
+    key: 1,
+    fields: { request: request() },
+    label: () => say.whole,
+    consequence: (self, on) => (isRequest(on) ? say.youHave(PARTS.length - missingOf(self, on).length) : ''),
+    offered: (self, on) => isRequest(on) && !isNew(self, on),
+    warning(self, action) {
+      const missing = missingOf(self, waitingOf(self, action.request))
+      return missing.length === 0 ? null : say.notWhole(missing)
+    },
+    perform: (self, action, out) => answer(self, action.request, 'whole', out),
+  },
+  degrade: {
+    key: 2,
+    fields: { request: request() },
+    label: () => say.degrade,
+    consequence: () => say.earnsNothing,
+    offered: (self, on) => isRequest(on) && !isWhole(self, on),
+    refusal: (self, action) => (isWhole(self, waitingOf(self, action.request)) ? { code: 'nothing-missing' } : null),
+    perform: (self, action, out) => answer(self, action.request, 'degraded', out),
+  },
+  ask: {
+    key: 3,
+    fields: { request: request() },
+    label: () => say.ask,
+    consequence: () => say.asks(PARTS.length),
+    offered: isNew,
+    refusal: askedAlready,
+    perform: (self, action, out) => fanOut(self, action.request, 1, out),
+  },
+  'ask-both': {
+    key: 4,
+    fields: { request: request() },
+    label: () => say.askBoth,
+    consequence: () => say.asks(2 * PARTS.length),
+    offered: isNew,
+    refusal: askedAlready,
+    perform: (self, action, out) => fanOut(self, action.request, 2, out),
+  },
+  hedge: {
+    key: 3,
+    fields: { request: request() },
+    label: () => say.hedge,
+    consequence: (self, on) => (isRequest(on) ? say.hedges(nextHedgesOf(self, on)) : ''),
+    offered: (self, on) => isRequest(on) && hedgesOf(self, on).length > 0,
+    refusal: (self, action) =>
+      hedgesOf(self, waitingOf(self, action.request)).length > 0 ? null : { code: 'nobody-left' },
+    perform(self, action, out) {
+      const waiting = waitingOf(self, action.request)
+      for (const { part, to } of nextHedgesOf(self, waiting)) askFor(self, waiting, part, to, out)
+    },
+  },
+  'fail-over': {
+    key: 5,
+    fields: { letter: letter('busy') },
+    label: () => say.hedge,
+    consequence: (self, on) =>
+      isLetter(on)
+        ? say.hedges([{ part: on.message.part, to: holdersOf(self, on.message.page, on.message.part)[1] }])
+        : '',
+    offered: (self, on) => isLetter(on) && canFailOver(self, on.message),
+    refusal: (self, action) =>
+      canFailOver(self, letterOf(self, action.letter).message) ? null : { code: 'nobody-left' },
+    perform(self, action, out) {
+      const { request: n, page, part } = letterOf(self, action.letter).message
+      askFor(self, waitingOf(self, n), part, holdersOf(self, page, part)[1], out)
+    },
+  },
+})
+
+/** What a node does at its desk, for its peers. */
+const atTheDesk = (say: Say): Pick<Specs, 'take' | 'busy' | 'serve'> => ({
+  take: {
+    key: 5,
+    fields: { letter: letter('get') },
+    label: () => say.take,
+    consequence: self => say.asNumber(self.memory.line.length + 1),
+    offered: isOpenGet,
+    warning: self => (isFull(self) ? say.lineIsFull(placesOf(self)) : null),
+    perform(self, action) {
+      const { from, message } = letterOf(self, action.letter),
+        { memory } = self
+      if (memory.line.length === 0) memory.readyAtMs = readyAtMs(self)
+      memory.line.push({ from, request: message.request, page: message.page, part: message.part })
+    },
+  },
+  busy: {
+    key: 6,
+    fields: { letter: letter('get') },
+    label: () => say.busy,
+    consequence: (_self, on) => (isLetter(on) ? say.goesElsewhere(on.from) : ''),
+    offered: isOpenGet,
+    perform(self, action, out) {
+      const { from, message } = letterOf(self, action.letter)
+      out.send(from, { ...message, kind: 'busy' })
+    },
+  },
+  serve: {
+    key: 7,
+    fields: {},
+    label: () => say.serve,
+    consequence: ({ memory: { line } }) => (line[0] === undefined ? '' : say.partTo(line[0].part, line[0].from)),
+    offered: isReady,
+    refusal: self => (isReady(self) ? null : { code: 'nothing-ready' }),
+    perform(self, _action, out) {
+      const { from, ...wanted } = self.memory.line.shift() ?? fail('refused before')
+      self.memory.readyAtMs = readyAtMs(self)
+      out.send(from, { kind: 'part', ...wanted })
+    },
+  },
+})
+
+/** The sliders of L3. Each sets its number for the whole cluster; at other levels no key does. */
+const settings = (say: Say): Pick<Specs, 'set-hedge' | 'set-give-up' | 'set-line'> => ({
+  'set-hedge': {
+    fields: { hedgeMs: integer(say.setHedge, 'ms', 2_000, 40_000, UNTUNED.hedgeMs, 1_000) },
+    label: () => say.setHedge,
+    price: say.hedgePrice,
+    now: self => ({ hedgeMs: timingOf(self.timings, 'hedgeMs') }),
+    offered: () => false,
+    perform: (_self, { hedgeMs }, out) => out.choose({ hedgeMs }),
+  },
+  'set-give-up': {
+    fields: { giveUpMs: integer(say.setGiveUp, 'ms', 10_000, 55_000, UNTUNED.giveUpMs, 1_000) },
+    label: () => say.setGiveUp,
+    price: say.giveUpPrice,
+    now: self => ({ giveUpMs: timingOf(self.timings, 'giveUpMs') }),
+    offered: () => false,
+    perform: (_self, { giveUpMs }, out) => out.choose({ giveUpMs }),
+  },
+  'set-line': {
+    fields: { places: integer(say.setLine, '', 1, 12, UNTUNED.places) },
+    label: () => say.setLine,
+    price: say.linePrice,
+    now: self => ({ places: placesOf(self) }),
+    offered: () => false,
+    perform: (_self, { places }, out) => out.choose({ places }),
+  },
+})
+
+/** The verbs of the mission; what they do is the same in every language. */
+export const actionsIn = (say: Say): Specs => ({ ...forCustomers(say), ...atTheDesk(say), ...settings(say) })

@@ -1,0 +1,39 @@
+import { secondsText } from '../../i18n/format.ts'
+import type { DiaryLine } from '../../sim/model/shown/screen.ts'
+import { isFull } from './desk.ts'
+import { lateOf, missingOf, requestOf, waitedMs } from './pages.ts'
+import { isOverdue } from './rules.ts'
+import { PARTS } from './types.ts'
+import type { Action, Request, Self } from './types.ts'
+import type { HindsightWords } from './words/hindsight-en.ts'
+
+/** What a bot notes of its own play. */
+export const diaryIn =
+  ({ diary }: HindsightWords) =>
+  (self: Self, action: Action | null): DiaryLine | null => {
+    const waited = (request: Request): string => secondsText(waitedMs(self, request), 'whole'),
+      { length } = self.memory.line
+    if (action === null) {
+      const late = self.requests.find(request => isOverdue(self, request) || lateOf(self, request).length > 0)
+      return late === undefined ? null : { text: diary.waits(waited(late)), isClue: true }
+    }
+    if (action.kind === 'take') return isFull(self) ? { text: diary.takes(length), isClue: true } : null
+    if (action.kind === 'busy') return { text: diary.busy(length), isClue: false }
+    const request = 'request' in action ? requestOf(self, action.request) : undefined
+    if (request === undefined) return null
+    const count = PARTS.length - missingOf(self, request).length
+    switch (action.kind) {
+      case 'ask':
+        return { text: diary.asks(PARTS.length), isClue: false }
+      case 'ask-both':
+        return { text: diary.asks(2 * PARTS.length), isClue: true }
+      case 'hedge':
+        return { text: diary.hedges(waited(request)), isClue: false }
+      case 'whole':
+        return { text: diary.whole(count), isClue: count < PARTS.length }
+      case 'degrade':
+        return { text: diary.degrades(waited(request)), isClue: false }
+      default:
+        return null
+    }
+  }

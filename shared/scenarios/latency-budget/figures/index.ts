@@ -1,0 +1,94 @@
+import { addTime, newSteps, percentileMs } from '../../percentiles.ts'
+import type { Steps } from '../../percentiles.ts'
+import { summed } from '../../summed.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
+import type { Figure } from '../../../sim/model/scenario.ts'
+import type { SimMs } from '../../../sim/model/types.ts'
+import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
+import { english } from '../words/en.ts'
+
+/** A customer who left has waited too: to leave them out would make the worst cluster look the best. */
+const p99: Figure = {
+  title: english.figures.p99,
+  unit: 'ms',
+  init: newSteps,
+  fold(steps, fact) {
+    if (fact.kind === 'replied') addTime(steps as Steps, fact.tookMs)
+    if (fact.kind === 'expired') addTime(steps as Steps, DEADLINE_MS)
+  },
+  // No sums: the last two minutes have too few pages for a p99.
+  value: steps => percentileMs(steps as Steps, 99),
+  objective: { atMost: BUDGET_MS },
+}
+
+type Counts = { above: number; below: number }
+
+/** How many facts of one sort there are for each of another, to a tenth. */
+const ratio = (
+  unit: 'count' | 'percent',
+  isAbove: (fact: Fact) => boolean,
+  isBelow: (fact: Fact) => boolean,
+): Omit<Figure, 'title' | 'objective'> => ({
+  unit,
+  init: (): Counts => ({ above: 0, below: 0 }),
+  fold(state, fact) {
+    if (isAbove(fact)) (state as Counts).above++
+    if (isBelow(fact)) (state as Counts).below++
+  },
+  ...summed(
+    (counts: Counts) => ({ ...counts }),
+    ({ above, below }) => (below === 0 ? null : Math.round((above * (unit === 'percent' ? 1_000 : 10)) / below) / 10),
+  ),
+})
+
+const sends = (kind: string) => (fact: Fact) => fact.kind === 'sent' && fact.body.kind === kind
+const isAnswer = (fact: Fact): boolean => fact.kind === 'replied'
+const answers = (kind: string) => (fact: Fact) => fact.kind === 'replied' && fact.reply.kind === kind
+
+interface Calm {
+  faults: number
+  calmMs: SimMs
+  wholeMs: SimMs | null
+}
+
+/** Liveness: from the last heal until a customer gets a whole page. Nothing to say while something is broken. */
+const recovery: Figure = {
+  title: english.figures.recovery,
+  unit: 'ms',
+  init: (): Calm => ({ faults: 0, calmMs: 0, wholeMs: null }),
+  fold(raw, fact) {
+    const state = raw as Calm
+    if (fact.kind === 'fault-started') state.faults++
+    if (fact.kind === 'fault-ended')
+      Object.assign(state, { faults: state.faults - 1, calmMs: fact.atMs, wholeMs: null })
+    if (answers('whole')(fact)) state.wholeMs ??= fact.atMs
+  },
+  value(raw, nowMs) {
+    const { faults, calmMs, wholeMs } = raw as Calm
+    if (faults > 0) return null
+    if (wholeMs !== null) return wholeMs - calmMs
+    return nowMs - calmMs > 120_000 ? nowMs - calmMs : null
+  },
+  objective: { atMost: 60_000 },
+  shares: [
+    { percent: 90, atMost: 60_000 },
+    { percent: 100, atMost: 120_000 },
+  ],
+}
+
+/** The tail, and the price of each thing that shortens it. */
+export const figures = {
+  p99,
+  asks: {
+    title: english.figures.asks,
+    ...ratio('count', sends('get'), ({ kind }) => kind === 'requested'),
+    objective: { atMost: 5 },
+  },
+  degraded: { title: english.figures.degraded, ...ratio('percent', answers('degraded'), isAnswer), objective: null },
+  'turned-away': {
+    title: english.figures['turned-away'],
+    ...ratio('percent', sends('busy'), sends('get')),
+    objective: null,
+  },
+  recovery,
+} as const satisfies { [id: string]: Figure }

@@ -1,0 +1,124 @@
+import { secondsText } from '../../i18n/format.ts'
+import type { Hindsight, Surprise, Truth } from '../../sim/model/shown/screen.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { closedForMs, isFull, placesOf } from './desk.ts'
+import { debtsOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf, waitedMs } from './pages.ts'
+import { PARTS } from './types.ts'
+import type { LatencyBudget, Part, Request, Self } from './types.ts'
+import type { HindsightWords } from './words/hindsight-en.ts'
+
+type Cluster = Truth<LatencyBudget>
+
+/** What a node did stays its greatest error for so long; a round is looked at every few seconds at least. */
+const LATELY_MS = 10_000
+/** A customer with less time left is as good as gone. */
+const LEAVING_MS = 3_000
+
+/** The nodes that run, whose memory may be read. */
+export const runningOf = ({ nodes }: Cluster): Self[] =>
+  nodes.flatMap(({ self, state }) => (state === 'ok' ? self : []))
+
+const wholeSeconds = (ms: number): string => secondsText(ms, 'whole')
+
+/** What a node believed and did, beside what was the case. */
+export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<LatencyBudget> {
+  /** Why a peer had not sent a part. `isStuck`: to wait for it would have taken long. */
+  function whyLate(truth: Cluster, self: Self, { n }: Request, part: Part, id: NodeId) {
+    const peer = runningOf(truth).find(one => one.id === id)
+    if (peer === undefined) return { was: was.down(id), isStuck: true }
+    const place = peer.memory.line.findIndex(one => one.from === self.id && one.request === n && one.part === part)
+    if (place < 0) return { was: was.notInLine(id), isStuck: false }
+    if (closedForMs(peer) > 0) return { was: was.closed(id), isStuck: true }
+    return { was: was.place(id, place + 1), isStuck: place > 0 }
+  }
+  /** The same of the first of some parts that a customer lacks. */
+  function whyMissing(truth: Cluster, self: Self, request: Request, parts: readonly Part[]) {
+    const debt = debtsOf(self).find(one => one.request.n === request.n && parts.includes(one.part))
+    return debt === undefined
+      ? { was: was.nobodyOwed, isStuck: true }
+      : whyLate(truth, self, request, debt.part, debt.peer)
+  }
+  const othersWaiting = (truth: Cluster, { id }: Self): number =>
+    runningOf(truth).flatMap(({ memory }) => memory.line.filter(({ from }) => from !== id)).length
+
+  /** Where the wait of one customer went wrong. */
+  function surprisesOf(truth: Cluster, self: Self, request: Request): Surprise[] {
+    const page = pageOf(self, request),
+      waited = waitedMs(self, request),
+      all: Surprise[] = []
+    if (request.deadlineAtMs - self.clockMs < LEAVING_MS)
+      all.push({
+        headline: [believed.thereIsTime(request.operation.page), isWhole(self, request) ? was.leftWhole : was.left],
+        weight: 90,
+      })
+    if (page === undefined) return all
+    const [first, second] = page.picture.asks
+    if (first !== undefined && first.atMs === second?.atMs && othersWaiting(truth, self) >= PARTS.length)
+      all.push({ headline: [believed.twice, was.others(othersWaiting(truth, self))], weight: 55 })
+    for (const { part, peer } of debtsOf(self).filter(debt => debt.request.n === request.n)) {
+      if (waited < request.operation.hedgeMs) continue
+      const why = whyLate(truth, self, request, part, peer),
+        isOnlyHope = page[part].asks.length === 1
+      all.push({
+        headline: [believed.waited(wholeSeconds(waited), peer), why.was],
+        weight: (why.isStuck ? 10 : 0) + Math.floor(waited / (isOnlyHope ? 1_000 : 2_000)),
+      })
+    }
+    return all
+  }
+
+  return {
+    review(self, action, truth) {
+      const { length } = self.memory.line,
+        desk = closedForMs(self) > 0 ? was.stillClosed(wholeSeconds(closedForMs(self))) : was.ownOpen
+      if (action.kind === 'busy') return { did: did.busy(length), was: desk, fitted: isFull(self), weight: 5 }
+      if (action.kind === 'take')
+        return isFull(self) ? { did: did.took(length), was: desk, fitted: false, weight: 5 } : null
+      const request = 'request' in action ? requestOf(self, action.request) : undefined
+      if (request === undefined) return null
+      const { page } = request.operation,
+        waited = wholeSeconds(waitedMs(self, request)),
+        missing = missingOf(self, request)
+      switch (action.kind) {
+        case 'whole':
+          return {
+            did: did.whole(page, waited),
+            was: missing.length === 0 ? was.whole : was.lacked(missing),
+            fitted: missing.length === 0,
+            weight: 1,
+          }
+        case 'degrade': {
+          const why = whyMissing(truth, self, request, missing)
+          return { did: did.degraded(page, waited), was: why.was, fitted: why.isStuck, weight: 7 }
+        }
+        case 'hedge': {
+          const parts = nextHedgesOf(self, request).map(({ part }) => part),
+            why = whyMissing(truth, self, request, parts)
+          return { did: did.hedged(page, waited), was: why.was, fitted: why.isStuck, weight: why.isStuck ? 8 : 2 }
+        }
+        case 'ask-both': {
+          const others = othersWaiting(truth, self)
+          return { did: did.askedBoth(page), was: was.others(others), fitted: others === 0, weight: 4 }
+        }
+        default:
+          return null
+      }
+    },
+    surprise(self, truth) {
+      const { answered, line } = self.memory,
+        all = self.requests.flatMap(request => surprisesOf(truth, self, request))
+      if (answered?.said === 'whole' && answered.missing.length > 0 && self.clockMs - answered.atMs < LATELY_MS)
+        all.push({ headline: [believed.whole(answered.page), was.lacked(answered.missing)], weight: 98 })
+      if (line.length > placesOf(self))
+        all.push({ headline: [believed.roomForAll, was.ownLine(line.length)], weight: 60 + Math.min(line.length, 20) })
+      return all.toSorted((a, b) => b.weight - a.weight)[0] ?? null
+    },
+    peer(self, peer) {
+      const isClosed = closedForMs(peer) > 0
+      return {
+        was: was.desk(isClosed, peer.memory.line.length),
+        differs: isClosed && debtsOf(self).some(debt => debt.peer === peer.id),
+      }
+    },
+  }
+}

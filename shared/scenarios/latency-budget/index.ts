@@ -1,0 +1,96 @@
+import { factsIn } from '../tell-facts.ts'
+import { wordedIn } from '../worded.ts'
+import { isByHand } from '../by-hand.ts'
+import type { Scenario } from '../../sim/model/scenario.ts'
+import { actionsIn } from './actions.ts'
+import { betsIn } from './bets.ts'
+import { chaos, chaosLimits } from './chaos.ts'
+import { claims } from './claims/index.ts'
+import { diaryIn } from './diary.ts'
+import { figures } from './figures/index.ts'
+import { hindsightIn } from './hindsight.ts'
+import { misconceptions } from './misconceptions.ts'
+import { arrive, state } from './pages.ts'
+import { alarms, allows, levels, rules } from './rules.ts'
+import { chartIn } from './shown/histogram.ts'
+import { drawingIn } from './shown/page.ts'
+import { tellingIn } from './shown/view.ts'
+import { DEADLINE_MS, timingOf, timings, wellSet } from './timings.ts'
+import type { LatencyBudget, Wanted } from './types.ts'
+import { english } from './words/en.ts'
+import type { LatencyWords } from './words/en.ts'
+
+const about = ({ request, part }: Wanted): string => `${request} ${part}`
+
+/**
+ * Mission 14: where did the 99th go? A page is as slow as the slowest of its parts; hedged requests, short lines and
+ * pages in part shorten the tail, each at a price (Dean and Barroso, "The tail at scale", 2013).
+ */
+const base: Omit<
+  Scenario<LatencyBudget>,
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+> = {
+  id: 'latency-budget',
+  version: 1,
+  nodes: { min: 3, usual: 5, max: 7 },
+  usualLevel: 'L3',
+  timings,
+  parTimings: wellSet,
+  speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
+  latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+  state,
+  messages: {
+    get: { letter: 'Q', family: 'ask', name: 'GET', about },
+    part: { letter: 'P', family: 'answer', name: 'PART', about },
+    busy: { letter: 'N', family: 'answer', name: 'BUSY', about, hollow: () => true },
+  },
+  arrive,
+  alarms,
+  rules,
+  levels,
+  misconceptions,
+  workload: {
+    customers: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
+    gapMs: level => (level === 'L3' ? [6_000, 12_000] : isByHand(level) ? [12_000, 18_000] : [8_000, 14_000]),
+    deadlineMs: DEADLINE_MS,
+    redirectMs: 500,
+    stickyPercent: 0,
+    operation: (customer, n, dice, _carried, round) => ({
+      kind: 'page',
+      page: dice.between('page', `${customer} ${n}`, 10, 99),
+      hedgeMs: timingOf(round, 'hedgeMs'),
+      giveUpMs: timingOf(round, 'giveUpMs'),
+    }),
+  },
+  outcome: ({ kind }) => (kind === 'whole' ? 'served' : 'refused'),
+  pay: { wrongCosts: 3, payer: ({ values }) => String(values['node']) },
+  claims,
+  figures,
+  bentClocks: false,
+  chaos,
+  chaosLimits,
+  allows,
+}
+
+/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
+export function latencyBudgetIn(words: LatencyWords): Scenario<LatencyBudget> {
+  const tellFact = factsIn(words.facts)
+  return {
+    ...base,
+    ...wordedIn(base, words),
+    title: words.title,
+    lesson: words.lesson,
+    actions: actionsIn(words.keys),
+    refusals: words.refusals,
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
+    tellFact: fact => (fact.kind === 'chosen' ? words.facts.follows(fact.node, fact.by) : tellFact(fact)),
+    drawing: drawingIn(words.page),
+    chart: chartIn(words.histogram),
+    ...tellingIn(words.screen),
+  }
+}
+
+export const latencyBudget = latencyBudgetIn(english)
+export { latencyBudget as mission, latencyBudgetIn as missionIn }

@@ -1,0 +1,143 @@
+import { inSeconds } from '../../../i18n/format.ts'
+import { box, line, text } from '../../marks.ts'
+import type { Canvas, Chart, Drawing, Mark, Point } from '../../../sim/model/shown/drawing.ts'
+import { COLUMNS, COLUMN_MS, foldTail, newTail, tailOf } from '../figures/tail.ts'
+import type { Spread, Tail, TailState } from '../figures/tail.ts'
+import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
+import type { LatencyWords } from '../words/en.ts'
+
+/** The waits of a cluster's customers, one square each, so that the few beyond the p99 can be counted. Lengths in px. */
+
+type Say = LatencyWords['histogram']
+
+/** So many squares lie side by side in a column. */
+const ABREAST = 4
+/** Of fewer pages the p99 is the slowest. */
+const P99_PAGES_MIN = 100
+
+function layoutOf({ width, height, isCompact }: Canvas, { now }: Tail) {
+  const left = 8,
+    columnWidth = (width - 2 * left) / COLUMNS,
+    top = isCompact ? 22 : 32,
+    floor = height - (isCompact ? 36 : 46),
+    pitch = (columnWidth - 1) / ABREAST,
+    rows = Math.ceil(Math.max(1, ...(now?.columns ?? [])) / ABREAST)
+  return {
+    isCompact,
+    top,
+    floor,
+    pitch,
+    /** Squares get flatter when the highest column would not fit. */
+    rowHeight: Math.min(pitch, (floor - top) / rows),
+    xOf: (ms: number): number => left + (columnWidth * ms) / COLUMN_MS,
+  }
+}
+type Layout = ReturnType<typeof layoutOf>
+
+/** Those beyond the budget stand out: by their place too, right of its line. */
+const squaresOf = ({ columns }: Spread, { floor, pitch, rowHeight, xOf }: Layout): Mark[] =>
+  columns.flatMap((count, column) =>
+    Array.from({ length: count }, (_, at) =>
+      box(
+        [xOf(column * COLUMN_MS) + 1 + (at % ABREAST) * pitch, floor - 1 - (Math.floor(at / ABREAST) + 1) * rowHeight],
+        pitch * 0.8,
+        rowHeight * 0.8,
+        column * COLUMN_MS >= BUDGET_MS ? 'told' : 'quiet',
+      ),
+    ),
+  )
+
+/** The shape of the settings before, as if they had seen as many pages as there are now. */
+function outlineOf(before: Spread, pages: number, { top, floor, rowHeight, xOf }: Layout): Mark {
+  const points = before.columns.flatMap((count, column): Point[] => {
+    const rows = (count * pages) / before.pages / ABREAST,
+      y = Math.max(top, floor - (count === 0 ? 0 : Math.max(1, rows)) * rowHeight)
+    return [
+      [xOf(column * COLUMN_MS), y],
+      [xOf((column + 1) * COLUMN_MS), y],
+    ]
+  })
+  return line(points, { dash: 'dashed' })
+}
+
+/** An upright line at a wait, with its words on the side that has room. */
+function flagOf(ms: number, y: number, words: string, ink: 'strong' | 'own', layout: Layout): Mark[] {
+  const x = layout.xOf(ms),
+    isLeft = ms > 0.6 * DEADLINE_MS
+  return [
+    line(
+      [
+        [x, y - 7],
+        [x, layout.floor],
+      ],
+      { ink },
+    ),
+    text([x + (isLeft ? -6 : 6), y], words, {
+      anchor: isLeft ? 'end' : 'start',
+      ink: 'strong',
+      sizePx: layout.isCompact ? 15 : 18,
+    }),
+  ]
+}
+
+function scaleOf({ top, floor, xOf }: Layout, say: Say): Mark[] {
+  const y = floor + 10
+  return [
+    line([
+      [xOf(0), floor],
+      [xOf(DEADLINE_MS), floor],
+    ]),
+    line(
+      [
+        [xOf(BUDGET_MS), top],
+        [xOf(BUDGET_MS), floor],
+      ],
+      { dash: 'dotted' },
+    ),
+    ...[0, 10_000, 20_000, 40_000, 50_000].map(ms => text([xOf(ms), y], inSeconds(ms))),
+    text([xOf(BUDGET_MS), y], say.objective(inSeconds(BUDGET_MS)), { ink: 'strong' }),
+    text([xOf(DEADLINE_MS), y], `${inSeconds(DEADLINE_MS)} s`, { anchor: 'end' }),
+  ]
+}
+
+function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
+  const { now, before } = tail,
+    layout = layoutOf(canvas, tail),
+    { isCompact, top } = layout,
+    titleY = isCompact ? 9 : 13,
+    stepY = isCompact ? 22 : 34,
+    seconds = (ms: number): string => inSeconds(ms, 'left'),
+    title = say.title(now?.pages ?? 0)
+  const marks = [
+    text([2, titleY], title, { anchor: 'start', ink: 'strong', sizePx: isCompact ? 15 : 18 }),
+    text([canvas.width - 2, titleY], say.squares, { anchor: 'end' }),
+    ...scaleOf(layout, say),
+  ]
+  if (before !== null)
+    marks.push(
+      outlineOf(before, now?.pages ?? before.pages, layout),
+      text([canvas.width - 2, top + 10], say.before(seconds(before.p99Ms)), { anchor: 'end' }),
+    )
+  if (now === null) return { summary: `${title}.`, marks }
+  const p50 = say.p50(seconds(now.p50Ms)),
+    p99 = (now.pages < P99_PAGES_MIN ? say.slowest : say.p99)(seconds(now.p99Ms)),
+    misses = say.misses(now.missedBy, now.missed, Math.floor(now.pages / 100))
+  return {
+    summary: `${title}. ${p50}, ${p99}. ${misses}`,
+    marks: [
+      ...marks,
+      ...squaresOf(now, layout),
+      ...flagOf(now.p50Ms, top + 10 + stepY * 0.8, p50, 'strong', layout),
+      ...flagOf(now.p99Ms, top + 10 + stepY * 2, p99, 'own', layout),
+      text([2, canvas.height - 8], misses, { anchor: 'start', sizePx: isCompact ? 13 : 15 }),
+    ],
+  }
+}
+
+/** The histogram of L3, in the words of a language. */
+export const chartIn = (say: Say): Chart<TailState, Tail> => ({
+  init: newTail,
+  fold: foldTail,
+  told: tailOf,
+  draw: (tail, canvas) => draw(tail, canvas, say),
+})

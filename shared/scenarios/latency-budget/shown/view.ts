@@ -1,0 +1,80 @@
+import { heardView } from '../../last-heard.ts'
+import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { StudentView, Told } from '../../../sim/model/shown/screen.ts'
+import type { Letter } from '../../../sim/model/types.ts'
+import { closedForMs, isFull, placesOf } from '../desk.ts'
+import { canFailOver, debtsOf, isWhole, lateOf, missingOf, pageOf, requestOf } from '../pages.ts'
+import { isOverdue } from '../rules.ts'
+import type { LatencyBudget, Message, Request, Self } from '../types.ts'
+import type { LatencyWords } from '../words/en.ts'
+
+type Say = LatencyWords['screen']
+
+/** What there is to say of a page beyond its ticket: facts, never what to do about them. */
+function newsOf(self: Self, request: Request, say: Say): string | null {
+  const { page } = request.operation,
+    late = lateOf(self, request).map(({ part }) => part)
+  if (isWhole(self, request)) return say.isWhole(page)
+  if (isOverdue(self, request)) return say.leavesSoon(page)
+  return late.length > 0 ? say.isLate(page, late) : null
+}
+
+function view(self: Self, say: Say): StudentView {
+  const { line, heardAtMs } = self.memory,
+    debts = debtsOf(self)
+  const noteOn = (peer: string): string | null => {
+    const { length } = debts.filter(debt => debt.peer === peer)
+    return length === 0 ? null : say.owes(length)
+  }
+  return {
+    role: say.desk(closedForMs(self) > 0, line.length, placesOf(self)),
+    fill: line.length === 0 ? 'empty' : isFull(self) ? 'full' : 'third',
+    pennant: false,
+    plate: [],
+    peers: Object.fromEntries(self.peers.map(peer => [peer, heardView(heardAtMs, peer, noteOn(peer))])),
+    ring: null,
+    now: self.requests.map(request => newsOf(self, request, say)).find(news => news !== null) ?? null,
+  }
+}
+
+function tellLetter(self: Self, { from, message, handled }: Letter<Message>, say: Say): Told {
+  const { page, part } = message
+  switch (message.kind) {
+    case 'get':
+      return {
+        text: say.asks(from, part),
+        why: handled ? null : say.inLine(self.memory.line.length, placesOf(self)),
+        stale: false,
+      }
+    case 'part':
+      return { text: say.sends(from, part, page), why: null, stale: requestOf(self, message.request) === undefined }
+    case 'busy':
+      return { text: say.isBusy(from, part, page), why: null, stale: !canFailOver(self, message) }
+  }
+}
+
+/** All that a screen says beside its drawing, in the words of a language. */
+export function tellingIn(
+  say: Say,
+): Pick<Scenario<LatencyBudget>, 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'tellOperation' | 'badge'> {
+  return {
+    view: self => view(self, say),
+    tellLetter: (self, letter) => tellLetter(self, letter, say),
+    tellRequest: (self, request) => ({
+      command: say.command(request.operation.page),
+      hold: pageOf(self, request) === undefined ? say.notAsked : say.lacks(missingOf(self, request)),
+    }),
+    tellReply: reply => say.replied(reply.page, reply.kind === 'whole' ? [] : reply.missing),
+    tellOperation: ({ page }) => say.command(page),
+    // A node that has crashed has no memory.
+    badge({ memory: { line = [] } }, self) {
+      const isClosed = closedForMs(self) > 0
+      return {
+        fill: line.length === 0 ? 'empty' : line.length >= placesOf(self) ? 'full' : 'third',
+        pennant: false,
+        tab: line.length === 0 ? '' : String(line.length),
+        words: say.desk(isClosed, line.length, placesOf(self)),
+      }
+    },
+  }
+}

@@ -1,0 +1,12 @@
+import { and } from '../../../i18n/format.ts'
+import type { Part } from '../types.ts'
+
+export const NAMES = { picture: 'foto', text: 'texto', prices: 'precios' } as const
+const ARTICLES = { picture: 'la', text: 'el', prices: 'los' } as const
+
+/** Parts as a sentence names them: `la foto y los precios`. */
+export const theParts = (parts: readonly Part[]): string =>
+  and(
+    parts.map(part => `${ARTICLES[part]} ${NAMES[part]}`),
+    'y',
+  )
