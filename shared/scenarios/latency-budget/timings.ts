@@ -21,7 +21,7 @@ export type Policy = {
 
 /** How bots that play well have it: they hedge when a part is later than most, which depends on the desks. */
 export const wellSet = (level: Level): Policy =>
-  level === 'L3' ? { hedgeMs: 8_000, giveUpMs: 45_000, places: 5 } : { hedgeMs: 12_000, giveUpMs: 45_000, places: 3 }
+  level === 'L3' ? { hedgeMs: 9_000, giveUpMs: 45_000, places: 5 } : { hedgeMs: 12_000, giveUpMs: 45_000, places: 3 }
 /** How a cluster at L3 finds it: as somebody would set it who has only looked at the average. */
 export const UNTUNED: Policy = { hedgeMs: 40_000, giveUpMs: 50_000, places: 12 }
 

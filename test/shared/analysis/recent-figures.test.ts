@@ -36,7 +36,7 @@ test.each([
     before = after(0)
   for (const seat of [0, 1, 2]) for (const action of actions) sim.submit({ kind: 'act', atMs: LATE_MS, seat, action })
   const now = after(RECENT_MS),
-    moved = (of: keyof typeof now): number => Math.abs((now[of][figure] ?? NaN) - (before[of][figure] ?? NaN))
+    moved = (of: 'values' | 'recent'): number => Math.abs((now[of][figure] ?? NaN) - (before[of][figure] ?? NaN))
   expect(moved('recent')).toBeGreaterThan(4 * moved('values'))
 })
 

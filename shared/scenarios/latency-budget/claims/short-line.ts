@@ -1,6 +1,6 @@
 import { trials } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
-import type { Claim, ClusterInfo, Folds, Judge } from '../../../sim/model/claim.ts'
+import type { Claim, ClusterInfo, Folds, Judge, Tried } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { timingOf } from '../timings.ts'
@@ -54,7 +54,7 @@ export const shortLine: Claim<Lines> = {
   }),
   trials: trials({
     init,
-    folds: following(state => {
+    folds: following<Lines & Tried>(state => {
       state.tried++
     }),
   }),
