@@ -73,7 +73,7 @@ export function momentWords(moment: Moment, scenario: Scenario): [what: string, 
     case 'left':
       return [
         say.left(moment.command),
-        moment.key !== null ? say.key(moment.key) : moment.hold === null ? say.paused : say.knew(moment.hold),
+        `${moment.hold === null ? say.paused : say.knew(moment.hold)} ${moment.key === null ? '' : say.key(moment.key)}`.trim(),
       ]
     case 'slump':
       return [say.slump(clockText(moment.untilMs, 'm:ss'), moment.points), say.unserved(moment.unserved, moment.here)]

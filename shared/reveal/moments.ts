@@ -1,6 +1,6 @@
 import type { Decision } from '../analysis/decisions/judge-decision.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { FactNo, Level, RoundStart, Self, SimMs } from '../sim/model/types.ts'
+import type { FactNo, Level, RoundStart, Self, Shape, SimMs } from '../sim/model/types.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import type { Onlooker } from './play-again.ts'
 import type { Review } from '../sim/model/shown/screen.ts'
@@ -54,6 +54,13 @@ const verdictOf = (isSound: boolean, { fitted }: Review): Verdict =>
 const isTold = (moments: readonly Moment[], what: string, atMs: SimMs): boolean =>
   moments.some(one => one.kind === 'passed' && one.what === what && atMs - one.atMs < 30_000)
 
+/** What the key for an action says. Of answers that stand in a row it is the one that the action gives. */
+function keyOf({ actions }: Scenario, self: Self, action: Shape['action']): string {
+  const spec = actions[action.kind],
+    [, word] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
+  return (word === undefined ? undefined : spec?.option?.(self, String(word)).label) ?? spec?.label(self) ?? ''
+}
+
 /** Watches the customers who leave a seat unserved. */
 function watchLeft(
   scenario: Scenario,
@@ -70,8 +77,8 @@ function watchLeft(
       if (self.requests.length === 0) return
       const actions = openQuestions(scenario, node.level, self).flatMap(({ action }) => action ?? [])
       for (const request of self.requests) {
-        const kind = actions.find(action => action.request === request.n)?.kind ?? '',
-          key = node.pausedAtMs === null ? (scenario.actions[kind]?.label(self) ?? null) : null,
+        const action = actions.find(one => one.request === request.n),
+          key = action !== undefined && node.pausedAtMs === null ? keyOf(scenario, self, action) : null,
           before = tickets.get(request.n)
         tickets.set(request.n, {
           ...scenario.tellRequest(self, request),
@@ -190,7 +197,7 @@ function askedBy(scenario: Scenario, level: Level, self: Self, fact: Fact): { wh
   if (event === null) return null
   const action = waitingActs(scenario, level, self, event).find(({ kind }) => scenario.actions[kind]?.key !== undefined)
   if (action === undefined) return null
-  const key = scenario.actions[action.kind]?.label(self) ?? '',
+  const key = keyOf(scenario, self, action),
     request = self.requests.find(({ n }) => n === action.request)
   if (request !== undefined) return { what: scenario.tellRequest(self, request).command, key }
   return {

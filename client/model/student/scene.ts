@@ -48,7 +48,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
   }
   const silentMs = now.clockMs - peer.heardAtMs
   const freshness = share(peer.patienceMs - silentMs, peer.patienceMs)
-  if (peer.belief !== 'alive') {
+  if (peer.belief === 'suspected') {
     return {
       ...base,
       fill: 'empty',

@@ -16,7 +16,9 @@ function peerView(self: Self, peer: NodeId, say: Say): PeerView {
   const patienceMs = timeoutOf(self)
   if (heard === undefined)
     return { belief: 'silent', heardAtMs: null, patienceMs, fill: 'empty', pennant: false, note: null }
-  const belief = self.clockMs - heard.atMs > patienceMs ? 'suspected' : 'alive'
+  // Followers do not talk to each other, so silence between them is no reason to suspect.
+  const owesWord = heard.says === 'beat' || self.memory.role === 'leader',
+    belief = self.clockMs - heard.atMs <= patienceMs ? 'alive' : owesWord ? 'suspected' : 'silent'
   const says: { [K in Message['kind']]: Pick<PeerView, 'fill' | 'pennant' | 'note'> } = {
     beat: { fill: 'full', pennant: true, note: say.leads(heard.term) },
     'ask-vote': { fill: 'third', pennant: false, note: say.stands(heard.term) },
@@ -30,7 +32,7 @@ function ringOf(self: Self, say: Say): StudentView['ring'] {
   const { memory } = self
   if (memory.role === 'leader') {
     const ends = leaseEndsAtMs(self)
-    return ends === null
+    return ends === null || !holdsLease(self)
       ? null
       : { label: say.leaseEnds, fromMs: ends - (self.timings['leaseMs'] as number), dueMs: ends }
   }

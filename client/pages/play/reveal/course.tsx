@@ -8,6 +8,8 @@ import { clockText } from '../../../../shared/i18n/format.ts'
 
 /** A difference of so many points fills the line's height at least: a single customer is a small step. */
 const SPAN_LEAST = 6
+/** The numbers of two moments stand at least so many percent of the line apart, or one would hide the other. */
+const APART_LEAST = 2.4
 
 /** One line of time. Par is straight, the cluster steps away from it, and the numbered moments sit on its way. */
 export function Course({
@@ -24,6 +26,8 @@ export function Course({
     low = Math.min(-SPAN_LEAST / 2, ...over)
   const xOf = (ms: number): number => Math.min(100, (100 * ms) / Math.max(1, endMs)),
     yOf = (points = 0): number => (100 * (high - points)) / (high - low)
+  const placeOf = (at: number): number =>
+    Math.min(...moments.slice(at).map(({ atMs }, later) => xOf(atMs) - later * APART_LEAST))
   const tickMs = 60_000 * Math.max(1, Math.ceil(endMs / 360_000))
   // What lasts for most of a round is its weather, and would cover the events.
   const events = faults.filter(({ atMs, durationMs }) => (durationMs ?? endMs - atMs) <= 90_000)
@@ -43,7 +47,7 @@ export function Course({
         {moments.map(({ atMs }, at) => (
           <b
             class="moment-number"
-            style={{ left: `${xOf(atMs)}%`, top: `${yOf(over[Math.ceil((xOf(atMs) * COURSE_STEPS) / 100)])}%` }}
+            style={{ left: `${placeOf(at)}%`, top: `${yOf(over[Math.ceil((xOf(atMs) * COURSE_STEPS) / 100)])}%` }}
           >
             {at + 1}
           </b>

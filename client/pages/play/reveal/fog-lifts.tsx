@@ -97,7 +97,8 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
     { label: say.above, note: say.whole, go: () => onReplay('#above') },
     {
       label: say.whatIf(clockText(forkMs, 'm:ss')),
-      note: broken === null ? say.change : say.futures(broken, FUTURES),
+      // Bots play on in the futures. Where that mends all, a 0 would seem to deny what has just broken.
+      note: broken === null || broken === 0 ? say.change : say.futures(broken, FUTURES),
       go: () => onReplay(`#what-if=${forkMs}`),
     },
     {

@@ -14,7 +14,8 @@ import type { Glossary } from './glossed.tsx'
 import { Keys } from './keys.tsx'
 import { clockText } from '../../../../shared/i18n/format.ts'
 
-const marks: Record<Outcome['how'], IconName> = { replied: 'check', redirected: 'right', expired: 'cross' }
+/** No tick for an answer: the node does not know whether it was right. */
+const marks: Record<Outcome['how'], IconName> = { replied: 'said', redirected: 'right', expired: 'cross' }
 const logged = 4
 
 /**

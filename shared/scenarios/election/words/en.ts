@@ -230,7 +230,7 @@ export const english = {
   hindsight,
   figures: {
     leaderless: 'Without a leader',
-    recovery: 'Last heal to leader',
+    recovery: 'From repair to leader',
     'split-votes': 'Split votes',
     'two-believe': 'Two believe they lead',
   },

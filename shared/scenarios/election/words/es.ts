@@ -212,7 +212,7 @@ export const spanish: ElectionWords = {
   hindsight,
   figures: {
     leaderless: 'Sin líder',
-    recovery: 'De la última cura al líder',
+    recovery: 'De la reparación al líder',
     'split-votes': 'Votos divididos',
     'two-believe': 'Dos creen que mandan',
   },

@@ -72,9 +72,9 @@ const lesson: Lesson = {
       answers: ['Too few copies', 'Enough, and took an old one', 'Only their own copy', 'Nobody did'],
     },
     {
-      ask: 'Which write was acknowledged too early, and what could have happened to it?',
+      ask: 'If a write is acknowledged too early, what can happen to it?',
       facts: 'quorum-before-ack',
-      answers: ['It could be lost', 'It could be read too early', 'Nothing, only later', 'No write was'],
+      answers: ['It could be lost', 'It could be read too early', 'Nothing, only later', 'Nothing at all'],
     },
     {
       ask: 'How long did a read take, and how long a write? Which of R and W would you change, for whom?',
@@ -82,13 +82,13 @@ const lesson: Lesson = {
       answers: ['A lower R', 'A lower W', 'A higher R', 'A higher W', 'Neither'],
     },
     {
-      ask: 'What did the power cut take, and what did it leave?',
+      ask: 'What does a power cut take from a node?',
       facts: 'no-lost-write',
       answers: [
-        'It took only memory',
-        'It took memory, and what was not synced',
-        'It took the whole disk',
-        'It took nothing',
+        'It takes only memory',
+        'It takes memory, and what was not synced',
+        'It takes the whole disk',
+        'It takes nothing',
       ],
     },
   ],
@@ -119,7 +119,7 @@ const screen = {
     operation.kind === 'write' ? `write ${operation.key} = ${operation.value}` : `read ${operation.key}`,
   notStarted: 'Nobody was asked yet.',
   asking: (count: number, wanted: number, holding: number | null): string =>
-    `${ofNeeded(count, wanted)} answered${holding === null ? '' : `, ${holding} newest`}`,
+    `${ofNeeded(count, wanted)} answered${holding === null ? '' : `; with the newest: ${holding}`}`,
   storing: (count: number, wanted: number): string => `${ofNeeded(count, wanted)} stored`,
   repeat: 'ask again',
   asks: (peer: string, key: string): string => `${peer} asks for your copy of ${key}`,
@@ -152,7 +152,7 @@ const keys = {
   replyValue: 'Answer',
   replyOk: 'Say: stored',
   replyFail: 'Say: failed',
-  storedBy: (count: number, wanted: number): string => `${ofNeeded(count, wanted)} disks have it`,
+  storedBy: (count: number, wanted: number): string => `on disks: ${count}, needed: ${wanted}`,
   mayBeStored: 'but it may be stored',
   nothingDone: 'nothing was done',
   answer: 'Tell your copy',
@@ -219,7 +219,7 @@ export const english = {
   figures: {
     'read-time': 'A read takes',
     'write-time': 'A write takes',
-    messages: 'Messages an answer',
+    messages: 'Messages per answer',
     recovery: 'Until answered again',
   },
 }

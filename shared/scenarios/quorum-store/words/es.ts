@@ -63,9 +63,9 @@ export const spanish: QuorumWords = {
         answers: ['A muy pocas copias', 'A bastantes, y tomó una antigua', 'Solo a la suya', 'Nadie lo hizo'],
       },
       {
-        ask: '¿Qué escritura se confirmó demasiado pronto, y qué pudo pasarle?',
+        ask: 'Si una escritura se confirma demasiado pronto, ¿qué puede pasarle?',
         facts: 'quorum-before-ack',
-        answers: ['Pudo perderse', 'Pudo leerse demasiado pronto', 'Nada, solo más tarde', 'Ninguna lo fue'],
+        answers: ['Puede perderse', 'Puede leerse demasiado pronto', 'Nada, solo más tarde', 'Nada en absoluto'],
       },
       {
         ask: '¿Cuánto tardó una lectura, y cuánto una escritura? ¿Cuál de R y W cambiarías, para quién?',
@@ -73,9 +73,9 @@ export const spanish: QuorumWords = {
         answers: ['R más baja', 'W más baja', 'R más alta', 'W más alta', 'Ninguna'],
       },
       {
-        ask: '¿Qué se llevó el corte de luz, y qué dejó?',
+        ask: '¿Qué le quita a un nodo un corte de luz?',
         facts: 'no-lost-write',
-        answers: ['Se llevó solo la memoria', 'La memoria, y lo no sincronizado', 'Todo el disco', 'Nada'],
+        answers: ['Solo la memoria', 'La memoria, y lo no sincronizado', 'Todo el disco', 'Nada'],
       },
     ],
     glossary: {
@@ -104,7 +104,7 @@ export const spanish: QuorumWords = {
       operation.kind === 'write' ? `escribir ${operation.key} = ${operation.value}` : `leer ${operation.key}`,
     notStarted: 'Aún no se preguntó a nadie.',
     asking: (count, wanted, holding) =>
-      `${ofNeeded(count, wanted, 'de')} respondieron${holding === null ? '' : `, ${holding} la más nueva`}`,
+      `${ofNeeded(count, wanted, 'de')} respondieron${holding === null ? '' : `; con la más nueva: ${holding}`}`,
     storing: (count, wanted) => `${ofNeeded(count, wanted, 'de')} guardaron`,
     repeat: 'preguntar otra vez',
     asks: (peer, key) => `${peer} pide tu copia de ${key}`,
@@ -135,7 +135,7 @@ export const spanish: QuorumWords = {
     replyValue: 'Responder',
     replyOk: 'Decir: guardado',
     replyFail: 'Decir: falló',
-    storedBy: (count, wanted) => `lo tienen ${ofNeeded(count, wanted, 'de')} discos`,
+    storedBy: (count, wanted) => `en discos: ${count}, hacen falta: ${wanted}`,
     mayBeStored: 'pero puede estar guardado',
     nothingDone: 'no se hizo nada',
     answer: 'Decir tu copia',

@@ -22,6 +22,7 @@ export interface PlateValue {
 }
 
 export interface PeerView {
+  /** `silent`: the node holds nothing of it, since it never heard it or expects no word. */
   belief: 'alive' | 'suspected' | 'silent'
   heardAtMs: ClockMs | null
   /** After this long without a word the node would suspect it. */

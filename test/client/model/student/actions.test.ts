@@ -460,7 +460,11 @@ describe('the picture', () => {
   }
   const self = selfWith([])
   Object.assign(self.memory, {
-    heard: { B: { atMs: 59_000, term: 1, says: 'beat' }, C: { atMs: 20_000, term: 1, says: 'vote' } },
+    heard: {
+      B: { atMs: 59_000, term: 1, says: 'beat' },
+      C: { atMs: 20_000, term: 1, says: 'beat' },
+      E: { atMs: 20_000, term: 1, says: 'vote' },
+    },
   })
   const scene = (rest: Partial<typeof now> = {}) => sceneOf('A', self.peers, mission.view(self), { ...now, ...rest })
 
@@ -474,6 +478,8 @@ describe('the picture', () => {
     })
     expect(nodes['B']?.freshness).toBeGreaterThan(0.9)
     expect(nodes['C']).toMatchObject({ state: 'suspected', freshness: 0, pennant: false })
+    expect(nodes['E']).toMatchObject({ state: 'ok', freshness: 0 })
+    expect(nodes['E']?.lines[0]).toBe('silent for 40 s')
     expect(nodes['D']).toMatchObject({ state: 'silent', freshness: 0, ring: null })
   })
 

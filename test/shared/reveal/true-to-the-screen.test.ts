@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { inputsOf } from '../../../shared/recording/format.ts'
+import { runThrough } from '../../../shared/recording/run-steps.ts'
+import { revealSteps } from '../../../shared/reveal/reveal.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import { sit } from './students.ts'
+
+const election = scenarios['election']!
+
+test('no bet is asked that the end of its round leaves open', () => {
+  const leftMs = Array.from({ length: 12 }, (_, seed) =>
+    inputsOf(sit(election, { seed, seats: [0, 1, 2], durationMs: 100_000 }).recording).flatMap(input =>
+      input.kind === 'bet'
+        ? 100_000 - (input.atMs - 3_000) - (election.bets![input.bet]!.offsetMs?.(input.values) ?? 0)
+        : [],
+    ),
+  ).flat()
+  expect(leftMs.length).toBeGreaterThan(12)
+  expect(Math.min(...leftMs)).toBeGreaterThanOrEqual(0)
+})
+
+test('a follower suspects nobody but a leader, and no ring speaks of a lease that is over', () => {
+  let silent = 0
+  sit(election, {
+    seed: 3,
+    seats: [0],
+    onFact({ kind, node }, sim) {
+      if (kind !== 'timer') return
+      const self = sim.self(sim.ids.indexOf(node)),
+        { pennant, peers, ring } = election.view(self)
+      if (pennant) return expect(ring?.dueMs ?? Infinity).toBeGreaterThanOrEqual(self.clockMs)
+      const suspected = Object.values(peers).filter(({ belief }) => belief === 'suspected')
+      silent += Object.values(peers).filter(({ belief, heardAtMs }) => belief === 'silent' && heardAtMs !== null).length
+      return expect(suspected.filter(peer => !peer.pennant)).toEqual([])
+    },
+  })
+  expect(silent).toBeGreaterThan(0)
+})
+
+test('the reveal names a key as the screen had it, also one of a row of answers', () => {
+  const clocks = scenarios['logical-clocks']!,
+    keys = [1, 2, 3].flatMap(seed =>
+      runThrough(revealSteps(clocks, sit(clocks, { seed, seats: [0], slips: 'idle' }).recording, 0)).moments.flatMap(
+        moment => (moment.kind === 'passed' ? moment.key : []),
+      ),
+    )
+  expect(keys).not.toContain('Answer')
+  expect(keys.join()).toMatch(/[A-E]\d+/)
+})
