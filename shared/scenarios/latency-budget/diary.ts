@@ -7,6 +7,9 @@ import { PARTS } from './types.ts'
 import type { Action, Request, Self } from './types.ts'
 import type { HindsightWords } from './words/hindsight-en.ts'
 
+/** Good rules have acted on what was due so long ago, even at a slow node. */
+const NOTICED_MS = 6_000
+
 /** What a bot notes of its own play. */
 export const diaryIn =
   ({ diary }: HindsightWords) =>
@@ -14,7 +17,8 @@ export const diaryIn =
     const waited = (request: Request): string => secondsText(waitedMs(self, request), 'whole'),
       { length } = self.memory.line
     if (action === null) {
-      const late = self.requests.find(request => isOverdue(self, request) || lateOf(self, request).length > 0)
+      const then = { ...self, clockMs: self.clockMs - NOTICED_MS },
+        late = self.requests.find(request => isOverdue(then, request) || lateOf(then, request).length > 0)
       return late === undefined ? null : { text: diary.waits(waited(late)), isClue: true }
     }
     if (action.kind === 'take') return isFull(self) ? { text: diary.takes(length), isClue: true } : null

@@ -1,4 +1,3 @@
-import { triggerOf } from '../../analysis/decisions/pending-rules.ts'
 import type { Rule } from '../../sim/model/scenario.ts'
 import type { ClockMs, Letter, NodeEvent } from '../../sim/model/types.ts'
 import { isFull, isReady, placesOf } from './desk.ts'
@@ -107,10 +106,17 @@ export const alarms = (self: Self): { readonly [name: string]: ClockMs | null } 
   desk: self.memory.line.length === 0 ? null : self.memory.readyAtMs,
 })
 
+/** Whether good rules would act on an event now. */
+function asksForSomething(self: Self, event: Event): boolean {
+  const about = event.on === 'message' ? ` ${event.letter.message.kind}` : event.on === 'alarm' ? ` ${event.name}` : ''
+  return Object.values<LatencyRule>(rules).some(
+    rule => rule.on.some(trigger => trigger === event.on + about) && rule.when(self, event),
+  )
+}
+
 /** What a node that plays well could have done, with what it knew. */
 export function allows(self: Self, event: Event, action: Action | 'nothing'): boolean {
-  if (action === 'nothing')
-    return !Object.values<LatencyRule>(rules).some(rule => rule.on.includes(triggerOf(event)) && rule.when(self, event))
+  if (action === 'nothing') return !asksForSomething(self, event)
   switch (action.kind) {
     case 'ask-both':
       return false

@@ -75,7 +75,11 @@ for (const [id, mission] of Object.entries(scenarios)) {
           if (chance(0, 40) === 0) seat.turn()
           const node = sim.world.nodes[at]!
           if (!seat.isOpen || seat.view.hasNews || !node.up) continue
-          expect(still(seat.self!), `seed ${seed}, ${node.self.id} at ${sim.world.nowMs} ms`).toEqual(still(node.self))
+          // What the cluster sets while a node stands still, its page learns when it wakes.
+          const { timings } = node.pausedAtMs === null ? node.self : seat.self!
+          expect(still(seat.self!), `seed ${seed}, ${node.self.id} at ${sim.world.nowMs} ms`).toEqual(
+            still({ ...node.self, timings }),
+          )
           compared++
         }
       }

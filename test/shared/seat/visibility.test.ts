@@ -75,7 +75,8 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { facts } = playWild(scenario, seed, {
         nodes: scenario.nodes.usual,
-        durationMs: 60_000,
+        // Long enough for a customer to leave.
+        durationMs: Math.max(60_000, 1.5 * scenario.workload.deadlineMs),
         gapMsMost: 1_500,
         clicks: 'any',
         faults: true,

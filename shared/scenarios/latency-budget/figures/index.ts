@@ -1,9 +1,9 @@
 import { addTime, newSteps, percentileMs } from '../../percentiles.ts'
 import type { Steps } from '../../percentiles.ts'
+import { recovery } from '../../recovery.ts'
 import { summed } from '../../summed.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { Figure } from '../../../sim/model/scenario.ts'
-import type { SimMs } from '../../../sim/model/types.ts'
 import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
 import { english } from '../words/en.ts'
 
@@ -43,38 +43,7 @@ const ratio = (
 
 const sends = (kind: string) => (fact: Fact) => fact.kind === 'sent' && fact.body.kind === kind
 const isAnswer = (fact: Fact): boolean => fact.kind === 'replied'
-const answers = (kind: string) => (fact: Fact) => fact.kind === 'replied' && fact.reply.kind === kind
-
-interface Calm {
-  faults: number
-  calmMs: SimMs
-  wholeMs: SimMs | null
-}
-
-/** Liveness: from the last heal until a customer gets a whole page. Nothing to say while something is broken. */
-const recovery: Figure = {
-  title: english.figures.recovery,
-  unit: 'ms',
-  init: (): Calm => ({ faults: 0, calmMs: 0, wholeMs: null }),
-  fold(raw, fact) {
-    const state = raw as Calm
-    if (fact.kind === 'fault-started') state.faults++
-    if (fact.kind === 'fault-ended')
-      Object.assign(state, { faults: state.faults - 1, calmMs: fact.atMs, wholeMs: null })
-    if (answers('whole')(fact)) state.wholeMs ??= fact.atMs
-  },
-  value(raw, nowMs) {
-    const { faults, calmMs, wholeMs } = raw as Calm
-    if (faults > 0) return null
-    if (wholeMs !== null) return wholeMs - calmMs
-    return nowMs - calmMs > 120_000 ? nowMs - calmMs : null
-  },
-  objective: { atMost: 60_000 },
-  shares: [
-    { percent: 90, atMost: 60_000 },
-    { percent: 100, atMost: 120_000 },
-  ],
-}
+const isDegraded = (fact: Fact): boolean => fact.kind === 'replied' && fact.reply.kind === 'degraded'
 
 /** The tail, and the price of each thing that shortens it. */
 export const figures = {
@@ -84,11 +53,14 @@ export const figures = {
     ...ratio('count', sends('get'), ({ kind }) => kind === 'requested'),
     objective: { atMost: 5 },
   },
-  degraded: { title: english.figures.degraded, ...ratio('percent', answers('degraded'), isAnswer), objective: null },
+  degraded: { title: english.figures.degraded, ...ratio('percent', isDegraded, isAnswer), objective: null },
   'turned-away': {
     title: english.figures['turned-away'],
     ...ratio('percent', sends('busy'), sends('get')),
     objective: null,
   },
-  recovery,
+  recovery: recovery(english.figures.recovery, ({ kind }) => kind === 'whole', [
+    { percent: 90, atMost: 60_000 },
+    { percent: 100, atMost: 120_000 },
+  ]),
 } as const satisfies { [id: string]: Figure }

@@ -6,7 +6,7 @@ import type { Spread, Tail, TailState } from '../figures/tail.ts'
 import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
 import type { LatencyWords } from '../words/en.ts'
 
-/** The waits of a cluster's customers, one square each, so that the few beyond the p99 can be counted. Lengths in px. */
+/** The waits of a cluster's customers, one square each, so that the few beyond the p99 can be counted. In px. */
 
 type Say = LatencyWords['histogram']
 
@@ -106,7 +106,7 @@ function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
     { isCompact, top } = layout,
     titleY = isCompact ? 9 : 13,
     stepY = isCompact ? 22 : 34,
-    seconds = (ms: number): string => inSeconds(ms, 'left'),
+    seconds = (ms: number): string => inSeconds(ms, 'whole'),
     title = say.title(now?.pages ?? 0)
   const marks = [
     text([2, titleY], title, { anchor: 'start', ink: 'strong', sizePx: isCompact ? 15 : 18 }),

@@ -28,9 +28,9 @@ const screen = {
   isWhole: (page: number): string => `Page ${page} has all its parts.`,
   isLate: (page: number, parts: readonly Part[]): string => `Late for page ${page}: ${and(parts)}.`,
   leavesSoon: (page: number): string => `The customer of page ${page} leaves soon.`,
-  asks: (peer: string, part: Part): string => `${peer} asks you for ${theParts([part])}`,
+  asks: (peer: string, part: Part): string => `${peer} wants ${theParts([part])}`,
   inLine: (count: number, places: number): string => `In your line: ${count}. Places: ${places}.`,
-  sends: (peer: string, part: Part, page: number): string => `${peer} sends ${theParts([part])} of page ${page}`,
+  sends: (peer: string, part: Part, page: number): string => `${peer} sends ${part}, page ${page}`,
   isBusy: (peer: string, part: Part, page: number): string => `${peer} is busy: no ${part} for page ${page}`,
   replied: (page: number, missing: readonly Part[]): string =>
     missing.length === 0 ? `page ${page}, whole` : `page ${page} without ${and(missing)}`,
@@ -66,7 +66,7 @@ const histogram = {
   objective: (seconds: string): string => `budget ${seconds}`,
   before: (seconds: string): string => `dashed: before, p99 ${seconds} s`,
   misses: (by: { readonly [P in Part]: number }, pages: number, allowed: number): string =>
-    `Misses: picture ${by.picture}, text ${by.text}, prices ${by.prices}. Pages hit: ${pages}. Allowed: ${allowed}.`,
+    `Misses: picture ${by.picture} + text ${by.text} + prices ${by.prices}. Pages hit: ${pages}. Allowed: ${allowed}.`,
 }
 
 const keys = {

@@ -26,7 +26,7 @@ export const spanish: LatencyWords = {
     leavesSoon: page => `El cliente de la página ${page} se irá pronto.`,
     asks: (peer, part) => `${peer} te pide ${theParts([part])}`,
     inLine: (count, places) => `En tu fila: ${count}. Puestos: ${places}.`,
-    sends: (peer, part, page) => `${peer} envía ${theParts([part])} de la página ${page}`,
+    sends: (peer, part, page) => `${peer} envía ${NAMES[part]}, pág. ${page}`,
     isBusy: (peer, part, page) => `${peer} está ocupado: página ${page} sin ${NAMES[part]}`,
     replied: (page, missing) =>
       missing.length === 0 ? `página ${page}, entera` : `página ${page} sin ${named(missing)}`,
@@ -57,7 +57,7 @@ export const spanish: LatencyWords = {
     objective: seconds => `meta ${seconds}`,
     before: seconds => `a trazos: antes, p99 ${seconds} s`,
     misses: (by, pages, allowed) =>
-      `Fallos: foto ${by.picture}, texto ${by.text}, precios ${by.prices}. Páginas: ${pages}. Permitidas: ${allowed}.`,
+      `Fallos: foto ${by.picture} + texto ${by.text} + precios ${by.prices}. Páginas: ${pages}. Tope: ${allowed}.`,
   },
   keys: {
     whole: 'Di: entera',

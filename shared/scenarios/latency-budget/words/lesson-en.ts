@@ -37,7 +37,7 @@ export const lesson: Lesson = {
     {
       atMs: 260_000,
       say: 'Five nodes at L3, times in seconds. To ask early is good, until the extra asks fill the lines.',
-      table: { head: ['other after', 'line', 'p50', 'p99', 'asks', 'earned'], rows: TRADE },
+      table: { head: ['other after', 'line', 'p99', 'asks', 'pages a minute'], rows: TRADE },
     },
   ],
   questions: [

@@ -42,7 +42,7 @@ export const lesson: Lesson = {
     {
       atMs: 260_000,
       say: 'Cinco nodos en L3, tiempos en segundos. Pedir pronto es bueno, hasta que tantas peticiones llenan las filas.',
-      table: { head: ['al otro tras', 'fila', 'p50', 'p99', 'peticiones', 'ganado'], rows: TRADE },
+      table: { head: ['al otro tras', 'fila', 'p99', 'peticiones', 'páginas por minuto'], rows: TRADE },
     },
   ],
   questions: [

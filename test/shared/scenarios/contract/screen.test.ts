@@ -54,7 +54,8 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
         expect(choices.some(({ warning, refusal }) => warning === null && refusal === null)).toBe(true)
       }
     })
-    expect(hot > 10 || mission.id === 'heartbeat').toBe(true)
+    // In `latency-budget` only a full line holds out a card: its own tests fill one.
+    expect(hot > 10 || ['heartbeat', 'latency-budget'].includes(mission.id)).toBe(true)
   })
 
   test('[SCREEN-3] a card that was dealt with says the same for ever, or that it is over', () => {

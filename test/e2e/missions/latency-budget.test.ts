@@ -1,0 +1,90 @@
+import type { Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import type { Level } from '../../../shared/sim/model/types.ts'
+import { needs } from '../../needs.ts'
+import { classOf, done, factsOf, until } from '../../server/harness/classroom.ts'
+import type { TestPage } from '../../server/harness/classroom.ts'
+import { site } from '../browser.ts'
+
+describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
+  const at = site('latency-budget', () => ({ newSeed: () => 1 }))
+
+  /** Ada and Bo in a round in which nothing breaks. The world stands still. */
+  async function begin(level: Level): Promise<{ host: TestPage; ada: Page; bo: Page }> {
+    const { opened, host } = await classOf(at.served.url, 0)
+    const join = async (name: string): Promise<Page> => {
+      const page = await at.visit(`/?code=${opened.code}`)
+      await page.getByLabel('Your name').fill(name)
+      await page.getByRole('button', { name: 'Join' }).click()
+      await page.locator('.meet-node').waitFor()
+      return page
+    }
+    const [ada, bo] = [await join('Ada'), await join('Bo')]
+    await done(host.command({ kind: 'set-up', scenario: 'latency-budget', level, clusterSize: 5 }))
+    await done(host.command({ kind: 'brief' }))
+    await done(host.command({ kind: 'start', chaos: false }))
+    await done(host.command({ kind: 'pause' }))
+    for (const page of [ada, bo]) await page.locator('.dock').waitFor()
+    return { host, ada, bo }
+  }
+
+  /** Steps the world, message by message, until something holds. */
+  async function stepUntil(host: TestPage, holds: () => Promise<boolean>): Promise<void> {
+    while (!(await holds())) await done(host.command({ kind: 'step', cluster: 0 }))
+  }
+
+  /** Keys count only while the world runs: it does for as long as they take, at a quarter of its speed. */
+  async function slowly(host: TestPage, page: Page, keys: () => Promise<void>): Promise<void> {
+    await page.waitForTimeout(STEADY_MS)
+    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await done(host.command({ kind: 'resume' }))
+    await page.locator('.stopped').waitFor({ state: 'detached' })
+    await keys()
+    await done(host.command({ kind: 'pause' }))
+  }
+
+  test('[LATENCY-E1] at L2 both students ask the other peer and answer whole, by their keys, and the fog lifts', async () => {
+    const { host, ada, bo } = await begin('L2')
+    const shows = (page: Page, text: RegExp) => async () =>
+      (await page.locator('.ticket-hot', { hasText: text }).count()) > 0
+    const byHand = (kind: string): number =>
+      factsOf(host, 0).filter(fact => fact.kind === 'acted' && fact.rule === null && fact.action.kind === kind).length
+    async function press(page: Page, text: RegExp, key: string, kind: string): Promise<void> {
+      const before = byHand(kind)
+      await stepUntil(host, shows(page, text))
+      await slowly(host, page, async () => {
+        await page.keyboard.press(key)
+        await until(kind, () => byHand(kind) > before)
+      })
+    }
+    for (const page of [ada, bo]) await press(page, /Ask the other/, '3', 'hedge')
+    expect(await ada.locator('.drawing svg').getAttribute('aria-label')).toMatch(/^Page \d+: \d of 3/)
+    for (const page of [ada, bo]) {
+      await press(page, /All three parts are here/, '1', 'whole')
+      await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor()
+    }
+    await done(host.command({ kind: 'end' }))
+    for (const page of [ada, bo]) await page.locator('.reveal').waitFor()
+  })
+
+  test('[LATENCY-E2] at L3 both see the histogram of their cluster, which begins anew when one moves a slider', async () => {
+    const { host, ada, bo } = await begin('L3')
+    const summary = (page: Page) => page.locator('.drawing svg').getAttribute('aria-label'),
+      answers = (): number => factsOf(host, 0).filter(({ kind }) => kind === 'replied').length
+    await done(host.command({ kind: 'resume' }))
+    await until('some pages', () => answers() >= 5)
+    await done(host.command({ kind: 'pause' }))
+    for (const page of [ada, bo]) {
+      await expect.poll(async () => (await summary(page))?.startsWith(`${answers()} pages at these`)).toBe(true)
+      expect(await page.locator('.drawing .mark-box').count()).toBe(answers())
+    }
+    await slowly(host, ada, async () => {
+      await ada.keyboard.press('1')
+      await ada.keyboard.press('ArrowLeft')
+      await expect.poll(() => bo.getByRole('slider', { name: 'Ask the other after' }).inputValue()).toBe('39000')
+    })
+    await expect.poll(() => summary(bo)).toBe('0 pages at these settings.')
+    await done(host.command({ kind: 'end' }))
+  })
+})
