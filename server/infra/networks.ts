@@ -1,11 +1,21 @@
 /** Pairs of a class and a network that are remembered; beyond this the oldest is forgotten. */
 const NETWORKS_MAX = 10_000
 
+/** Some proxies say for whom they ask with the port, as `198.51.100.7:50000` or `[2001:db8::7]:50000`. */
+export const withoutPort = (address: string): string =>
+  /^\[(.*)\](?::\d+)?$/.exec(address)?.[1] ?? /^([\d.]+):\d+$/.exec(address)?.[1] ?? address
+
+/** The eight groups of an IPv6 address: `::` stands for as many zeros as are missing. */
+function groupsOf(address: string): string[] {
+  const [front = [], back = []] = address.split('::').map(part => (part === '' ? [] : part.split(':')))
+  return [...front, ...Array.from({ length: 8 - front.length - back.length }, () => '0'), ...back]
+}
+
 /** One address for all of a network that one guesser may use: an IPv6 /64 counts as one. */
 export function networkOf(address: string | undefined): string {
   if (address === undefined) return 'unknown'
-  const plain = address.startsWith('::ffff:') ? address.slice(7) : address
-  return plain.includes(':') ? plain.split(':').slice(0, 4).join(':') : plain
+  const plain = withoutPort(address).replace(/^::ffff:/, '')
+  return plain.includes(':') ? groupsOf(plain).slice(0, 4).join(':') : plain
 }
 
 /** Where each class sits: networks from which somebody has joined it, or opened it. */

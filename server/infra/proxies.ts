@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import proxyaddr from 'proxy-addr'
+import { withoutPort } from './networks.ts'
 
 /** Whether an address may say for whom it asks. */
 export type Trust = (address: string, hops: number) => boolean
@@ -9,7 +10,9 @@ export type Trust = (address: string, hops: number) => boolean
  * `uniquelocal`, with commas between them; nobody for no list. Throws a `TypeError` for anything else.
  */
 export function trustIn(list: string | undefined): Trust {
-  return list === undefined ? () => false : proxyaddr.compile(list.split(',').map(one => one.trim()))
+  if (list === undefined) return () => false
+  const isListed = proxyaddr.compile(list.split(',').map(one => one.trim()))
+  return (address, hops) => isListed(withoutPort(address), hops)
 }
 
 /**

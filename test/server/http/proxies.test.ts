@@ -47,6 +47,20 @@ test('[PROXY-3] a changed Host is named, to the asker and once to the journal; X
   expect(await open({ ...headers, 'x-forwarded-host': 'school.example:443, middle' })).toMatch(/^201/)
 })
 
+test.each([
+  ['ports', (n: number) => `198.51.100.7:${50_000 + n}`, '198.51.100.8:50000'],
+  ['ports, behind a second proxy', (n: number) => `198.51.100.7:${n + 1}, 127.0.0.9:80`, '198.51.100.8, 127.0.0.9:80'],
+  ['ports of IPv6', (n: number) => `[2001:db8::7]:${50_000 + n}`, '[2001:db8:0:1::7]:50000'],
+  ['addresses of a short IPv6 prefix', (n: number) => `2001:db8::${n + 1}:2:3:4`, '2001:db8::1:1:2:3:4'],
+])('[PROXY-5] one who guesses from many %s is one network, and a neighbour another', async (_, from, neighbour) => {
+  await served.stop()
+  served = await serve({ basePath: '/cs/netsplit', trustedProxies: 'loopback' })
+  const guess = async (asker: string): Promise<number> =>
+    (await fetch(`${served.url}/api/classes/ABC234`, { headers: { 'x-forwarded-for': asker } })).status
+  for (let n = 0; n < 60; n++) await guess(from(n))
+  expect([await guess(from(60)), await guess(neighbour)]).toEqual([429, 404])
+})
+
 test('[PROXY-4] below BASE_PATH a class is joined and pages find their files, with the path taken off or not', async () => {
   expect((await classOf(`${served.url}/cs/netsplit`, 1)).students).toHaveLength(1)
   for (const path of ['/cs/netsplit', '/cs/netsplit?code=ABC234', '/cs/netsplit/replay/x/', '/replay/x']) {
