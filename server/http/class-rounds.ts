@@ -22,7 +22,7 @@ export function roundRoutes(web: Express, ports: RecordingPorts): void {
     if (asker === null) return
     if (row !== null && asker.role !== 'anyone') {
       const played = (await store.listRecordings(row.classId)).filter(
-        ({ round }) => !isPlaying(classes.find(row.classId)?.record ?? recordOf(row), round),
+        ({ round }) => !row.open || !isPlaying(classes.find(row.classId)?.record ?? recordOf(row), round),
       )
       return void response.json({ rounds: roundsFor(played, recordOf(row), asker) } satisfies PlayedRounds)
     }

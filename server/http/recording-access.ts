@@ -54,13 +54,15 @@ export async function findRecording(
   if (stored === null) return no(response, 404, 'There is no such recording.')
   const row = classes.find(stored.classId) === null ? await store.readClass(stored.classId) : null
   const record = classes.find(stored.classId)?.record ?? (row === null ? null : recordOf(row))
-  if (isPlaying(record, stored.round)) return no(response, 409, 'This round is still being played.')
+  if (row?.open !== false && isPlaying(record, stored.round))
+    return no(response, 409, 'This round is still being played.')
   return { stored, share, isErased: record === null }
 }
 
 /**
  * Whether a class is playing this round now. `record`: as the server has it that serves the class, or as it is stored,
- * for every other one.
+ * for every other one. Ask only of a class that is open: one that was closed for its age keeps the phase in which it
+ * was left.
  */
 export function isPlaying(record: ClassRecord | null, round: number): boolean {
   return record?.phase === 'round' && record.round === round

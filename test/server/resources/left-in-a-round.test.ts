@@ -1,0 +1,27 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { memoryStore } from '../../../server/store/memory.ts'
+import { playableIn, replay } from '../../../shared/recording/replay.ts'
+import type { PlayedRounds } from '../../../shared/wire/rounds.ts'
+import { classOf, done, serve, startRound } from '../harness/classroom.ts'
+import { ask } from '../harness/shared-class.ts'
+
+test('[DEBRIEF-2] a round that nobody ended can be replayed once its class is closed for its age', async () => {
+  const store = { ...memoryStore(), async close() {} }
+  let served = await serve({ store })
+  onTestFinished(() => served.stop())
+  const { opened, host, students } = await classOf(served.url, 1)
+  await startRound(host, 5, false, { level: 'L2' })
+  await done(students[0]!.act({ kind: 'stand' }))
+  await served.stop()
+  // What the sweep does, to a class in memory and to a dormant one.
+  await store.closeClass(opened.code, (await store.claim(opened.code)).ownerEpoch, Date.now())
+
+  served = await serve({ store })
+  const keys = [opened.secret],
+    { rounds } = (await ask<PlayedRounds>(served.url, `/api/classes/${opened.code}/recordings`, { keys })).body
+  expect(rounds).toHaveLength(1)
+  const { text } = await ask(served.url, `/api/recordings/${rounds[0]?.clusters[0]?.id}`, { keys }),
+    replayed = replay(playableIn(text)!)
+  expect(replayed).toMatchObject({ digestOk: true, damage: null })
+  expect(replayed.facts.map(({ kind }) => kind)).toContain('sent')
+})
