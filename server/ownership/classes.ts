@@ -22,6 +22,8 @@ import type { Store } from '../store/types.ts'
 export const ROOM = 'class'
 /** Classes that one server has in memory. Any more that are open are dormant: on disk, until somebody comes. */
 const CLASSES_MAX = 200
+/** A page that has knocked has its line within so long, in ms, or has given up. */
+const ASKED_FOR_MS = 20_000
 /** A code that is taken is drawn again; this often in a row happens to nobody. */
 const DRAWS_MAX = 20
 /** A class that nobody is in and that was opened longer ago than this is over. */
@@ -36,6 +38,8 @@ const FULL = `This server has ${CLASSES_MAX} classes open and takes no more. Clo
 interface Open {
   session: ClassSession
   createdAtMs: number
+  /** When it came here, or somebody last asked for a way into it, by `performance.now`. */
+  askedAtMs: number
 }
 
 export type Opened = { ok: true; opened: OpenedClass } | { ok: false; status: number; reason: string }
@@ -159,6 +163,8 @@ export class Classes {
 
   /** Brings a class back if it is dormant, for somebody of a network. Null unless it still is; then why. */
   async wake(code: string, network: string): Promise<string | null> {
+    const open = this.#open.get(code)
+    if (open !== undefined) open.askedAtMs = performance.now()
     if (!this.isDormant(code)) return null
     const waking = this.#waking.get(code) ?? this.#wake(code, network).finally(() => this.#waking.delete(code))
     this.#waking.set(code, waking)
@@ -188,7 +194,7 @@ export class Classes {
   async #serve(session: ClassSession, createdAtMs: number, network: string): Promise<void> {
     await matchMaker.createRoom(ROOM, { session })
     session.network = network
-    this.#open.set(session.id, { session, createdAtMs })
+    this.#open.set(session.id, { session, createdAtMs, askedAtMs: performance.now() })
     this.#coming.delete(session.id)
     const { gone } = session.events
     session.events.gone = () => {
@@ -245,10 +251,11 @@ export class Classes {
    */
   #makeRoom(network: string): boolean {
     if (!this.#isFull) return true
-    const occupants = this.sessions.map(session => ({
+    const occupants = [...this.#open.values()].map(({ session, askedAtMs }) => ({
       session,
       network: session.network,
       isIdle: session.isEmpty && session.round === null,
+      isAskedFor: performance.now() - askedAtMs < ASKED_FOR_MS,
       hasPlayed: session.record.round > 0,
       students: session.connections.students.size,
     }))

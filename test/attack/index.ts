@@ -34,6 +34,7 @@ import { recordingsCli } from './rows/http/recordings-cli.ts'
 import { recordingsPage } from './rows/http/recordings-page.ts'
 import { fullDisk } from './rows/resources/full-disk.ts'
 import { joinedOnce } from './rows/resources/joined-once.ts'
+import { waking } from './rows/resources/waking.ts'
 import { leftRunning } from './rows/resources/left-running.ts'
 import { readingAgain } from './rows/resources/reading-again.ts'
 import { repeated } from './rows/class/repeated.ts'
@@ -65,6 +66,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'hung-up': hungUp,
   'full-house': fullHouse,
   'joined-once': joinedOnce,
+  waking,
   'left-running': leftRunning,
   'full-disk': fullDisk,
   'reading-again': readingAgain,

@@ -21,7 +21,7 @@ test('[QUOTA-2] plans have a quota by class and by network, which leaves each cl
 })
 
 test('[PLACE-1] on a full server an idle class gives way, then the largest network, and no lesson to its neighbour', () => {
-  const lesson = { network: 'school', isIdle: false, hasPlayed: true, students: 40 },
+  const lesson = { network: 'school', isIdle: false, isAskedFor: false, hasPlayed: true, students: 40 },
     over = { ...lesson, isIdle: true, students: 0 },
     unplayed = { ...over, hasPlayed: false },
     heldOpen = { ...unplayed, isIdle: false },
@@ -32,6 +32,16 @@ test('[PLACE-1] on a full server an idle class gives way, then the largest netwo
   expect(whoGivesWay([heldOpen, greedy, greedy, greedy], 'school')).toBe(greedy)
   expect(whoGivesWay([heldOpen, greedy, greedy, greedy], 'greedy')).toBeNull()
   expect(whoGivesWay([lesson, lesson], 'school')).toBeNull()
+})
+
+test('[PLACE-2] a class that is asked for gives way only within the largest network, and after those that are not', () => {
+  const knockedAt = { network: 'school', isIdle: true, isAskedFor: true, hasPlayed: false, students: 0 },
+    forgotten = { ...knockedAt, isAskedFor: false, hasPlayed: true },
+    polled = { ...knockedAt, network: 'greedy', hasPlayed: true },
+    heldOpen = { ...polled, isIdle: false }
+  expect(whoGivesWay([knockedAt, polled, polled, forgotten], 'greedy')).toBe(forgotten)
+  expect(whoGivesWay([knockedAt, heldOpen, polled], 'greedy')).toBe(polled)
+  expect(whoGivesWay([knockedAt, heldOpen, heldOpen], 'greedy')).toBeNull()
 })
 
 test('[READ-3] a download is read once for all, not for who hung up, and a class that holds much holds up no other', async () => {
