@@ -24,6 +24,9 @@ const UNSEEN = new RegExp(String.raw`(${SHAPING.join('|')})|[\p{C}\p{Default_Ign
 /** Blanks, and what is blank to the eye: Hangul fillers, the empty Braille cell, the null notehead. */
 const BLANKS = /[\p{White_Space}\u115f\u1160\u3164\uffa0\u2800\u{1d159}]+/gu
 
+/** All but the compatibility ideographs: NFC would make the usual forms of those, and family names have the older. */
+const COMPOSED = /[^\uf900-\ufaff\u{2f800}-\u{2fa1f}]+/gu
+
 /** Scripts that write most of a syllable as marks, and those that put no more than accents on a letter. */
 const STACKING = new RegExp(scripts('Mymr Tibt Lana'), 'u')
 const ACCENTED = new RegExp(scripts('Latn Grek Cyrl Hani Hira Kana Hang Zyyy'), 'u')
@@ -47,7 +50,7 @@ export function legible(text: string): string {
   const cleaned = text
     .replace(BLANKS, ' ')
     .replace(UNSEEN, '$1')
-    .normalize('NFC')
+    .replace(COMPOSED, part => part.normalize('NFC'))
     .replace(/(^|\P{M})([\p{M}\p{Join_Control}]+)/gu, withoutHeap)
     .trim()
   // What went may have been the neighbour for which a joiner stayed.
