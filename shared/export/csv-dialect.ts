@@ -10,12 +10,17 @@ export interface Dialect {
   point: '.' | ','
 }
 
+/** Switzerland and Liechtenstein write a point, and part cells by semicolons all the same. */
+const POINT_AND_SEMICOLON: readonly (string | undefined)[] = ['CH', 'LI']
+
 /**
  * Where numbers have a comma, as in Spain but not in Mexico, semicolons part the cells. `locale`: a tag of BCP 47.
  * Throws a `RangeError` for what is none.
  */
-export const dialectOf = (locale: string): Dialect =>
-  (0.5).toLocaleString(locale).includes(',') ? { separator: ';', point: ',' } : { separator: ',', point: '.' }
+export function dialectOf(locale: string): Dialect {
+  if ((0.5).toLocaleString(locale).includes(',')) return { separator: ';', point: ',' }
+  return { separator: POINT_AND_SEMICOLON.includes(new Intl.Locale(locale).region) ? ';' : ',', point: '.' }
+}
 
 /** By this a spreadsheet knows the text for UTF-8. */
 const BYTE_ORDER_MARK = '\ufeff'

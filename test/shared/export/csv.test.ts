@@ -85,6 +85,7 @@ describe('a CSV table', () => {
   test.each([
     ['es-ES', '-1,5;v1.2;"a;b"'],
     ['de', '-1,5;v1.2;"a;b"'],
+    ['de-CH', '-1.5;v1.2;"a;b"'],
     ['es-MX', '-1.5,v1.2,"a;b"'],
   ])('in %s a row reads %s', (locale, row) => expect(rowText([-1.5, 'v1.2', 'a;b'], dialectOf(locale))).toBe(row))
   test('a broken table is found by the reader', () => expect(() => readCsv('a,"b\r\n')).toThrow('no cell'))
