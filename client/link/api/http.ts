@@ -31,7 +31,7 @@ export async function askServer<T>(
       signal: AbortSignal.timeout(answerMsMax),
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     })
-    const fault = proxyFault(answer)
+    const fault = await proxyFault(answer)
     if (fault !== null) return { ok: false, reason: fault, gone: false }
     const text = await answer.text()
     // Our own server's answer, of the type that it is written with.

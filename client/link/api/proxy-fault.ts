@@ -1,14 +1,26 @@
 import { BUILD_HEADER, HOST_SEEN_HEADER } from '../../../shared/wire/headers.ts'
 import { texts } from '../../texts/common.ts'
 
+/** Gateways and login proxies refuse in JSON too. The server's own refusal has its status again, and a sentence. */
+async function looksOurs(answer: Response): Promise<boolean> {
+  if (answer.headers.get('content-type')?.includes('json') !== true) return false
+  if (answer.ok || answer.status >= 500) return true
+  const said = (await answer
+    .clone()
+    .json()
+    .catch(() => null)) as { code?: unknown; error?: unknown } | null
+  return said?.code === answer.status && typeof said.error === 'string'
+}
+
 /**
  * What a proxy has done to a request for JSON, in a sentence; null for an answer that the server meant. A proxy's 401
  * or 404 must not pass for the server's: the page would forget its seat, or take its class for deleted.
  */
-export function proxyFault({ status, headers }: Response): string | null {
+export async function proxyFault(answer: Response): Promise<string | null> {
+  const { status, headers } = answer
   const seen = headers.get(HOST_SEEN_HEADER)
   if (seen !== null) return texts.proxy.changesHost(location.host, seen)
   // Some proxies drop headers that they do not know.
-  const isOurs = headers.has(BUILD_HEADER) || status === 204 || headers.get('content-type')?.includes('json') === true
+  const isOurs = headers.has(BUILD_HEADER) || status === 204 || (await looksOurs(answer))
   return isOurs ? null : status >= 500 ? texts.proxy.noServer(status) : texts.proxy.inItsPlace(status)
 }

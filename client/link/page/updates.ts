@@ -50,7 +50,7 @@ export function reloadForMissingFile(): void {
   isWaiting = true
   const ask = async (): Promise<void> => {
     const answer = await fetch(pathTo('/api/addresses'), { signal: AbortSignal.timeout(askEveryMs) }).catch(() => null)
-    if (answer === null || proxyFault(answer) !== null) setTimeout(() => void ask(), askEveryMs)
+    if (answer === null || (await proxyFault(answer)) !== null) setTimeout(() => void ask(), askEveryMs)
     else isWaiting = reload()
   }
   void ask()

@@ -115,7 +115,7 @@ export const dialAt =
         })
         givenUp.throwIfAborted()
         const answer = await fetch(url, { ...init, signal: either.signal }),
-          fault = proxyFault(answer)
+          fault = await proxyFault(answer)
         // The SDK would hand on no more of an error than its message.
         if (fault !== null) throw (byProxy = new ProxyError(fault))
         if (reloadIfOutdated(answer)) throw new Error(texts.link.noAnswer)

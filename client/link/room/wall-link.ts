@@ -68,7 +68,7 @@ export function wallLink({ code, key }: WallKey): WallLink {
         headers: { [KEYS_HEADER]: `Bearer ${key}` },
         signal: AbortSignal.timeout(answerMsMax),
       })
-      if (reloadIfOutdated(answer) || proxyFault(answer) !== null) return 'lost'
+      if (reloadIfOutdated(answer) || (await proxyFault(answer)) !== null) return 'lost'
       if (answer.status === REFUSED.noClass) return await howGone()
       if (!answer.ok) return stateOf(answer.status)
       // Our own server's answer, of the type that it is written with.

@@ -131,14 +131,18 @@ describe('asking the server', () => {
   test('a class, no class, and an answer that is neither', async () => {
     answers(200, found)
     expect(await glance('ABC234')).toEqual(found)
-    answers(404, { error: 'no' })
+    answers(404, { code: 404, error: 'no' })
     expect(await glance('ABC234')).toBeNull()
     for (const [status, body, said] of [
       [500, found, 'does not answer'],
       [200, '<html>', 'A proxy'],
       [404, '<html>', 'A proxy'],
+      // As gateways and login proxies refuse.
+      [404, { message: 'no Route matched with those values' }, 'A proxy'],
+      [404, { status: 404, error: 'Not Found' }, 'A proxy'],
+      [401, {}, 'A proxy'],
       [200, { ...found, phase: 'dinner' }, 'does not answer'],
-      [429, { error: 'Wait.' }, 'Wait.'],
+      [429, { code: 429, error: 'Wait.' }, 'Wait.'],
     ] as const) {
       answers(status, body)
       await expect(glance('ABC234')).rejects.toThrow(said)
@@ -148,7 +152,7 @@ describe('asking the server', () => {
   test('opening a class gives code and secret, or the sentence that says why not', async () => {
     answers(201, { code: 'ABC234', secret: 's' })
     expect(await openClass('Day 1')).toEqual({ code: 'ABC234', secret: 's' })
-    answers(429, { error: 'Too many classes.' })
+    answers(429, { code: 429, error: 'Too many classes.' })
     await expect(openClass('Day 1')).rejects.toThrow('Too many classes.')
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('failed')))
     await expect(openClass('Day 1')).rejects.toThrow('The server does not answer.')
