@@ -10,6 +10,8 @@ export const OWN_SEAT = '#own'
 const answerMsMax = 8_000
 const WAIT = 429
 
+const holdsMore = (batches: number): boolean => keysHeld(batches)[KEYS_HEADER] !== undefined
+
 /**
  * What the server tells this browser of a recording, by its own id or a link's; null when it tells nothing. Where keys
  * are refused, because somebody of the same network guessed too often, it is asked again as anybody would.
@@ -20,9 +22,12 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
       headers: { ...headers },
       signal: AbortSignal.timeout(answerMsMax),
     })
+  // All at once: another question may change the order of the keys meanwhile.
+  const batches = [keysHeld()]
+  while (holdsMore(batches.length)) batches.push(keysHeld(batches.length))
   try {
     for (let batch = 0; ; batch++) {
-      const shown = await ask(keysHeld(batch)),
+      const shown = await ask(batches[batch] ?? {}),
         answer = shown.status === WAIT ? await ask({}) : shown
       if (!answer.ok) return null
       // Our own server's answer, of the type that it is written with.
@@ -30,9 +35,15 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
         held = heldClass(about.classCode ?? '')
       // An old class comes to the front, where all other questions about it find its key.
       if (batch > 0 && held !== undefined) holdClass(held)
-      if (about.viewer !== 'anyone' || keysHeld(batch + 1)[KEYS_HEADER] === undefined) return about
+      if (about.viewer !== 'anyone' || batch + 1 === batches.length) return about
     }
   } catch {
     return null
   }
+}
+
+/** The keys to show for a recording. Of more than a server looks at, that of its class is brought to the front first. */
+export async function keysFor(id: string): Promise<{ [KEYS_HEADER]?: string }> {
+  if (holdsMore(1)) await askAbout(id)
+  return keysHeld()
 }

@@ -5,7 +5,7 @@ import { fromCache, readFacts } from '../../../shared/recording/cached-facts.ts'
 import { isVouched, readRecording, replaySteps, versionOf } from '../../../shared/recording/replay.ts'
 import type { Replayed } from '../../../shared/recording/replay.ts'
 import { isGzip, unpacked } from '../../link/storage/gzip.ts'
-import { keysHeld } from '../../link/storage/keys-held.ts'
+import { keysFor } from '../../link/api/recording-info.ts'
 import { inSlices } from '../../model/what-if/in-slices.ts'
 import { roundSteps } from '../../model/replay/replay.ts'
 import type { Round } from '../../model/replay/replay.ts'
@@ -58,7 +58,7 @@ export async function loadId(id: string, tell: (now: Loading) => void, signal: A
   await orFail(tell, signal, async () => {
     tell({ state: 'fetching', words: texts.fetching(0, 0) })
     const path = pathTo(`/api/recordings/${encodeURIComponent(id)}`)
-    const response = await fetch(path, { signal, headers: keysHeld() }).catch(() => {
+    const response = await fetch(path, { signal, headers: await keysFor(id) }).catch(() => {
       throw new Failed(texts.failed.network, true)
     })
     if (response.status === 404 || response.status === 400) throw new Failed(texts.failed.unknown)

@@ -1,3 +1,4 @@
+import { setTimeout as rest } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { askAbout } from '../../../client/link/api/recording-info.ts'
@@ -129,13 +130,29 @@ describe('what the server tells of a recording', () => {
     expect(asked.map(({ authorization }) => authorization?.includes('CODE0.secret0'))).toEqual([false, true, true])
   })
 
+  test('[KEY-4] its replay is asked for with that key too, while the page asks what else is told of it', async () => {
+    for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
+    const own = { ...told, viewer: 'instructor', classCode: 'CODE0' },
+      textsWithKey: boolean[] = []
+    let abouts = 0
+    vi.stubGlobal('fetch', async (url: string, { headers }: RequestInit) => {
+      const hasKey = new Headers(headers).get(KEYS_HEADER)?.includes('CODE0.secret0') === true
+      if (!url.endsWith('/about')) textsWithKey.push(hasKey)
+      // The first answer comes last.
+      else if (abouts++ === 0) await rest(20)
+      return url.endsWith('/about') ? Response.json(hasKey ? own : told) : new Response(null, { status: 404 })
+    })
+    const [about] = await Promise.all([askAbout('id'), loadId('id', () => {}, new AbortController().signal)])
+    expect([about, textsWithKey]).toEqual([own, [true]])
+  })
+
   test('[SHARE-24] links are listed, made and revoked, and a refusal is said', async () => {
     const link = { id: 's', names: true, untilMs: 5 }
     const asked = server(
       { status: 200, body: { shares: [link] } },
       { status: 201, body: link },
       { status: 204 },
-      { status: 409, body: { error: 'At most 20 links lead to a recording. Revoke one first.' } },
+      { status: 409, body: { code: 409, error: 'At most 20 links lead to a recording. Revoke one first.' } },
     )
     expect(await listShares('id')).toEqual({ ok: true, value: [link] })
     expect(await makeShare('id', { names: true, days: 1 })).toEqual({ ok: true, value: link })
@@ -247,7 +264,7 @@ describe('a recording as one file', () => {
 
 describe('a link that has expired', () => {
   test('[SHARE-28] says so on the replay page, and offers no second try', async () => {
-    server({ status: 410, body: { error: 'Other words.' } })
+    server({ status: 410, body: { code: 410, error: 'Other words.' } })
     let last: Loading = { state: 'idle' }
     await loadId(
       'id',
