@@ -56,6 +56,22 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
     expect(student.all('welcome')).toHaveLength(1)
     await student.leave()
   })
+
+  test('[TWO-4] it does so below a path too, and for a page whose address only X-Forwarded-Host tells', async () => {
+    const env = { DATABASE_URL: await database.emptyUrl(), BASE_PATH: '/cs' }
+    const [owner, other] = [await programs.serve(env), await programs.serve(env)]
+    const { code, secret } = await openAt(`${owner.url}/cs`)
+    await (await joinAt(`${other.url}/cs`, code, { role: 'student', name: 'Ana' })).leave()
+    const { status } = await fetch(`${other.url}/cs/api/classes/${code}`, {
+      method: 'DELETE',
+      headers: {
+        origin: 'https://school.example',
+        'x-forwarded-host': 'school.example',
+        [KEYS_HEADER]: `Bearer ${secret}`,
+      },
+    })
+    expect(status).toBe(204)
+  })
 })
 
 test('[TWO-2] the judge finds a class that two servers have at once, and a token that does not rise', () => {
