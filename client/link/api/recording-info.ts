@@ -42,7 +42,7 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
   }
 }
 
-/** The keys to show for a recording. Of more than a server looks at, that of its class is brought to the front first. */
+/** The keys to show for a recording. Of more than a server looks at, that of its class comes to the front first. */
 export async function keysFor(id: string): Promise<{ [KEYS_HEADER]?: string }> {
   if (holdsMore(1)) await askAbout(id)
   return keysHeld()
