@@ -41,7 +41,7 @@ export const looksLikeCode = (typed: string): boolean => /^[A-Z\d]{6}$/.test(fol
 
 /** Of a pasted address of a class, the code; any other text as it is. */
 const withoutAddress = (typed: string): string =>
-  /[?&]code=(\w+)/.exec(typed)?.[1] ?? /[.:].*\/(\w{6})\/?\s*$/.exec(typed)?.[1] ?? typed
+  /[?&]code=(\w+)/.exec(typed)?.[1] ?? /[.:].*[/#](\w{6})\/?(?:[?#]\S*)?\s*$/.exec(typed)?.[1] ?? typed
 
 /** As much of a code as has been typed or pasted so far. What stands in no code is left out. */
 export const cleanCode = (typed: string): string =>

@@ -22,9 +22,12 @@ test('[CODE-3] the figures of every numbering system are read as Intl writes the
   expect(written.filter(figures => readCode(figures) !== '234789')).toEqual([])
 })
 
-test.each(['http://10.20.3.4:2567/?code=HT5MQM', 'school.example/netsplit/ht5mqm/'])('[CODE-4] %s is pasted', pasted =>
-  expect([cleanCode(pasted), leftOut(pasted)]).toEqual(['HT5MQM', null]),
-)
+test.each([
+  'http://10.20.3.4:2567/?code=HT5MQM',
+  'school.example/netsplit/ht5mqm/',
+  'school.example/#HT5MQM',
+  'https://school.example/HT5MQM?lang=es',
+])('[CODE-4] %s is pasted', pasted => expect([cleanCode(pasted), leftOut(pasted)]).toEqual(['HT5MQM', null]))
 
 test.each([
   ['НТ5', '5', 'otherScript', 'НТ'],
