@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import { needs } from '../../needs.ts'
 import { classOf, done, factsOf, until } from '../../server/harness/classroom.ts'
@@ -29,41 +30,44 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
     return { host, ada, bo }
   }
 
-  /** Steps the world, message by message, until something holds. */
-  async function stepUntil(host: TestPage, holds: () => Promise<boolean>): Promise<void> {
-    while (!(await holds())) await done(host.command({ kind: 'step', cluster: 0 }))
-  }
-
   /** Keys count only while the world runs: it does for as long as they take, at a quarter of its speed. */
-  async function slowly(host: TestPage, page: Page, keys: () => Promise<void>): Promise<void> {
-    await page.waitForTimeout(STEADY_MS)
+  async function slowly(host: TestPage, pages: readonly Page[], keys: () => Promise<void>): Promise<void> {
+    await pages[0]?.waitForTimeout(STEADY_MS)
     await done(host.command({ kind: 'speed', speed: 0.25 }))
     await done(host.command({ kind: 'resume' }))
-    await page.locator('.stopped').waitFor({ state: 'detached' })
+    for (const page of pages) await page.locator('.stopped').waitFor({ state: 'detached' })
     await keys()
     await done(host.command({ kind: 'pause' }))
   }
 
   test('[LATENCY-E1] at L2 both students ask the other peer and answer whole, by their keys, and the fog lifts', async () => {
     const { host, ada, bo } = await begin('L2')
-    const shows = (page: Page, text: RegExp) => async () =>
-      (await page.locator('.ticket-hot', { hasText: text }).count()) > 0
-    const byHand = (kind: string): number =>
-      factsOf(host, 0).filter(fact => fact.kind === 'acted' && fact.rule === null && fact.action.kind === kind).length
-    async function press(page: Page, text: RegExp, key: string, kind: string): Promise<void> {
-      const before = byHand(kind)
-      await stepUntil(host, shows(page, text))
-      await slowly(host, page, async () => {
-        await page.keyboard.press(key)
-        await until(kind, () => byHand(kind) > before)
+    const count = (holds: (fact: Fact) => boolean): number => factsOf(host, 0).filter(holds).length,
+      byHand = (kind: string): number =>
+        count(fact => fact.kind === 'acted' && fact.rule === null && fact.action.kind === kind),
+      ticket = (page: Page, text: string) => page.locator('.ticket-hot', { hasText: text })
+    const bothPress = (key: string, kind: string): Promise<void> =>
+      slowly(host, [ada, bo], async () => {
+        for (const page of [ada, bo]) await page.keyboard.press(key)
+        await until(kind, () => byHand(kind) === 2)
       })
+    await done(host.command({ kind: 'stand-in', afterS: 0 }))
+    // Message by message, until each has a first customer.
+    while (!['A', 'B'].every(id => count(({ kind, node }) => kind === 'requested' && node === id) > 0)) {
+      const known = factsOf(host, 0).length
+      await done(host.command({ kind: 'step', cluster: 0 }))
+      await until('the step', () => factsOf(host, 0).length > known)
     }
-    for (const page of [ada, bo]) await press(page, /Ask the other/, '3', 'hedge')
+    for (const page of [ada, bo]) await ticket(page, 'Ask the other').waitFor()
     expect(await ada.locator('.drawing svg').getAttribute('aria-label')).toMatch(/^Page \d+: \d of 3/)
-    for (const page of [ada, bo]) {
-      await press(page, /All three parts are here/, '1', 'whole')
-      await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor()
-    }
+    await bothPress('3', 'hedge')
+
+    await done(host.command({ kind: 'speed', speed: 4 }))
+    await done(host.command({ kind: 'resume' }))
+    for (const page of [ada, bo]) await ticket(page, 'All three parts are here').waitFor()
+    await done(host.command({ kind: 'pause' }))
+    await bothPress('1', 'whole')
+    for (const page of [ada, bo]) await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor()
     await done(host.command({ kind: 'end' }))
     for (const page of [ada, bo]) await page.locator('.reveal').waitFor()
   })
@@ -79,7 +83,7 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
       await expect.poll(async () => (await summary(page))?.startsWith(`${answers()} pages at these`)).toBe(true)
       expect(await page.locator('.drawing .mark-box').count()).toBe(answers())
     }
-    await slowly(host, ada, async () => {
+    await slowly(host, [ada, bo], async () => {
       await ada.keyboard.press('1')
       await ada.keyboard.press('ArrowLeft')
       await expect.poll(() => bo.getByRole('slider', { name: 'Ask the other after' }).inputValue()).toBe('39000')
