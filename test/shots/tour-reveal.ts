@@ -1,5 +1,7 @@
 import { scenarios } from '../../shared/scenarios/index.ts'
 import type { Walk } from './tour-class.ts'
+import type { Recording } from '../../shared/recording/format.ts'
+import type { SimMs } from '../../shared/sim/model/types.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { sit } from '../shared/reveal/students.ts'
@@ -17,15 +19,29 @@ export async function reveal(walk: Walk): Promise<void> {
   }
 }
 
+/** A round of a student at A, and a time from which nothing new comes before a bet does. */
+function quietSpell(mission: Scenario): { recording: Recording; fromMs: SimMs } | null {
+  // Where every seat has its first customer early, it is between two bets of somebody who plays well.
+  for (const slips of ['idle', 0] as const)
+    for (let seed = 1; seed <= 60; seed++) {
+      const { recording, things } = sit(mission, { seed, seats: [0], durationMs: 120_000, slips }),
+        own = [{ what: 'bet', atMs: 0 }, ...(things[0] ?? []).slice(0, slips === 'idle' ? 2 : Infinity)],
+        from = own.find(({ what }, at) => {
+          const [bet, next] = own.slice(at + 1)
+          return what === 'bet' && bet?.what === 'bet' && (next?.atMs ?? 0) > bet.atMs + 1_000
+        })
+      if (from !== undefined) return { recording, fromMs: from.atMs }
+    }
+  return null
+}
+
 /** A whole round, with some slips. */
 async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<void> {
   const { recording } = sit(mission, { seed: 10, seats: [0], slips: 2 }),
-    quiet = Array.from({ length: 60 }, (_, n) =>
-      sit(mission, { seed: n + 1, seats: [0], durationMs: 120_000, slips: 'idle' }),
-    ).find(({ things: [own] }) => own?.[0]?.what === 'bet' && (own[1]?.atMs ?? 0) > own[0].atMs + 1_000),
+    quiet = quietSpell(mission),
     calm = await visit('/solo'),
     page = await visit('/solo')
-  await takeUp(calm, mission, quiet?.recording ?? recording, 0)
+  await takeUp(calm, mission, quiet?.recording ?? recording, quiet?.fromMs ?? 0)
   await calm.getByRole('button', { name: 'Go on' }).click()
   await calm.locator('.bet .key').first().waitFor({ timeout: 120_000 })
   await calm.getByRole('button', { name: 'Pause' }).click()

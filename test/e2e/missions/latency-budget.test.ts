@@ -67,9 +67,11 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
     for (const page of [ada, bo]) await ticket(page, 'All three parts are here').waitFor()
     await done(host.command({ kind: 'pause' }))
     await bothPress('1', 'whole')
-    for (const page of [ada, bo]) await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor()
+    // A bet may have taken the room of the last answers.
+    for (const page of [ada, bo])
+      await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor({ state: 'attached' })
     await done(host.command({ kind: 'end' }))
-    for (const page of [ada, bo]) await page.locator('.reveal').waitFor()
+    for (const page of [ada, bo]) await page.locator('.reveal-story').waitFor()
   })
 
   test('[LATENCY-E2] at L3 both see the histogram of their cluster, which begins anew when one moves a slider', async () => {

@@ -67,8 +67,9 @@ export function tellingIn(
     tellReply: reply => say.replied(reply.page, reply.kind === 'whole' ? [] : reply.missing),
     tellOperation: ({ page }) => say.command(page),
     // A node that has crashed has no memory.
-    badge({ memory: { line = [] } }, self) {
-      const isClosed = closedForMs(self) > 0
+    badge({ memory }, self) {
+      const { line = [] }: Partial<typeof memory> = memory,
+        isClosed = closedForMs(self) > 0
       return {
         fill: line.length === 0 ? 'empty' : line.length >= placesOf(self) ? 'full' : 'third',
         pennant: false,
