@@ -1,6 +1,6 @@
 import type { ChaosPlan } from '../chaos/plan.ts'
 import type { Seating } from './seatings.ts'
-import { scenarios, USUAL_MISSION } from '../scenarios/index.ts'
+import { FIRST_MISSION, scenarios } from '../scenarios/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { Phase } from './phase.ts'
@@ -121,7 +121,7 @@ export const no = (reason: string): Change => ({ ok: false, reason })
 export const yes = (record: ClassRecord): Change => ({ ok: true, record })
 
 export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord {
-  const first = scenarios[USUAL_MISSION]
+  const first = scenarios[FIRST_MISSION]
   return {
     version: 1,
     title,

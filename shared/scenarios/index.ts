@@ -1,4 +1,5 @@
 import type { Scenario } from '../sim/model/scenario.ts'
+import { loadCourse } from './course.ts'
 import { missions } from './registry.ts'
 
 /** All missions, loaded, in the order of the registry. */
@@ -6,5 +7,5 @@ export const scenarios: { readonly [id: string]: Scenario } = Object.fromEntries
   await Promise.all(Object.entries(missions).map(async ([id, mission]) => [id, await mission.en()])),
 )
 
-/** The mission that a class begins with until its instructor chooses another. */
-export const USUAL_MISSION = 'election'
+/** The mission that a class begins with until its instructor chooses another: the first of the course. */
+export const FIRST_MISSION = (await loadCourse())[0]?.id ?? ''

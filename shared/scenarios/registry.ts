@@ -1,16 +1,20 @@
 import type { Scenario } from '../sim/model/scenario.ts'
+import type { Place } from './place.ts'
 
-/** A mission in the words of each language, loaded when it is asked for. */
+/** A mission in the words of each language, and its place in the course, each loaded when it is asked for. */
 export interface Mission {
   en(): Promise<Scenario>
   es(): Promise<Scenario>
+  place(): Promise<Place>
 }
 
 /** A mission's own types are known inside its folder only. Its Spanish words must be those that it asks for. */
 const mission = <Words>(
   load: () => Promise<{ mission: unknown; missionIn(words: Words): unknown }>,
   words: () => Promise<{ spanish: Words }>,
+  placed: () => Promise<{ place: Place }>,
 ): Mission => ({
+  place: async () => (await placed()).place,
   en: async () => (await load()).mission as Scenario,
   async es() {
     const [{ missionIn }, { spanish }] = await Promise.all([load(), words()])
@@ -19,24 +23,28 @@ const mission = <Words>(
 })
 
 /**
- * All missions, in the order of the lesson, each loaded when it is asked for: a student's page takes the one that it
- * plays, in its own language. A mission is one folder and one line here.
+ * All missions, each loaded when it is asked for: a student's page takes the one that it plays, in its own language.
+ * A mission is one folder and one line here.
  */
 export const missions: { readonly [id: string]: Mission } = {
   heartbeat: mission(
     () => import('./heartbeat/index.ts'),
     () => import('./heartbeat/words/es.ts'),
+    () => import('./heartbeat/place.ts'),
   ),
   'logical-clocks': mission(
     () => import('./logical-clocks/index.ts'),
     () => import('./logical-clocks/words/es.ts'),
+    () => import('./logical-clocks/place.ts'),
   ),
   'quorum-store': mission(
     () => import('./quorum-store/index.ts'),
     () => import('./quorum-store/words/es.ts'),
+    () => import('./quorum-store/place.ts'),
   ),
   election: mission(
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
+    () => import('./election/place.ts'),
   ),
 }

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { languageOf } from '../../client/texts/language.ts'
 import { texts as englishCockpit } from '../../client/texts/en/cockpit.ts'
 import { texts as englishCommon } from '../../client/texts/en/common.ts'
+import { texts as englishCourse } from '../../client/texts/en/course.ts'
 import { texts as englishDirect } from '../../client/texts/en/direct.ts'
 import { texts as englishHost } from '../../client/texts/en/host.ts'
 import { texts as englishLab } from '../../client/texts/en/lab.ts'
@@ -17,6 +18,7 @@ import { texts as englishPrivacy } from '../../client/texts/en/privacy.ts'
 import { texts as englishWall } from '../../client/texts/en/wall.ts'
 import { texts as spanishCockpit } from '../../client/texts/es/cockpit.ts'
 import { texts as spanishCommon } from '../../client/texts/es/common.ts'
+import { texts as spanishCourse } from '../../client/texts/es/course.ts'
 import { texts as spanishDirect } from '../../client/texts/es/direct.ts'
 import { texts as spanishHost } from '../../client/texts/es/host.ts'
 import { texts as spanishLab } from '../../client/texts/es/lab.ts'
@@ -138,6 +140,7 @@ describe.each([
   ['direct', englishDirect, spanishDirect],
   ['cockpit', englishCockpit, spanishCockpit],
   ['common', englishCommon, spanishCommon],
+  ['course', englishCourse, spanishCourse],
   ['solo', englishSolo, spanishSolo],
   ['lab', englishLab, spanishLab],
   ['report', englishReport, spanishReport],

@@ -40,6 +40,7 @@ const MOCKS: { readonly [stop: string]: string } = {
   'wall-reveal-election': 'wall-reveal-answer',
   'bet-heartbeat': 'student-calm',
   'asleep-election': 'student-asleep',
+  'course-new': 'course',
   styleguide: 'sheet',
 }
 

@@ -4,12 +4,19 @@ import { LEVELS } from '../../../shared/sim/model/types.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Segmented } from '../../components/controls.tsx'
+import { ChosenLine, CourseMap } from '../../components/course/course-map.tsx'
+import { follow, followed } from '../../components/course/followed.ts'
+import { keptPractised } from '../../link/storage/course.ts'
+import { stopOf, stops } from '../../localized/course.ts'
+import { COURSES, nextStop } from '../../model/course/ready-courses.ts'
 import { choiceIn, freshSeed, isSeed, LENGTHS } from '../../solo/choice-address.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts as common } from '../../texts/common.ts'
+import { texts as courseTexts } from '../../texts/course.ts'
 import { texts } from '../../texts/solo.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import './choose.css'
 
 /** What is played, at which level, and what is hidden in it. */
 export function Choose({
@@ -23,7 +30,8 @@ export function Choose({
   onStart: (choice: SoloChoice) => void
   onPractice: () => void
 }) {
-  const first = Object.values(missions)[0] as Scenario,
+  const progress = { course: followed.value, played: keptPractised() },
+    first = missions[(nextStop(stops, progress) ?? stops[0])?.id ?? ''] as Scenario,
     asked = choiceIn(location.search, missions)
   const [choice, setChoice] = useState<SoloChoice>(
     () =>
@@ -42,6 +50,7 @@ export function Choose({
     seed = Number(seedText)
   const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
   const { mission } = choice,
+    stop = stopOf(mission.id),
     sizes = Array.from({ length: mission.nodes.max - mission.nodes.min + 1 }, (_, at) => mission.nodes.min + at)
   const pick = (next: Scenario): void =>
     change({
@@ -65,29 +74,34 @@ export function Choose({
         </div>
       </header>
       <main>
-        <p class="solo-lead">{texts.lead}</p>
         <form
+          class="solo-choice"
           onSubmit={event => {
             event.preventDefault()
             if (isSeed(seed)) onStart({ ...choice, seed })
           }}
         >
-          <fieldset class="solo-missions">
-            <legend>{texts.mission}</legend>
-            {Object.values(missions).map(one => (
-              <label key={one.id} class={one.id === mission.id ? 'is-chosen' : ''}>
-                <input
-                  type="radio"
-                  name="mission"
-                  value={one.id}
-                  checked={one.id === mission.id}
-                  onChange={() => pick(one)}
-                />
-                <b>{one.title}</b>
-                <span>{one.lesson.brief}</span>
-              </label>
-            ))}
-          </fieldset>
+          <section class="solo-course" aria-label={texts.mission}>
+            <div class="solo-course-head">
+              <p class="solo-lead">{texts.lead}</p>
+              <Segmented
+                label={courseTexts.ready}
+                value={progress.course}
+                onChange={follow}
+                options={COURSES.map(value => ({ value, label: courseTexts.courses[value].name }))}
+              />
+            </div>
+            <CourseMap
+              progress={progress}
+              chosen={mission.id}
+              minutesOf={() => choice.minutes}
+              onChoose={({ id }) => pick(missions[id] ?? mission)}
+            />
+            <div class="solo-brief">
+              {stop !== undefined && <ChosenLine stop={stop} progress={progress} />}
+              <p class="quiet">{mission.lesson.brief}</p>
+            </div>
+          </section>
           <section class="solo-dials">
             <div>
               <span>{texts.level}</span>

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { scenarios } from '../../localized/all-missions.ts'
 import { Button } from '../../components/controls.tsx'
 import { freshSeed, searchOf } from '../../solo/choice-address.ts'
@@ -10,6 +10,7 @@ import { Choose } from './choose.tsx'
 import { forgetRound, resumeRound } from '../../solo/kept-round.ts'
 import { Playing } from './playing.tsx'
 import { Notice } from '../../components/slips.tsx'
+import { keepPractised } from '../../link/storage/course.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 
 type Shown = { what: 'choose'; isUndealt?: true } | { what: 'practice' } | { what: 'solo'; solo: Solo }
@@ -24,6 +25,10 @@ function firstShown(): Shown {
 export function SoloPage() {
   const [shown, setShown] = useState(firstShown)
   const [choice, setChoice] = useState<SoloChoice | null>(null)
+  const ended = shown.what === 'solo' && shown.solo.over.value ? shown.solo.choice.mission.id : null
+  useEffect(() => {
+    if (ended !== null) keepPractised(ended)
+  }, [ended])
   const play = (asked: SoloChoice): void => {
     const next = dealt(asked)
     setChoice(next ?? asked)

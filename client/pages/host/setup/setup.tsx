@@ -12,6 +12,7 @@ import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
 import { download, isMonkey, loaded, monkey, planRuns, readFile, setPlanRuns } from '../faults/plans.ts'
 import { Choices } from './choices.tsx'
+import { MissionField } from './mission-field.tsx'
 import type { Session } from '../state/session.ts'
 import { fittedSteps } from '../../../../shared/chaos/mission-plan.ts'
 
@@ -78,24 +79,14 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
   )
   return (
     <div class="setup">
-      <label class="setup-field">
-        <span>{words.mission}</span>
-        <select
-          class="field"
-          value={lobby.scenario}
-          onChange={event => {
-            const scenario = event.currentTarget.value,
-              { usualLevel } = scenarios[scenario] ?? {}
-            setUp({ scenario, ...(usualLevel === undefined ? {} : { level: usualLevel }) })
-          }}
-        >
-          {Object.values(scenarios).map(one => (
-            <option key={one.id} value={one.id}>
-              {one.title}
-            </option>
-          ))}
-        </select>
-      </label>
+      <MissionField
+        session={session}
+        current={lobby.scenario}
+        onChoose={scenario => {
+          const { usualLevel } = scenarios[scenario] ?? {}
+          setUp({ scenario, ...(usualLevel === undefined ? {} : { level: usualLevel }) })
+        }}
+      />
       <div class="setup-field">
         <span>{words.help}</span>
         <Segmented

@@ -1,0 +1,111 @@
+import { useRef } from 'preact/hooks'
+import type { Stop } from '../../../shared/scenarios/course.ts'
+import { stopOf, stops, wordsOf } from '../../localized/course.ts'
+import { layOut, STOP_WIDTH } from '../../model/course/map-layout.ts'
+import { nextStop, stopsIn } from '../../model/course/ready-courses.ts'
+import type { Progress } from '../../model/course/ready-courses.ts'
+import { texts } from '../../texts/course.ts'
+import { useSize } from '../hooks/use-size.ts'
+import { Icon } from '../icon.tsx'
+import { lightOf, MissionMark } from './mission-mark.tsx'
+import './course.css'
+
+const layout = layOut(stops)
+/** In a cell that is smaller than this, in px, a stop leaves its question to the line below the map. */
+const roomyPx = { width: 250, height: 58 }
+
+export interface CourseMapProps {
+  progress: Progress
+  /** The id of the mission that is chosen. */
+  chosen: string
+  /** How long a mission takes here. */
+  minutesOf: (stop: Stop) => number
+  onChoose: (stop: Stop) => void
+}
+
+/**
+ * The missions by the lesson's parts, each to the right of what it needs. They are one group of radio buttons: the
+ * arrow keys walk through them in the order of the course.
+ */
+export function CourseMap(props: CourseMapProps) {
+  const { progress, chosen } = props,
+    { columns, rows, bands, cells, ways } = layout
+  const land = useRef<HTMLDivElement>(null),
+    { width, height } = useSize(land),
+    isTight = width / columns < roomyPx.width || height / rows < roomyPx.height
+  return (
+    <div
+      class={isTight ? 'course-map is-tight' : 'course-map'}
+      style={{ '--columns': columns, '--rows': rows, '--stop-width': `${STOP_WIDTH * 100}%` }}
+    >
+      <div class="course-parts" aria-hidden="true">
+        {bands.map(band => (
+          <span key={band.part} style={{ gridRow: `span ${band.rows}` }}>
+            {texts.parts[band.part]}
+          </span>
+        ))}
+      </div>
+      <div class="course-land" ref={land} role="radiogroup" aria-label={texts.title}>
+        <svg class="course-ways" viewBox={`0 0 ${columns} ${rows}`} preserveAspectRatio="none" aria-hidden="true">
+          {ways.map(({ from, to, points }) => (
+            <polyline
+              key={`${from} ${to}`}
+              class={to === chosen ? 'is-chosen' : progress.played.has(from) ? 'is-open' : undefined}
+              points={points.join(' ')}
+            />
+          ))}
+        </svg>
+        {cells.map(({ stop, column, row }) => (
+          <MapStop key={stop.id} {...props} stop={stop} area={`${row + 1} / ${column + 1}`} />
+        ))}
+      </div>
+    </div>
+  )
+}
+
+function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMapProps & { stop: Stop; area: string }) {
+  const light = lightOf(stop, progress),
+    number = stopsIn(stops, progress.course).indexOf(stop) + 1,
+    { name, question } = wordsOf(stop)
+  return (
+    <label class={`course-stop is-${light}${stop.id === chosen ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
+      <input type="radio" name="stop" value={stop.id} checked={stop.id === chosen} onChange={() => onChoose(stop)} />
+      <MissionMark stop={stop} light={light} />
+      <span class="course-stop-words">
+        <b>{name}</b> <span class="course-question">{question}</span>{' '}
+        <small>
+          {number > 0 && <i>{number}</i>} {light === 'played' && <Icon name="check" />}
+          {light === 'played' ? texts.played : texts.minutes(minutesOf(stop))}
+          {light === 'next' && texts.isNext}
+        </small>{' '}
+        <small class="course-unseen">
+          {texts.parts[stop.part]}. {needsWords(stop, progress)}
+        </small>
+      </span>
+    </label>
+  )
+}
+
+/** What a mission builds on, and whether that was played. */
+function needsWords({ needs }: Stop, { played }: Progress): string {
+  const names = (ids: readonly string[]): string =>
+      ids
+        .flatMap(id => stopOf(id) ?? [])
+        .map(need => wordsOf(need).name)
+        .join(texts.and),
+    missing = needs.filter(id => !played.has(id))
+  if (needs.length === 0) return texts.needsNothing
+  return missing.length === 0 ? texts.needsPlayed(names(needs)) : texts.needsFirst(names(missing))
+}
+
+/** The line below the map: which mission is chosen, and what it needs. */
+export function ChosenLine({ stop, progress }: { stop: Stop; progress: Progress }) {
+  const { name, question } = wordsOf(stop),
+    next = nextStop(stops, progress)
+  return (
+    <p class="course-chosen">
+      <b>{stop !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith(name) : texts.next(name)}</b>{' '}
+      {question} <span>{needsWords(stop, progress)}</span> {next === null && <span>{texts.through}</span>}
+    </p>
+  )
+}

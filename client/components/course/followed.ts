@@ -1,0 +1,12 @@
+import { signal } from '@preact/signals'
+import { keepCourse, keptCourse } from '../../link/storage/course.ts'
+import { COURSES } from '../../model/course/ready-courses.ts'
+import type { Course } from '../../model/course/ready-courses.ts'
+
+/** The ready course that this browser follows: the whole of it, until somebody chooses. */
+export const followed = signal<Course>(COURSES.find(course => course === keptCourse()) ?? 'term')
+
+export function follow(course: Course): void {
+  followed.value = course
+  keepCourse(course)
+}

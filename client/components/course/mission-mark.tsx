@@ -1,0 +1,20 @@
+import type { Stop } from '../../../shared/scenarios/course.ts'
+import { stops } from '../../localized/course.ts'
+import { nextStop } from '../../model/course/ready-courses.ts'
+import type { Progress } from '../../model/course/ready-courses.ts'
+
+/** Played is lit, the next one is yellow, and the rest lies in the fog. */
+export type Light = 'played' | 'next' | 'ahead'
+
+export const lightOf = (stop: Stop, progress: Progress): Light =>
+  progress.played.has(stop.id) ? 'played' : stop === nextStop(stops, progress) ? 'next' : 'ahead'
+
+/** A mission's sign on a tile; without a stop, the bare tile. */
+export function MissionMark({ stop, light }: { stop?: Stop; light: Light }) {
+  return (
+    <svg class={`mission-mark is-${light}`} viewBox="-23 -23 46 46" aria-hidden="true">
+      <path d={stop?.mark.line} fill="none" stroke="currentColor" stroke-width="2.6" />
+      <path d={stop?.mark.solid} fill="currentColor" />
+    </svg>
+  )
+}

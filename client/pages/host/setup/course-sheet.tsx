@@ -1,0 +1,68 @@
+import { useEffect, useState } from 'preact/hooks'
+import { ChosenLine, CourseMap } from '../../../components/course/course-map.tsx'
+import { follow, followed } from '../../../components/course/followed.ts'
+import { ReadyCourses } from '../../../components/course/ready-courses.tsx'
+import { Button, Sheet } from '../../../components/index.ts'
+import { askRounds } from '../../../link/api/rounds.ts'
+import { stopOf, stops } from '../../../localized/course.ts'
+import { classMinutes, nextStop } from '../../../model/course/ready-courses.ts'
+import { texts } from '../../../texts/course.ts'
+import { texts as directTexts } from '../../../texts/direct.ts'
+import type { Session } from '../state/session.ts'
+import './course-sheet.css'
+
+interface CourseSheetProps {
+  session: Session
+  /** The id of the mission that is set up now. */
+  current: string
+  onTake: (id: string) => void
+  onClose: () => void
+}
+
+/** The map of the course over the cockpit. It proposes the class's next mission; nothing changes until one is taken. */
+export function CourseSheet({ session, current, onTake, onClose }: CourseSheetProps) {
+  const [played, setPlayed] = useState<readonly string[] | 'unknown'>([]),
+    [picked, setPicked] = useState<string | null>(null)
+  useEffect(() => {
+    void askRounds(session.code, session.secret).then(rounds =>
+      setPlayed(typeof rounds === 'string' ? 'unknown' : rounds.map(round => round.scenario)),
+    )
+  }, [session])
+  const progress = { course: followed.value, played: new Set(played === 'unknown' ? [] : played) },
+    chosen = stopOf(picked ?? nextStop(stops, progress)?.id ?? current)
+  if (chosen === undefined) return null
+  return (
+    <Sheet title={texts.title} closeWords={directTexts.close} onClose={onClose}>
+      {/* A form of this method closes its dialog, which gives the focus back. Enter on a mission sends it too. */}
+      <form class="course-sheet" method="dialog" onSubmit={() => onTake(chosen.id)}>
+        <CourseMap
+          progress={progress}
+          chosen={chosen.id}
+          minutesOf={classMinutes}
+          onChoose={({ id }) => setPicked(id)}
+        />
+        <ReadyCourses
+          progress={progress}
+          onFollow={course => {
+            follow(course)
+            setPicked(null)
+          }}
+        />
+        <div class="course-dock">
+          <ChosenLine stop={chosen} progress={progress} />
+          <p class="quiet">
+            {texts.plans[chosen.plan](classMinutes(chosen))} {texts.anyTime}
+          </p>
+        </div>
+        <p class="course-count" role="status">
+          {played === 'unknown'
+            ? texts.unknown
+            : texts.playedOf(stops.filter(({ id }) => progress.played.has(id)).length, stops.length)}
+        </p>
+        <Button kind="primary" type="submit" iconAfter="right">
+          {texts.take}
+        </Button>
+      </form>
+    </Sheet>
+  )
+}

@@ -1,0 +1,40 @@
+import { useId, useState } from 'preact/hooks'
+import { stops, wordsOf } from '../../../localized/course.ts'
+import { texts as courseTexts } from '../../../texts/course.ts'
+import { texts } from '../../../texts/host.ts'
+import type { Session } from '../state/session.ts'
+import { CourseSheet } from './course-sheet.tsx'
+
+/** The mission of the next round, by its id: from a list for who knows it, or from the map of the course. */
+export function MissionField({
+  session,
+  current,
+  onChoose,
+}: {
+  session: Session
+  current: string
+  onChoose: (id: string) => void
+}) {
+  const [showsMap, setShowsMap] = useState(false),
+    listId = useId()
+  return (
+    <div class="setup-field">
+      <span class="setup-mission">
+        <label for={listId}>{texts.setup.mission}</label>
+        <button type="button" class="link" aria-haspopup="dialog" onClick={() => setShowsMap(true)}>
+          {courseTexts.title}
+        </button>
+      </span>
+      <select id={listId} class="field" value={current} onChange={event => onChoose(event.currentTarget.value)}>
+        {stops.map(stop => (
+          <option key={stop.id} value={stop.id}>
+            {wordsOf(stop).question}
+          </option>
+        ))}
+      </select>
+      {showsMap && (
+        <CourseSheet session={session} current={current} onTake={onChoose} onClose={() => setShowsMap(false)} />
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,40 @@
+import type { texts as english } from '../en/course.ts'
+import type { Words } from '../language.ts'
+
+export const texts: Words<typeof english> = {
+  title: 'Mapa del curso',
+  parts: {
+    replication: 'Copias y particiones',
+    consistency: 'Consistencia y CAP',
+    time: 'Tiempo lógico',
+    failure: 'Fallos',
+    coordination: 'Coordinación',
+    observability: 'Observación',
+  },
+  minutes: minutes => `${minutes} min`,
+  played: 'jugada',
+  isNext: ', ahora',
+  legend: { played: 'tu clase ya la jugó', next: 'la que toca en tu curso', ahead: 'aún en la niebla' },
+  ready: 'Cursos preparados',
+  courses: {
+    hour: { name: 'Una hora', about: 'Una primera lección: las copias, y qué les hace un corte.' },
+    weeks: { name: 'Tres semanas', about: 'Esa lección, y luego lo esencial. Hasta tres clases por semana.' },
+    term: { name: 'Un semestre', about: 'Todas, una por semana, cada una tras las que necesita.' },
+  },
+  missions: count => (count === 1 ? '1 misión' : `${count} misiones`),
+  playedOf: (played, all) => `Jugadas: ${played} de ${all}`,
+  beginWith: name => `Empieza aquí: ${name}.`,
+  next: name => `Ahora toca: ${name}.`,
+  through: 'Tu curso está completo.',
+  and: ' y ',
+  needsNothing: 'No necesita otra misión.',
+  needsPlayed: names => `Se apoya en lo que ya jugaste: ${names}.`,
+  needsFirst: names => `Es más fácil después de ${names}.`,
+  plans: {
+    lesson: minutes => `Una lección de ${minutes} min: ideas y juego, por turnos.`,
+    game: minutes => `Una clase de ${minutes} min: dos rondas y una repetición.`,
+  },
+  anyTime: '«Sesión», en la barra, tiene los pasos. Puedes jugar cualquier misión cuando quieras.',
+  take: 'Jugar esta ahora',
+  unknown: 'El servidor no dice qué ha jugado esta clase.',
+}

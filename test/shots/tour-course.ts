@@ -1,0 +1,36 @@
+import { loadCourse } from '../../shared/scenarios/course.ts'
+import { done, joinAt, openAt, startRound, until } from '../server/harness/classroom.ts'
+import type { Walk } from './tour-class.ts'
+
+/** The map of the course: before a new class, after two missions in the other language and colours, and in practice. */
+export async function course({ url, look, visit }: Walk): Promise<void> {
+  const { code, secret } = await openAt(url),
+    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
+    cockpit = await visit(`/host#${code}.${secret}`)
+  await cockpit.getByRole('button', { name: 'Map of the course' }).waitFor()
+  await look('course-lobby', cockpit)
+  await cockpit.getByRole('button', { name: 'Map of the course' }).click()
+  await cockpit.getByText('Begin here').waitFor()
+  await look('course-new', cockpit, true)
+  await cockpit.keyboard.press('Escape')
+  await cockpit.getByRole('button', { name: 'Light' }).click()
+  const played = (await loadCourse()).slice(0, 2)
+  for (const { id } of played) {
+    await startRound(host, 5, false, { scenario: id })
+    await done(host.command({ kind: 'end' }))
+    await until('the debrief', () => host.lobby.phase === 'debrief')
+  }
+  await cockpit.goto(`${url}/host?lang=es#${code}`)
+  await cockpit.getByRole('button', { name: 'Mapa del curso' }).click()
+  await cockpit.getByText('Jugadas: 2').waitFor()
+  await cockpit.getByRole('radio', { name: /^Elección/ }).check()
+  await look('course-played-light-es', cockpit, true)
+  await host.leave()
+  const practice = await visit('/solo')
+  await practice.getByText('Begin here').waitFor()
+  await look('course-practice', practice, true)
+  await practice.evaluate(ids => localStorage.setItem('netsplit-practised', ids), played.map(({ id }) => id).join(' '))
+  await practice.goto(`${url}/solo?lang=es`)
+  await practice.getByText('Ahora toca').waitFor()
+  await look('course-practice-es', practice, true)
+}
