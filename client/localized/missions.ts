@@ -30,13 +30,25 @@ export function loadMission(id: string): Promise<Scenario | null> {
 
 /** A mission, as soon as it is loaded: whoever draws with it is drawn anew then. */
 export function missionNow(id: string): Scenario | null {
-  const known = loaded.value[id] ?? null
+  const known = Object.hasOwn(loaded.value, id) ? (loaded.value[id] ?? null) : null
   if (known === null)
     loadMission(id).catch(() => {
       /* The page says that the network is lost. */
     })
   return known
 }
+
+/** After this long, in ms, a mission that could not be loaded is tried again. */
+const loadAgainMs = 1_000
+const insist = (id: string): Promise<unknown> =>
+  loadMission(id).catch(() =>
+    new Promise(done => {
+      setTimeout(done, loadAgainMs)
+    }).then(() => insist(id)),
+  )
+
+/** What to wait for until a mission is loaded, which never rejects; null when it is here. */
+export const missionToCome = (id: string): Promise<unknown> | null => (missionNow(id) === null ? insist(id) : null)
 
 /** Loads all of them, in the order of the registry. */
 export async function loadAll(): Promise<{ readonly [id: string]: Scenario }> {

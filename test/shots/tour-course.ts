@@ -29,7 +29,7 @@ export async function course({ url, look, visit }: Walk): Promise<void> {
   const practice = await visit('/solo')
   await practice.getByText('Begin here').waitFor()
   await look('course-practice', practice, true)
-  await practice.evaluate(ids => localStorage.setItem('netsplit-practised', ids), played.map(({ id }) => id).join(' '))
+  await practice.evaluate(ids => localStorage.setItem('netsplit-played', ids), played.map(({ id }) => id).join(' '))
   await practice.goto(`${url}/solo?lang=es`)
   await practice.getByText('Ahora toca').waitFor()
   await look('course-practice-es', practice, true)

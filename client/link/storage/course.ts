@@ -3,7 +3,7 @@ import { attempt } from './attempt.ts'
 /** What this browser remembers of the course: which ready one it follows, and which missions were practised here. */
 
 const courseKey = 'netsplit-course',
-  practisedKey = 'netsplit-practised'
+  practisedKey = 'netsplit-played'
 
 export const keptCourse = (): string | null => attempt(() => localStorage.getItem(courseKey), null)
 

@@ -1,5 +1,4 @@
 import type { PlanError } from '../../../shared/chaos/plan-errors.ts'
-import { readPlan } from '../../../shared/chaos/validate-plan.ts'
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
 import { encodePlan } from '../../../shared/chaos/plan.ts'
 
@@ -70,6 +69,8 @@ export async function planInFragment(hash: string): Promise<FromLink | null> {
   try {
     const text = await through(fromText(hash.slice(START.length)), new DecompressionStream('deflate-raw'), TEXT_MAX)
     if (text === null) return { ok: false, error: null }
+    // The reader of plans knows every mission, and few addresses need it.
+    const { readPlan } = await import('../../../shared/chaos/validate-plan.ts')
     const read = readPlan(new TextDecoder('utf-8', { fatal: true }).decode(text))
     return read.ok ? read : { ok: false, error: read.error }
   } catch {

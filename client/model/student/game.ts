@@ -7,7 +7,7 @@ import type { Link } from '../../link/room/connection.ts'
 import { addressOfSeat, forgetSeat, keepSeat, keepTheme, keptSeat, keptTheme } from '../../link/storage/seats.ts'
 import type { KeptSeat, Theme } from '../../link/storage/seats.ts'
 import { inOrder } from '../../link/room/in-order.ts'
-import { loadMission, missionNow } from '../../localized/missions.ts'
+import { missionToCome } from '../../localized/missions.ts'
 import { refusalWords } from '../../localized/refusals.ts'
 import { makeDials } from './sliders.ts'
 import type { Dials } from './sliders.ts'
@@ -159,23 +159,12 @@ export function wearTheme({ theme }: Pick<Game, 'theme'>): void {
   })
 }
 
-/** After this long, in ms, a mission that could not be loaded is tried again. */
-const loadAgainMs = 1_000
-const insist = (id: string): Promise<unknown> =>
-  loadMission(id).catch(() =>
-    new Promise(done => {
-      setTimeout(done, loadAgainMs)
-    }).then(() => insist(id)),
-  )
-
 /** Begins to play in a class with a seat that this browser keeps, or with a name that wants one. */
 export function startGame(code: string, kept: KeptSeat): Game {
   let seat = kept
   // The mission is loaded when a round of it begins; what the room says meanwhile waits.
   const needs = (name: string, message: unknown): Promise<unknown> | null =>
-    name === 'self' && missionNow((message as ToClient['self']).scenario) === null
-      ? insist((message as ToClient['self']).scenario)
-      : null
+    name === 'self' ? missionToCome((message as ToClient['self']).scenario) : null
   const proof = (): { token?: string; beside?: string } => {
     const beside = keptSeat(code)?.token ?? null
     return seat.token !== null ? { token: seat.token } : beside === null ? {} : { beside }

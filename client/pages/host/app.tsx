@@ -5,6 +5,7 @@ import { Blocked, Button, LinkBadge, Notice, TopBar } from '../../components/ind
 import { askKeeping } from '../../link/api/retention.ts'
 import { dropClass, heldClass } from '../../link/storage/held-classes.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
+import { stopOf } from '../../localized/course.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/host.ts'
 import { AskSheet, picked } from './lesson/ask.tsx'
@@ -53,6 +54,10 @@ export function App() {
   return <InClass key={`${at.code}.${at.secret}`} code={at.code} secret={at.secret} />
 }
 
+/** The cockpit opens with the one mission that its class has set up. */
+const isLoadingMission = (session: Session, lobby: LobbyView): boolean =>
+  lobby.phase !== 'closed' && stopOf(lobby.scenario) !== undefined && session.scenario() === null
+
 function InClass({ code, secret }: { code: string; secret: string }) {
   const [session, setSession] = useState<Session | null>(null)
   useEffect(() => {
@@ -64,7 +69,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   const { link } = session,
     lobby = link.lobby.value
   if (link.state.value === 'refused') return <Refused session={session} />
-  if (lobby === null)
+  if (lobby === null || isLoadingMission(session, lobby))
     return (
       <Waiting blocked={link.blocked.value}>
         {link.blocked.value ? (

@@ -1,14 +1,14 @@
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { LEVELS } from '../../../shared/sim/model/types.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Segmented } from '../../components/controls.tsx'
 import { ChosenLine, CourseMap } from '../../components/course/course-map.tsx'
-import { follow, followed } from '../../components/course/followed.ts'
-import { keptPractised } from '../../link/storage/course.ts'
-import { stopOf, stops } from '../../localized/course.ts'
-import { COURSES, nextStop } from '../../model/course/ready-courses.ts'
+import { follow } from '../../components/course/followed.ts'
+import { stopOf } from '../../localized/course.ts'
+import { missionNow, missionToCome } from '../../localized/missions.ts'
+import { COURSES } from '../../model/course/ready-courses.ts'
 import { choiceIn, freshSeed, isSeed, LENGTHS } from '../../solo/choice-address.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -16,34 +16,33 @@ import { texts as courseTexts } from '../../texts/course.ts'
 import { texts } from '../../texts/solo.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { progressHere } from './opening.ts'
 import './choose.css'
 
 /** What is played, at which level, and what is hidden in it. */
 export function Choose({
-  missions,
+  offered,
   before,
   onStart,
   onPractice,
 }: {
-  missions: { readonly [id: string]: Scenario }
+  offered: Scenario
   before: SoloChoice | null
   onStart: (choice: SoloChoice) => void
   onPractice: () => void
 }) {
-  const progress = { course: followed.value, played: keptPractised() },
-    first = missions[(nextStop(stops, progress) ?? stops[0])?.id ?? ''] as Scenario,
-    asked = choiceIn(location.search, missions)
+  const progress = progressHere()
   const [choice, setChoice] = useState<SoloChoice>(
     () =>
       before ?? {
-        mission: first,
-        level: (asked.mission ?? first).usualLevel ?? 'L2',
-        nodes: first.nodes.usual,
+        mission: offered,
+        level: offered.usualLevel ?? 'L2',
+        nodes: offered.nodes.usual,
         minutes: 3,
         seed: freshSeed(),
         chaos: true,
         hidden: false,
-        ...asked,
+        ...choiceIn(location.search, { [offered.id]: offered }),
       },
   )
   const [seedText, setSeedText] = useState(String(choice.seed)),
@@ -52,12 +51,19 @@ export function Choose({
   const { mission } = choice,
     stop = stopOf(mission.id),
     sizes = Array.from({ length: mission.nodes.max - mission.nodes.min + 1 }, (_, at) => mission.nodes.min + at)
-  const pick = (next: Scenario): void =>
-    change({
+  const wanted = useRef(mission.id)
+  const pick = async (id: string): Promise<void> => {
+    wanted.current = id
+    await missionToCome(id)
+    const next = missionNow(id)
+    if (next === null || wanted.current !== id) return
+    setChoice(now => ({
+      ...now,
       mission: next,
-      level: next.usualLevel ?? choice.level,
-      nodes: Math.max(next.nodes.min, Math.min(next.nodes.max, choice.nodes)),
-    })
+      level: next.usualLevel ?? now.level,
+      nodes: Math.max(next.nodes.min, Math.min(next.nodes.max, now.nodes)),
+    }))
+  }
   return (
     <div class="solo">
       <header class="topbar">
@@ -95,7 +101,7 @@ export function Choose({
               progress={progress}
               chosen={mission.id}
               minutesOf={() => choice.minutes}
-              onChoose={({ id }) => pick(missions[id] ?? mission)}
+              onChoose={({ id }) => void pick(id)}
             />
             <div class="solo-brief">
               {stop !== undefined && <ChosenLine stop={stop} progress={progress} />}

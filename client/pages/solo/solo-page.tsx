@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { scenarios } from '../../localized/all-missions.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { Button } from '../../components/controls.tsx'
 import { freshSeed, searchOf } from '../../solo/choice-address.ts'
 import { dealt, startSolo } from '../../solo/solo-game.ts'
@@ -7,22 +7,26 @@ import type { Solo, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 import { Tutorial } from '../play/tutorial.tsx'
 import { Choose } from './choose.tsx'
-import { forgetRound, resumeRound } from '../../solo/kept-round.ts'
-import { Playing } from './playing.tsx'
+import { rounds } from './opening.ts'
 import { Notice } from '../../components/slips.tsx'
 import { keepPractised } from '../../link/storage/course.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 
-type Shown = { what: 'choose'; isUndealt?: true } | { what: 'practice' } | { what: 'solo'; solo: Solo }
+/** `asked`: what was started before a round could be shown. */
+type Shown =
+  | { what: 'choose'; isUndealt?: true; asked?: SoloChoice }
+  | { what: 'practice' }
+  | { what: 'solo'; solo: Solo }
 
 function firstShown(): Shown {
   if (location.hash === '#tutorial') return { what: 'practice' }
-  const solo = resumeRound(location.search, scenarios)
+  const solo = rounds.value?.resumeRound(location.search, rounds.value.scenarios) ?? null
   return solo === null ? { what: 'choose' } : { what: 'solo', solo }
 }
 
-/** `/solo`: choose, play, look back; all of it in this page. */
-export function SoloPage() {
+/** `/solo`: choose, play, look back; all of it in this page. `offered`: the mission that is chosen at first. */
+export function SoloPage({ offered }: { offered: Scenario }) {
+  const parts = rounds.value
   const [shown, setShown] = useState(firstShown)
   const [choice, setChoice] = useState<SoloChoice | null>(null)
   const ended = shown.what === 'solo' && shown.solo.over.value ? shown.solo.choice.mission.id : null
@@ -30,16 +34,20 @@ export function SoloPage() {
     if (ended !== null) keepPractised(ended)
   }, [ended])
   const play = (asked: SoloChoice): void => {
+    if (parts === null) return setShown({ what: 'choose', asked })
     const next = dealt(asked)
     setChoice(next ?? asked)
     if (next === null) return setShown({ what: 'choose', isUndealt: true })
     showAddress(location.pathname + searchOf(next))
     setShown({ what: 'solo', solo: startSolo(next) })
   }
+  useEffect(() => {
+    if (parts !== null && shown.what === 'choose' && shown.asked !== undefined) play(shown.asked)
+  }, [parts, shown])
   const playAnother = (same: SoloChoice): void => play({ ...same, before: undefined, seed: freshSeed() })
   const choose = (): void => {
     if (location.hash !== '') showAddress(location.pathname + location.search)
-    forgetRound()
+    parts?.forgetRound()
     setShown({ what: 'choose' })
   }
   switch (shown.what) {
@@ -47,7 +55,7 @@ export function SoloPage() {
       return (
         <>
           <Choose
-            missions={scenarios}
+            offered={offered}
             before={choice}
             onStart={asked => play({ ...asked, before: undefined })}
             onPractice={() => setShown({ what: 'practice' })}
@@ -62,8 +70,8 @@ export function SoloPage() {
     case 'practice':
       return <Tutorial name={texts.you} onClose={choose} />
     case 'solo':
-      return (
-        <Playing
+      return parts === null ? null : (
+        <parts.Playing
           solo={shown.solo}
           onAgain={play}
           ways={

@@ -42,7 +42,7 @@ export const texts = {
     words: 'There are no cookies. Your browser itself remembers, for this server alone:',
     kept: [
       'your name and your seat in each class, so that you find your way back',
-      'language, colours, sound, and whether you have practised',
+      'language, colours, sound, which course you follow, and what you have practised',
       'the moments that you marked in a replay, with your notes',
       'if you teach: the keys of your classes, where your lesson stands, and who breaks the network',
       'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the wall',

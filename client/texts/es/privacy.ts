@@ -41,7 +41,7 @@ export const texts: Words<typeof english> = {
     words: 'No hay cookies. Tu propio navegador recuerda, solo para este servidor:',
     kept: [
       'tu nombre y tu puesto en cada clase, para que encuentres el camino de vuelta',
-      'idioma, colores, sonido, y si ya has practicado',
+      'idioma, colores, sonido, qué curso sigues, y qué has practicado',
       'los momentos que marcaste en una repetición, con tus notas',
       'si das clase: las claves de tus clases, por dónde va tu lección, y quién rompe la red',
       'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del muro',

@@ -22,7 +22,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     // One renderer from the start: a change of it in the middle would be a change of the picture.
     const page = await own.visit('/host?renderer=canvas')
     await page.getByRole('button', { name: 'Open the class' }).click()
-    await page.getByRole('radio', { name: breaks }).waitFor()
+    await page.getByLabel('Mission').selectOption('election')
     for (let n = 1; n <= students; n++)
       await joinAt(own.served.url, new URL(page.url()).hash.slice(1), { role: 'student', name: `Student ${n}` })
     await page.getByRole('radio', { name: breaks }).click()

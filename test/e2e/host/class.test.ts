@@ -45,6 +45,7 @@ describe.skipIf(needs('chromium'))('a class plays', () => {
     await host.getByLabel('Name of the class').fill('Thursday group')
     await host.getByRole('button', { name: 'Open the class' }).click()
     await host.getByText('Thursday group').waitFor()
+    await host.getByLabel('Mission').selectOption('election')
     const code = new URL(host.url()).hash.slice(1)
     const pages: Page[] = []
     for (let n = 1; n <= studentCount; n++) pages.push(await join1(code, `Student ${n}`))

@@ -30,6 +30,7 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
   async function inRound(count: number): Promise<{ page: Page; code: string; all: TestPage[] }> {
     const { page, code } = await openedClass()
     const all = await students(code, count)
+    await page.getByLabel('Mission').selectOption('election')
     await page.getByRole('radio', { name: 'Only you' }).click()
     await page.getByRole('button', { name: 'Brief the class' }).click()
     await page.getByRole('button', { name: 'Start the round' }).click()

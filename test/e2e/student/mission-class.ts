@@ -1,5 +1,4 @@
 import type { Page } from 'playwright-core'
-import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import type { Site } from '../browser.ts'
 
@@ -27,7 +26,7 @@ export async function beginMission(
     await page.locator('.meet-node').waitFor()
     students.push(page)
   }
-  await host.getByLabel('Mission').selectOption(scenarios[mission]?.title ?? '')
+  await host.getByLabel('Mission').selectOption(mission)
   await host.getByRole('radiogroup', { name: 'Help level' }).getByRole('radio', { name: level }).click()
   if (nodes !== undefined)
     await host

@@ -1,4 +1,3 @@
-import { scenarios } from '../../../localized/all-missions.ts'
 import { Button, LinkBadge, TopBar, spaced } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { JoinPanel } from './join-panel.tsx'
@@ -121,8 +120,8 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
 
 /** What to say, and what the students have before them. */
 function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
-  const mission = scenarios[lobby.scenario]
-  if (mission === undefined) return null
+  const mission = session.scenario()
+  if (mission === null) return null
   const { brief } = mission.lesson
   const back = (): void => {
     void session.command({

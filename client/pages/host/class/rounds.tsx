@@ -1,11 +1,16 @@
 import type { ComponentChildren } from 'preact'
-import { scenarios } from '../../../localized/all-missions.ts'
+import { stopOf, wordsOf } from '../../../localized/course.ts'
 import { Sheet } from '../../../components/index.ts'
 import { RoundList } from '../../../components/class/round-list.tsx'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
 import { KeepOrDelete } from './end.tsx'
 import type { Session } from '../state/session.ts'
+
+function missionTitle(id: string): string | undefined {
+  const stop = stopOf(id)
+  return stop === undefined ? undefined : wordsOf(stop).question
+}
 
 /**
  * Every round that the class has played, with the replay and the report of each cluster. `children`: stands there when
@@ -21,7 +26,7 @@ export function PlayedRounds({
   children: ComponentChildren
 }) {
   return (
-    <RoundList code={session.code} secret={session.secret} missionTitle={id => scenarios[id]?.title} head={head}>
+    <RoundList code={session.code} secret={session.secret} missionTitle={missionTitle} head={head}>
       {children}
     </RoundList>
   )

@@ -1,6 +1,5 @@
 import { signal } from '@preact/signals'
 import { monkeyLap } from '../../../../shared/chaos/repeat-plan.ts'
-import { readPlan } from '../../../../shared/chaos/validate-plan.ts'
 import type { PlanUse } from '../../../../shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
 import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
@@ -71,11 +70,14 @@ export function monkey(mission: Scenario, clusterSize: number): ChaosPlan {
   }
 }
 
+/** The checks of plans know every mission, so they are loaded only when a plan is read or saved. */
+export const planChecks = () => import('../../../../shared/chaos/validate-plan.ts')
+
 /** Reads a plan from a file of this computer; what is wrong with it is said with the path of the field. */
 export async function readFile(file: File, use: PlanUse): Promise<Loaded> {
   const text = await file.text().catch(() => null)
   if (text === null) return { plan: null, error: texts.plans.unreadable(file.name) }
-  const read = readPlan(text, use)
+  const read = (await planChecks()).readPlan(text, use)
   return read.ok
     ? { plan: read.plan, error: null }
     : { plan: null, error: `${file.name}: ${planErrorWords(read.error)}` }

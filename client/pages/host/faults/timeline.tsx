@@ -1,5 +1,4 @@
 import { useRef, useState } from 'preact/hooks'
-import { wrongPlan } from '../../../../shared/chaos/validate-plan.ts'
 import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
 import type { PlanCondition, PlanStep } from '../../../../shared/sim/model/plan.ts'
 import { Button, CopyLink, FilePick, Sheet, Timeline } from '../../../components/index.ts'
@@ -13,7 +12,7 @@ import { faultName } from '../../../model/faults/groups.ts'
 import { texts } from '../../../texts/host.ts'
 import { planErrorWords } from '../../../localized/plan-errors.ts'
 import { everywhere, faults } from './fault-commands.ts'
-import { download, loaded, readFile } from './plans.ts'
+import { download, loaded, planChecks, readFile } from './plans.ts'
 import { followFacts, followTime } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { texts as common } from '../../../texts/common.ts'
@@ -59,13 +58,13 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
       nowMs,
       lobby.durationMs,
     )
-  const save = (): void => {
+  const save = async (): Promise<void> => {
     const plan = scriptNow()
     if (plan.steps.length === 0) {
       loaded.value = { plan: null, error: texts.plans.nothing }
       return
     }
-    const wrong = wrongPlan(plan)
+    const wrong = (await planChecks()).wrongPlan(plan)
     if (wrong === null) download(plan)
     else loaded.value = { plan: null, error: planErrorWords(wrong) }
   }
@@ -124,7 +123,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
   return (
     <section class="script" aria-label={texts.plans.script} ref={place}>
       <div class="script-tools">
-        <Button icon="save" label={texts.plans.saveLong} onClick={save}>
+        <Button icon="save" label={texts.plans.saveLong} onClick={() => void save()}>
           {texts.plans.save}
         </Button>
         <FilePick

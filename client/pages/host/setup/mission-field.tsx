@@ -1,5 +1,6 @@
 import { useId, useState } from 'preact/hooks'
 import { stops, wordsOf } from '../../../localized/course.ts'
+import { missionNow } from '../../../localized/missions.ts'
 import { texts as courseTexts } from '../../../texts/course.ts'
 import { texts } from '../../../texts/host.ts'
 import type { Session } from '../state/session.ts'
@@ -17,15 +18,29 @@ export function MissionField({
 }) {
   const [showsMap, setShowsMap] = useState(false),
     listId = useId()
+  // A choice sets up what fits its mission at once. So the others are loaded from here on, behind the page.
+  const isLoading = stops.map(({ id }) => missionNow(id)).includes(null)
   return (
     <div class="setup-field">
       <span class="setup-mission">
         <label for={listId}>{texts.setup.mission}</label>
-        <button type="button" class="link" aria-haspopup="dialog" onClick={() => setShowsMap(true)}>
+        <button
+          type="button"
+          class="link"
+          aria-haspopup="dialog"
+          disabled={isLoading}
+          onClick={() => setShowsMap(true)}
+        >
           {courseTexts.title}
         </button>
       </span>
-      <select id={listId} class="field" value={current} onChange={event => onChoose(event.currentTarget.value)}>
+      <select
+        id={listId}
+        class="field"
+        disabled={isLoading}
+        value={current}
+        onChange={event => onChoose(event.currentTarget.value)}
+      >
         {stops.map(stop => (
           <option key={stop.id} value={stop.id}>
             {wordsOf(stop).question}

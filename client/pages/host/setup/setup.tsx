@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks'
-import { scenarios } from '../../../localized/all-missions.ts'
+import { missionNow } from '../../../localized/missions.ts'
 import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
 import { chosenSteps } from '../../../../shared/chaos/repeat-plan.ts'
 import { minutesMost, simulatedMs } from '../../../../shared/classroom/round-length.ts'
@@ -36,7 +36,7 @@ const roundMinutes: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 60]
 
 /** What is played next: mission, help, size, and who breaks things. */
 export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }) {
-  const mission = scenarios[lobby.scenario],
+  const mission = session.scenario(),
     speed = mission?.speed(lobby.level) ?? 1
   const wished = useRef<Wish | null>(null)
   const setUp = (change: Partial<Wish>): void => {
@@ -51,10 +51,10 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
       ...change,
     }
     const { scenario } = wish,
-      next = scenarios[scenario],
+      next = missionNow(scenario),
       { min = 3, max = 7 } = next?.nodes ?? {}
     const size = (wish.clusterSize = Math.max(min, Math.min(max, wish.clusterSize)))
-    if (next !== undefined) wish.minutes = Math.min(wish.minutes, minutesMost(next, wish.level))
+    if (next !== null) wish.minutes = Math.min(wish.minutes, minutesMost(next, wish.level))
     // What was chosen for another mission or size may not fit this one.
     if (scenario !== lobby.scenario || size !== lobby.clusterSize) wish.chosen = {}
     // All go together. Until the lobby shows this choice, the next one builds on it and not on what the lobby still
@@ -66,11 +66,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
       }, lobbyShowsMs),
     )
     // A monkey knows its nodes: another size or mission wants another one.
-    if (
-      next !== undefined &&
-      whoOf(session) === 'monkey' &&
-      (size !== lobby.clusterSize || scenario !== lobby.scenario)
-    )
+    if (next !== null && whoOf(session) === 'monkey' && (size !== lobby.clusterSize || scenario !== lobby.scenario))
       void session.command({ kind: 'plan', plan: monkey(next, size) })
   }
   const sizes = Array.from(
@@ -83,7 +79,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
         session={session}
         current={lobby.scenario}
         onChoose={scenario => {
-          const { usualLevel } = scenarios[scenario] ?? {}
+          const { usualLevel } = missionNow(scenario) ?? {}
           setUp({ scenario, ...(usualLevel === undefined ? {} : { level: usualLevel }) })
         }}
       />
@@ -128,7 +124,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
             onChange={event => setUp({ minutes: Number(event.currentTarget.value) })}
           >
             {[...new Set([...roundMinutes, lobby.minutes])]
-              .filter(minutes => mission === undefined || minutes <= minutesMost(mission, lobby.level))
+              .filter(minutes => mission === null || minutes <= minutesMost(mission, lobby.level))
               .map(minutes => (
                 <option key={minutes} value={minutes}>
                   {directTexts.minutes.option(minutes)}
@@ -137,7 +133,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
           </select>
         </label>
       </div>
-      {mission !== undefined && (
+      {mission !== null && (
         <Choices
           mission={mission}
           nodes={lobby.clusterSize}
@@ -164,7 +160,7 @@ function whoOf(session: Session): Who {
  */
 function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const [error, setError] = useState<string | null>(null)
-  const mission = scenarios[lobby.scenario]
+  const mission = session.scenario()
   const use = async (plan: ChaosPlan | null): Promise<void> => {
     if (await session.command({ kind: 'plan', plan })) setPlanRuns(true)
   }
@@ -172,10 +168,10 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
     setError(null)
     if (who === 'none') setPlanRuns(false)
     else if (who === 'mission') void use(null)
-    else if (who === 'monkey' && mission !== undefined) void use(monkey(mission, lobby.clusterSize))
+    else if (who === 'monkey' && mission !== null) void use(monkey(mission, lobby.clusterSize))
   }
   const load = async (file: File): Promise<void> => {
-    const read = await readFile(file, { ...(mission === undefined ? {} : { mission }), nodes: lobby.clusterSize })
+    const read = await readFile(file, { ...(mission === null ? {} : { mission }), nodes: lobby.clusterSize })
     setError(read.error)
     if (read.plan !== null) await use(read.plan)
   }
@@ -258,10 +254,10 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
 /** What will break by itself in the next round, in a sentence. */
 export function planWords(session: Session, lobby: LobbyView): string {
   const plan = session.plan.value,
-    mission = scenarios[lobby.scenario],
-    durationMs = mission === undefined ? 0 : simulatedMs(mission, lobby.level, lobby.minutes)
+    mission = session.scenario(),
+    durationMs = mission === null ? 0 : simulatedMs(mission, lobby.level, lobby.minutes)
   const steps =
-    mission === undefined
+    mission === null
       ? []
       : plan === null
         ? fittedSteps(mission, durationMs)

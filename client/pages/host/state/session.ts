@@ -1,11 +1,12 @@
 import { effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
-import { scenarios } from '../../../localized/all-missions.ts'
+import { missionNow, missionToCome } from '../../../localized/missions.ts'
 import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { AskedQuestion, HostCommand, IdleSeat, ToClient } from '../../../../shared/wire/messages.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { hostLink } from '../../../link/room/host-link.ts'
+import { inOrder } from '../../../link/room/in-order.ts'
 import type { HostLink } from '../../../link/room/host-link.ts'
 import { hearLooked } from './see-as.ts'
 import { cockpit } from '../../../model/cluster/cockpit.ts'
@@ -81,7 +82,7 @@ export function openSession(code: string, secret: string): Session {
     resyncedAtMs = performance.now()
     link.resync()
   }
-  const link = hostLink(code, secret, {
+  const handlers: { [K in keyof ToClient]?: (message: ToClient[K]) => void } = {
     cockpit: build,
     facts: message => {
       if (shown.value === null || shown.value.facts(message, performance.now()) === 'gap') resync()
@@ -119,16 +120,21 @@ export function openSession(code: string, secret: string): Session {
       hosts.value = message.pages
     },
     notice: message => say(inOwnWords(message.text)),
-  })
-  const scenario = (): Scenario | null => {
-    const id = link.lobby.value?.scenario ?? ''
-    return Object.hasOwn(scenarios, id) ? (scenarios[id] ?? null) : null
   }
+  // A round's mission may still be on its way: what the room says meanwhile waits.
+  const link = hostLink(
+    code,
+    secret,
+    inOrder(handlers, (name, message) =>
+      name === 'cockpit' ? missionToCome((message as ToClient['cockpit']).scenario) : null,
+    ),
+  )
+  const scenario = (): Scenario | null => missionNow(link.lobby.value?.scenario ?? '')
 
   /** By the round's own mission: in a debrief the lobby may name the next one already. */
   function build(message: ToClient['cockpit']): void {
-    const mission = scenarios[message.scenario]
-    if (mission === undefined) return
+    const mission = missionNow(message.scenario)
+    if (mission === null) return
     const next = cockpit(mission, message.level)
     next.snapshot(message, performance.now())
     next.runs(speed(), performance.now())

@@ -21,6 +21,7 @@ export const leftRunning: Attack = {
       before = await first.health(),
       left: OpenedClass[] = []
     const lesson = await classOf(first.url, 40)
+    await done(lesson.host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
     await done(lesson.host.command({ kind: 'brief' }))
     await done(lesson.host.command({ kind: 'start', chaos: true }))
     for (let n = 0; n < CLASSES; n++) {

@@ -1,0 +1,33 @@
+import type { Stop } from '../../../../shared/scenarios/course.ts'
+import type { Part } from '../../../../shared/scenarios/place.ts'
+
+/** The course as it is planned, in its order, whichever of its missions exist. */
+const PLANNED: readonly [id: string, part: Part, ...needs: string[]][] = [
+  ['quorum-store', 'replication'],
+  ['heartbeat', 'failure'],
+  ['logical-clocks', 'time'],
+  ['cap', 'consistency', 'quorum-store'],
+  ['election', 'coordination', 'heartbeat'],
+  ['lease', 'coordination', 'election'],
+  ['exactly-once', 'coordination', 'heartbeat'],
+  ['sharding', 'replication', 'quorum-store'],
+  ['latency-budget', 'observability', 'exactly-once'],
+  ['crdt', 'consistency', 'cap', 'logical-clocks'],
+  ['replicated-log', 'coordination', 'election'],
+  ['paxos', 'coordination', 'replicated-log'],
+  ['byzantine', 'failure', 'heartbeat'],
+  ['truetime', 'time', 'logical-clocks'],
+]
+
+export const fourteen: readonly Stop[] = PLANNED.map(([id, part, ...needs], at) => ({
+  id,
+  part,
+  needs,
+  classNumber: at + 1,
+  plan: at === 0 ? 'lesson' : 'game',
+  mark: { solid: '' },
+  en: { name: id, question: '' },
+  es: { name: id, question: '' },
+}))
+export const eight = fourteen.filter(({ id, classNumber }) => classNumber <= 9 && id !== 'lease')
+export const four = eight.filter(({ id, classNumber }) => classNumber <= 5 && id !== 'cap')

@@ -1,0 +1,57 @@
+import { describe, expect, test } from 'vitest'
+import { needs } from '../../needs.ts'
+import { classOf, done, startRound, until } from '../../server/harness/classroom.ts'
+import { barriers } from '../../shots/axe.ts'
+import { ownLaptop } from '../bad-days/own-laptop.ts'
+import { fitsAt, site } from '../browser.ts'
+
+const small = { width: 1024, height: 600 }
+
+describe.skipIf(needs('chromium'))('the map of the course', () => {
+  const at = site('course')
+
+  test('[COURSE-1] shows a class what it has played, proposes the next, and sets up what the keyboard takes', async () => {
+    const { opened, host } = await classOf(at.served.url, 0)
+    await startRound(host, 5, false, { scenario: 'quorum-store' })
+    await done(host.command({ kind: 'end' }))
+    const page = await at.visit(`/host#${opened.code}.${opened.secret}`),
+      opener = page.getByRole('button', { name: 'Map of the course' })
+    await opener.click({ trial: true })
+    await opener.press('Enter')
+    await page.getByText('Next: Heartbeat.').waitFor()
+    await page.getByRole('radio', { name: /^Quorum store .* played/ }).waitFor()
+    await page.getByRole('radio', { name: /^Election .* 50 min .* easier after Heartbeat/ }).waitFor()
+    await fitsAt(page, [small])
+    expect(await barriers(page)).toEqual([])
+    await page.getByRole('radio', { name: /^One hour/ }).check()
+    await page.getByText('Your course is complete.').waitFor()
+    await page.getByRole('radio', { name: /^Three weeks/ }).check()
+    await page.getByRole('radio', { name: /^Heartbeat/, checked: true }).press('ArrowDown')
+    await page.getByRole('radio', { name: /^Logical clocks/, checked: true }).waitFor()
+    expect(host.lobby.scenario).toBe('quorum-store')
+    await page.keyboard.press('Enter')
+    await until('the mission to be set up', () => host.lobby.scenario === 'logical-clocks')
+    await page.getByRole('dialog').waitFor({ state: 'hidden' })
+    await opener.and(page.locator(':focus')).waitFor()
+  })
+
+  test('[COURSE-2] practice opens before its rounds are loaded, and remembers what was played', async () => {
+    const page = await ownLaptop(at.browser)
+    let isHeld = true
+    await page.route('**/assets/round-parts-*', async route => {
+      await until('the start', () => !isHeld)
+      await route.continue()
+    })
+    await page.goto(`${at.served.url}/solo`, { waitUntil: 'commit' })
+    await page.getByText('Begin here: Quorum store.').waitFor()
+    await page.getByRole('radio', { name: /^Heartbeat/ }).check()
+    await page.locator('.course-chosen', { hasText: 'Heartbeat.' }).waitFor()
+    await page.getByRole('button', { name: 'Start' }).click()
+    isHeld = false
+    await page.getByRole('button', { name: 'End' }).click()
+    await page.getByRole('button', { name: 'Another mission' }).click()
+    await page.goto(`${at.served.url}/solo`)
+    await page.getByRole('radio', { name: /^Heartbeat .* played/ }).waitFor()
+    await page.getByText('Next: Quorum store.').waitFor()
+  })
+})
