@@ -253,8 +253,6 @@ export default defineConfig(({ command }) => ({
               name: (id, context) => (isNeededBy(firstPage, id, one => context.getModuleInfo(one)) ? 'first' : null),
               minShareCount: 2,
             },
-            // The map of the course needs the places of all missions, and each is a few lines.
-            { name: 'places', test: /scenarios[\\/][^\\/]+[\\/]place\.ts$/ },
           ],
         },
       },

@@ -1,10 +1,9 @@
-import { loadCourse } from '../../shared/scenarios/course.ts'
-import type { Stop } from '../../shared/scenarios/course.ts'
-import type { PlaceWords } from '../../shared/scenarios/place.ts'
+import type { PlaceWords, Stop } from '../../shared/scenarios/place.ts'
+import { stops } from '../../shared/scenarios/registry.ts'
 import { language } from '../texts/language.ts'
 
-/** All missions as stops of the course, for pages that choose among them. */
-export const stops: readonly Stop[] = await loadCourse()
+/** The stops of the course, for pages that choose among the missions without loading them. */
+export { stops }
 
 export const stopOf = (id: string): Stop | undefined => stops.find(stop => stop.id === id)
 

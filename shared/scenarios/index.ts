@@ -1,6 +1,5 @@
 import type { Scenario } from '../sim/model/scenario.ts'
-import { loadCourse } from './course.ts'
-import { missions } from './registry.ts'
+import { missions, stops } from './registry.ts'
 
 /** All missions, loaded, in the order of the registry. */
 export const scenarios: { readonly [id: string]: Scenario } = Object.fromEntries(
@@ -8,4 +7,4 @@ export const scenarios: { readonly [id: string]: Scenario } = Object.fromEntries
 )
 
 /** The mission that a class begins with until its instructor chooses another: the first of the course. */
-export const FIRST_MISSION = (await loadCourse())[0]?.id ?? ''
+export const FIRST_MISSION = stops[0]?.id ?? ''

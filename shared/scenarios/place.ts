@@ -17,6 +17,11 @@ export interface Place {
   es: PlaceWords
 }
 
+/** A mission as a stop on the way through the course. */
+export interface Stop extends Place {
+  id: string
+}
+
 export interface PlaceWords {
   /** What the field calls its subject, in one to three words. */
   name: string

@@ -1,20 +1,24 @@
 import type { Scenario } from '../sim/model/scenario.ts'
-import type { Place } from './place.ts'
+import { place as election } from './election/place.ts'
+import { place as heartbeat } from './heartbeat/place.ts'
+import { place as logicalClocks } from './logical-clocks/place.ts'
+import { place as quorumStore } from './quorum-store/place.ts'
+import type { Place, Stop } from './place.ts'
 
-/** A mission in the words of each language, and its place in the course, each loaded when it is asked for. */
+/** A mission in the words of each language, loaded when it is asked for. Its place in the course is always here. */
 export interface Mission {
   en(): Promise<Scenario>
   es(): Promise<Scenario>
-  place(): Promise<Place>
+  place: Place
 }
 
 /** A mission's own types are known inside its folder only. Its Spanish words must be those that it asks for. */
 const mission = <Words>(
   load: () => Promise<{ mission: unknown; missionIn(words: Words): unknown }>,
   words: () => Promise<{ spanish: Words }>,
-  placed: () => Promise<{ place: Place }>,
+  place: Place,
 ): Mission => ({
-  place: async () => (await placed()).place,
+  place,
   en: async () => (await load()).mission as Scenario,
   async es() {
     const [{ missionIn }, { spanish }] = await Promise.all([load(), words()])
@@ -30,21 +34,26 @@ export const missions: { readonly [id: string]: Mission } = {
   heartbeat: mission(
     () => import('./heartbeat/index.ts'),
     () => import('./heartbeat/words/es.ts'),
-    () => import('./heartbeat/place.ts'),
+    heartbeat,
   ),
   'logical-clocks': mission(
     () => import('./logical-clocks/index.ts'),
     () => import('./logical-clocks/words/es.ts'),
-    () => import('./logical-clocks/place.ts'),
+    logicalClocks,
   ),
   'quorum-store': mission(
     () => import('./quorum-store/index.ts'),
     () => import('./quorum-store/words/es.ts'),
-    () => import('./quorum-store/place.ts'),
+    quorumStore,
   ),
   election: mission(
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
-    () => import('./election/place.ts'),
+    election,
   ),
 }
+
+/** All missions as stops of the course, in the order of their classes. */
+export const stops: readonly Stop[] = Object.entries(missions)
+  .map(([id, { place }]) => ({ id, ...place }))
+  .toSorted((one, other) => one.classNumber - other.classNumber)

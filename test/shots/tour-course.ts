@@ -1,4 +1,4 @@
-import { loadCourse } from '../../shared/scenarios/course.ts'
+import { stops } from '../../shared/scenarios/registry.ts'
 import { done, joinAt, openAt, startRound, until } from '../server/harness/classroom.ts'
 import type { Walk } from './tour-class.ts'
 
@@ -14,7 +14,7 @@ export async function course({ url, look, visit }: Walk): Promise<void> {
   await look('course-new', cockpit, true)
   await cockpit.keyboard.press('Escape')
   await cockpit.getByRole('button', { name: 'Light' }).click()
-  const played = (await loadCourse()).slice(0, 2)
+  const played = stops.slice(0, 2)
   for (const { id } of played) {
     await startRound(host, 5, false, { scenario: id })
     await done(host.command({ kind: 'end' }))

@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks'
-import type { Stop } from '../../../shared/scenarios/course.ts'
+import type { Stop } from '../../../shared/scenarios/place.ts'
 import { stopOf, stops, wordsOf } from '../../localized/course.ts'
 import { layOut, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { nextStop, stopsIn } from '../../model/course/ready-courses.ts'
@@ -11,8 +11,14 @@ import { lightOf, MissionMark } from './mission-mark.tsx'
 import './course.css'
 
 const layout = layOut(stops)
-/** In a cell that is smaller than this, in px, a stop leaves its question to the line below the map. */
-const roomyPx = { width: 250, height: 58 }
+/**
+ * The cells, in px, that have room for a stop with its question on one line, and on two. In a smaller one the question
+ * is left to the line below the map.
+ */
+const roomyCells = [
+  { width: 300, height: 58 },
+  { width: 215, height: 74 },
+]
 
 export interface CourseMapProps {
   progress: Progress
@@ -32,7 +38,7 @@ export function CourseMap(props: CourseMapProps) {
     { columns, rows, bands, cells, ways } = layout
   const land = useRef<HTMLDivElement>(null),
     { width, height } = useSize(land),
-    isTight = width / columns < roomyPx.width || height / rows < roomyPx.height
+    isTight = !roomyCells.some(cell => width / columns >= cell.width && height / rows >= cell.height)
   return (
     <div
       class={isTight ? 'course-map is-tight' : 'course-map'}
@@ -74,12 +80,11 @@ function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMa
       <span class="course-stop-words">
         <b>{name}</b> <span class="course-question">{question}</span>{' '}
         <small>
-          {number > 0 && <i>{number}</i>} {light === 'played' && <Icon name="check" />}
+          {number > 0 && <i>{number}</i>} {light !== 'ahead' && <Icon name={light === 'played' ? 'check' : 'right'} />}
           {light === 'played' ? texts.played : texts.minutes(minutesOf(stop))}
-          {light === 'next' && texts.isNext}
         </small>{' '}
         <small class="course-unseen">
-          {texts.parts[stop.part]}. {needsWords(stop, progress)}
+          {light === 'next' && texts.isNext} {texts.parts[stop.part]}. {needsWords(stop, progress)}
         </small>
       </span>
     </label>

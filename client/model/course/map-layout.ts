@@ -1,6 +1,5 @@
-import type { Stop } from '../../../shared/scenarios/course.ts'
 import { PARTS } from '../../../shared/scenarios/place.ts'
-import type { Part } from '../../../shared/scenarios/place.ts'
+import type { Part, Stop } from '../../../shared/scenarios/place.ts'
 import type { Point } from '../../../shared/sim/model/shown/drawing.ts'
 
 /**

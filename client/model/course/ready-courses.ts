@@ -1,5 +1,5 @@
 import { minutesOf, sessionPlans } from '../../../shared/classroom/lesson-plans.ts'
-import type { Stop } from '../../../shared/scenarios/course.ts'
+import type { Stop } from '../../../shared/scenarios/place.ts'
 
 export const COURSES = ['hour', 'weeks', 'term'] as const
 export type Course = (typeof COURSES)[number]

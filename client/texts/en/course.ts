@@ -11,7 +11,7 @@ export const texts = {
   },
   minutes: (minutes: number) => `${minutes} min`,
   played: 'played',
-  isNext: ', next',
+  isNext: 'Next in your course.',
   legend: { played: 'your class has played it', next: 'next in your course', ahead: 'still in the fog' },
   ready: 'Ready courses',
   courses: {

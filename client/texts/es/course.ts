@@ -13,7 +13,7 @@ export const texts: Words<typeof english> = {
   },
   minutes: minutes => `${minutes} min`,
   played: 'jugada',
-  isNext: ', ahora',
+  isNext: 'La que toca en tu curso.',
   legend: { played: 'tu clase ya la jugó', next: 'la que toca en tu curso', ahead: 'aún en la niebla' },
   ready: 'Cursos preparados',
   courses: {

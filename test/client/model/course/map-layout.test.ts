@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { layOut, STOP_WIDTH } from '../../../../client/model/course/map-layout.ts'
 import type { Way } from '../../../../client/model/course/map-layout.ts'
-import { loadCourse } from '../../../../shared/scenarios/course.ts'
+import { stops as registered } from '../../../../shared/scenarios/registry.ts'
 import { eight, four, fourteen } from './planned.ts'
 
 interface Box {
@@ -31,7 +31,7 @@ function runTogether(one: Box, other: Box): boolean {
 }
 
 describe.each([
-  ['the registry', await loadCourse()],
+  ['the registry', registered],
   ['4 missions', four],
   ['8 missions', eight],
   ['14 missions', fourteen],
