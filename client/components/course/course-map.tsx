@@ -36,6 +36,7 @@ export interface CourseMapProps {
 export function CourseMap(props: CourseMapProps) {
   const { progress, chosen } = props,
     { columns, rows, bands, cells, ways } = layout
+  const chosenLast = ways.toSorted((one, other) => Number(one.to === chosen) - Number(other.to === chosen))
   const land = useRef<HTMLDivElement>(null),
     { width, height } = useSize(land),
     isTight = !roomyCells.some(cell => width / columns >= cell.width && height / rows >= cell.height)
@@ -53,7 +54,7 @@ export function CourseMap(props: CourseMapProps) {
       </div>
       <div class="course-land" ref={land} role="radiogroup" aria-label={texts.title}>
         <svg class="course-ways" viewBox={`0 0 ${columns} ${rows}`} preserveAspectRatio="none" aria-hidden="true">
-          {ways.map(({ from, to, points }) => (
+          {chosenLast.map(({ from, to, points }) => (
             <polyline
               key={`${from} ${to}`}
               class={to === chosen ? 'is-chosen' : progress.played.has(from) ? 'is-open' : undefined}
