@@ -228,6 +228,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await other.getByText('comes along').waitFor()
     expect(new URL(other.url()).hash).toBe('')
     await other.getByRole('button', { name: 'Open the class' }).click()
+    await other.getByLabel('Mission').selectOption('election')
     await other.getByRole('button', { name: /^Use "Distributed systems/ }).click()
     await other.getByText('4 faults come by the plan').waitFor()
     const broken = await own.visit('/host#plan=AAAA')
