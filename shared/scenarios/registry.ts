@@ -1,6 +1,7 @@
 import type { Scenario } from '../sim/model/scenario.ts'
 import { place as election } from './election/place.ts'
 import { place as heartbeat } from './heartbeat/place.ts'
+import { place as latencyBudget } from './latency-budget/place.ts'
 import { place as logicalClocks } from './logical-clocks/place.ts'
 import { place as quorumStore } from './quorum-store/place.ts'
 import type { Place, Stop } from './place.ts'
@@ -54,6 +55,7 @@ export const missions: { readonly [id: string]: Mission } = {
   'latency-budget': mission(
     () => import('./latency-budget/index.ts'),
     () => import('./latency-budget/words/es.ts'),
+    latencyBudget,
   ),
 }
 

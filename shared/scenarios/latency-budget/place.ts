@@ -1,0 +1,11 @@
+import type { Place } from '../place.ts'
+
+export const place: Place = {
+  classNumber: 9,
+  plan: 'game',
+  part: 'observability',
+  needs: ['quorum-store'],
+  mark: { solid: 'M-17 12h6v-10h-6zM-9 12h6v-24h-6zM-1 12h6v-13h-6zM7 12h4v-5h-4zM14 12h3v-3h-3z' },
+  en: { name: 'Latency budget', question: 'Where did the 99th go?' },
+  es: { name: 'Presupuesto de latencia', question: '¿Qué fue del percentil 99?' },
+}
