@@ -21,12 +21,14 @@ export function choiceIn(search: string, missions: { readonly [id: string]: Scen
   const seed = Number(asked.get('seed')),
     nodes = Number(asked.get('nodes')),
     minutes = Number(asked.get('minutes')),
+    role = Object.keys(mission?.lesson.roles ?? {}).find(one => one === asked.get('role')),
     level = LEVELS.find(one => one === asked.get('level'))
   const said = (name: 'chaos' | 'hidden'): Partial<SoloChoice> =>
     asked.has(name) ? { [name]: asked.get(name) === 'yes' } : {}
   return {
     ...(mission === undefined ? {} : { mission }),
     ...(level === undefined ? {} : { level }),
+    ...(role === undefined ? {} : { role }),
     ...(isSeed(seed) ? { seed } : {}),
     ...(mission !== undefined && Number.isInteger(nodes) && nodes >= mission.nodes.min && nodes <= mission.nodes.max
       ? { nodes }
@@ -37,7 +39,7 @@ export function choiceIn(search: string, missions: { readonly [id: string]: Scen
   }
 }
 
-export const searchOf = ({ mission, level, nodes, minutes, seed, chaos, hidden }: SoloChoice): string =>
+export const searchOf = ({ mission, level, nodes, minutes, seed, chaos, hidden, role }: SoloChoice): string =>
   `?${new URLSearchParams({
     mission: mission.id,
     level,
@@ -46,4 +48,5 @@ export const searchOf = ({ mission, level, nodes, minutes, seed, chaos, hidden }
     seed: String(seed),
     chaos: chaos ? 'yes' : 'no',
     hidden: hidden ? 'yes' : 'no',
+    ...(role === undefined ? {} : { role }),
   }).toString()}`

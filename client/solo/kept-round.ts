@@ -26,7 +26,7 @@ export function forgetRound(): void {
  */
 export function resumeRound(search: string, missions: { readonly [id: string]: Scenario }): Solo | null {
   const [address, time, ...lines] = (keptInTab('practice') ?? '').split('\n'),
-    { mission, minutes, chaos = false, hidden = false } = choiceIn(search, missions),
+    { mission, minutes, chaos = false, hidden = false, role } = choiceIn(search, missions),
     [untilMs = NaN, before] = time?.split(' ').map(Number) ?? []
   if (address !== search || mission === undefined || minutes === undefined || !(untilMs >= 0)) return null
   const recording = playableIn(lines.join('\n'))
@@ -38,6 +38,7 @@ export function resumeRound(search: string, missions: { readonly [id: string]: S
       minutes,
       chaos,
       hidden,
+      role,
       seed,
       level: settings.level,
       nodes: settings.nodes,

@@ -34,6 +34,8 @@ export interface SoloChoice {
   seed: number
   chaos: boolean
   hidden: boolean
+  /** The student's role; where the mission has no such role, the seed deals. */
+  role?: string | undefined
   /** What the try before earned on the same network. */
   before?: number | undefined
   /** A round of a class once more: the student's seat, and the settings and faults that it had. */
@@ -56,15 +58,16 @@ export interface Solo extends Readonly<LocalGame> {
 }
 
 /** The round that a choice stands for, with bots at all seats but the page's. */
-export function undealtOf({ mission, level, nodes, seed, minutes, chaos, again }: SoloChoice): Undealt {
+export function undealtOf({ mission, level, nodes, seed, minutes, chaos, role, again }: SoloChoice): Undealt {
   const durationMs = simulatedMs(mission, level, minutes),
-    playedBy = nodeIds(nodes).map((_, seat): PlayedBy => (seat === (again?.seat ?? 0) ? 'student' : 'bot'))
+    playedBy = nodeIds(nodes).map((_, seat): PlayedBy => (seat === (again?.seat ?? 0) ? 'student' : 'bot')),
+    turn = playedBy.findIndex((_, seat) => role !== undefined && mission.cast?.(nodeIds(nodes), seat)['A'] === role)
   return {
     scenario: mission,
     seed,
     settings:
       again === undefined
-        ? settingsFor(mission, seed, nodes, durationMs, level, playedBy)
+        ? { ...settingsFor(mission, seed, nodes, durationMs, level, playedBy), ...(turn < 0 ? {} : { turn }) }
         : { ...again.settings, playedBy },
     steps: again?.steps ?? (chaos ? missionSteps(mission, seed, durationMs) : []),
   }

@@ -1,10 +1,14 @@
 import { MINUTES_USUAL } from '../../shared/classroom/round-length.ts'
 import { formClusters } from '../../shared/classroom/seats.ts'
-import type { SeatedCluster } from '../../shared/classroom/class-record.ts'
+import type { ClassRecord, SeatedCluster } from '../../shared/classroom/class-record.ts'
 import { CLUSTER_SIZE_MAX, STAND_IN_S_USUAL } from '../../shared/classroom/limits.ts'
 import { LobbyCluster, LobbySeat } from '../../shared/wire/lobby.ts'
 import type { Lobby } from '../../shared/wire/lobby.ts'
 import { NODE_IDS } from '../../shared/sim/model/types.ts'
+import type { Roles } from '../../shared/sim/model/types.ts'
+import { nextTurn } from '../../shared/classroom/seatings.ts'
+import { scenarios } from '../../shared/scenarios/index.ts'
+import { nodeIds } from '../../shared/sim/create.ts'
 import type { ClassContext } from './context.ts'
 import type { Residency } from './resources/residency.ts'
 
@@ -70,6 +74,7 @@ export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
       lobby.clusters.push(cluster)
     }
     assign(cluster, { name })
+    const roles = rolesToCome(record, seats)
     while (cluster.seats.length > seats.length) cluster.seats.pop()
     for (const [at, student] of seats.entries()) {
       let seat = cluster.seats[at]
@@ -83,10 +88,18 @@ export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
         student: student ?? '',
         name: names.get(student ?? '') ?? '',
         here: isHere,
+        role: roles[NODE_IDS[at] ?? ''] ?? '',
         playedBy: record.phase === 'round' && round !== null ? round.playedBy(index, at) : isHere ? 'student' : 'bot',
       })
     }
   }
+}
+
+/** The roles that a briefing tells a cluster. */
+function rolesToCome(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
+  const { scenario } = record.setUp
+  if (record.phase !== 'briefing') return {}
+  return scenarios[scenario]?.cast?.(nodeIds(seats.length), nextTurn(record, scenario, seats)) ?? {}
 }
 
 /** Before the first briefing: where everybody would sit if it came now. */

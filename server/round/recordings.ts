@@ -27,11 +27,14 @@ export function headersOf(playing: Playing): Header[] {
   const { scenario: id, level, clusterSize, chosen } = playing.setUp
   const scenario = scenarios[id]
   assert(scenario !== undefined, `there is no mission ${id}`)
-  return playing.clusters.map(({ seed, name, playedBy }) =>
+  return playing.clusters.map(({ seed, name, playedBy, turn }) =>
     headerOf(
       scenario,
       seed,
-      settingsFor(scenario, seed, clusterSize, playing.durationMs, level, playedBy, {}, chosen),
+      {
+        ...settingsFor(scenario, seed, clusterSize, playing.durationMs, level, playedBy, {}, chosen),
+        ...(turn === undefined ? {} : { turn }),
+      },
       name,
       playing.round,
     ),

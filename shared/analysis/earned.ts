@@ -4,7 +4,7 @@ import type { Scenario } from '../sim/model/scenario.ts'
 import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
 import { figureFold } from './figures.ts'
 import { serves } from './score.ts'
-import { nodeIds } from '../sim/create.ts'
+import { clusterOf } from '../sim/create.ts'
 import type { EarnedSum } from './public-figures.ts'
 
 /**
@@ -20,7 +20,7 @@ const ANSWERS_KEPT = 64
 export interface Earned extends EarnedSum {
   /** `right`, less what wrong answers cost and what was forfeited. */
   total: number
-  /** The same of each seat. They need not add up: a breach that is about no answer may be nobody's alone. */
+  /** The same of each seat. They need not add up: a breach may be nobody's alone, an answer that of two. */
   seats: readonly number[]
 }
 
@@ -57,11 +57,14 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
     own = id === undefined || figure === undefined ? null : figureFold(mission, id, figure, round)
   const answers: { fact: FactNo; node: NodeId; isWrong: boolean }[] = [],
     cluster = { right: 0, wrong: 0 },
-    seats = new Map(nodeIds(round.settings.nodes).map(node => [node, newSeat()]))
+    { nodes, roles = {} } = clusterOf(mission, round),
+    seats = new Map(nodes.map(node => [node, newSeat()])),
+    partners = [...seats].filter(([node]) => node in roles && roles[node] === mission.pay.partner)
   const count = (what: 'right' | 'wrong', by: number, node: NodeId | undefined): void => {
     cluster[what] += by
     const seat = node === undefined ? undefined : seats.get(node)
     if (seat !== undefined) seat[what] += by
+    if (what === 'right') for (const [, partner] of partners) partner.right += by
   }
   return {
     take(fact) {
@@ -83,7 +86,7 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
       else if (!answer.isWrong) {
         answer.isWrong = true
         count('right', -1, answer.node)
-        count('wrong', 1, answer.node)
+        count('wrong', 1, mission.pay.payer?.(fact) ?? answer.node)
       }
     },
     result(nowMs) {

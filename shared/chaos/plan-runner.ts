@@ -1,6 +1,6 @@
 import { assert } from '../sim/model/assert.ts'
 import { drawBetween } from '../sim/engine/random.ts'
-import type { Seed, NodeId, SimMs } from '../sim/model/types.ts'
+import type { Seed, NodeId, Roles, SimMs } from '../sim/model/types.ts'
 import { hashText } from '../sim/engine/hash.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
@@ -21,6 +21,8 @@ export interface Scene {
   ids: readonly NodeId[]
   /** Who leads, to the eye from above; null for nobody. */
   leader: NodeId | null
+  /** Absent where all nodes are alike. */
+  roles?: Roles | undefined
 }
 
 /** A step is named by itself, or by its place in the plan. */
@@ -31,14 +33,16 @@ export const idOf = (step: PlanStep, place: number): string =>
 export function inputOf(
   planned: PlannedFault,
   id: string,
-  { world, ids, leader }: Scene,
+  { world, ids, leader, roles }: Scene,
   seed: Seed = world.seed,
 ): FaultInput {
   const fault = registry[planned.type]
   const pick = (what: string, least: number, most: number): number =>
     drawBetween(seed, `target ${what}`, hashText(id), 0, least, most)
   const params =
-    fault === undefined ? planned.params : resolve(fault, planned.params, { ids, leader: leader ?? ids[0] ?? '', pick })
+    fault === undefined
+      ? planned.params
+      : resolve(fault, planned.params, { ids, leader: leader ?? ids[0] ?? '', roles, pick })
   return {
     kind: 'fault',
     atMs: world.nowMs,

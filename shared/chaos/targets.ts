@@ -1,11 +1,13 @@
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
-import type { Json, NodeId } from '../sim/model/types.ts'
+import type { Json, NodeId, Roles } from '../sim/model/types.ts'
 
 /** Who is there when a fault is started, and chance for words that leave a choice. */
 export interface Cast {
   ids: readonly NodeId[]
   /** Who leads, or a node to take instead. */
   leader: NodeId
+  /** Absent where all nodes are alike, or before the roles are dealt. */
+  roles?: Roles | undefined
   /** A whole number from `least` to `most`; the same `what` gives the same number. */
   pick(what: string, least: number, most: number): number
 }
@@ -22,6 +24,11 @@ function some({ pick, ids }: Cast, what: string, from: readonly NodeId[], count:
 
 const others = ({ ids, leader }: Cast): NodeId[] => ids.filter(id => id !== leader)
 const minority = ({ ids }: Cast): number => Math.max(1, (ids.length - 1) >> 1)
+/** The nodes of a role. Where nobody has it, the node that stands in for a leader does for them too. */
+function ofRole({ ids, leader, roles = {} }: Cast, role: string): NodeId[] {
+  const found = ids.filter(id => roles[id] === role)
+  return found.length === 0 ? [leader] : found
+}
 
 /**
  * Words for nodes in presets and plans, and whom they mean. A minority is the largest one: in a cluster of five, two.
@@ -46,11 +53,25 @@ export const TARGET_WORDS = {
         id === cast.leader ||
         some(cast, 'with the leader', others(cast), cast.ids.length - minority(cast) - 1).includes(id),
     ),
+  bank: cast => ofRole(cast, 'bank'),
+  'any-till': cast => some(cast, 'any till', ofRole(cast, 'till'), 1),
 } as const satisfies { readonly [word: string]: (cast: Cast) => NodeId[] }
 export type TargetWord = keyof typeof TARGET_WORDS
 
 export const isTargetWord = (value: unknown): value is TargetWord =>
   typeof value === 'string' && Object.hasOwn(TARGET_WORDS, value)
+
+/** The role that a word aims at. */
+const ROLE_AIMED_AT: { readonly [W in TargetWord]?: string } = { bank: 'bank', 'any-till': 'till' }
+
+/** The words that mean something in a mission with these roles. */
+export const targetWordsWith = (roles: readonly string[]): TargetWord[] =>
+  Object.keys(TARGET_WORDS)
+    .filter(isTargetWord)
+    .filter(word => {
+      const role = ROLE_AIMED_AT[word]
+      return role === undefined || roles.includes(role)
+    })
 
 /**
  * The parameters with every word resolved to nodes of this cluster, in the order of the seats; what is neither stays as

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import { registry } from '../faults/index.ts'
 import { idOf } from './plan-runner.ts'
-import { isTargetWord, resolve, TARGET_WORDS } from './targets.ts'
+import { resolve, targetWordsWith } from './targets.ts'
 import { PLAN_FORMAT } from './plan.ts'
 import type { ChaosPlan } from './plan.ts'
 import type { Found, PlanError, PlanExpected } from './plan-errors.ts'
@@ -168,7 +168,7 @@ function wrongStep(
   const fault = Object.hasOwn(registry, step.type) ? registry[step.type] : undefined
   if (fault === undefined) return must([...path, 'type'], { code: 'one-of', options: Object.keys(registry) }, step.type)
   const usual = nodeIds(nodes ?? mission?.nodes.usual ?? NODES_USUAL)
-  const error = wrongWord(fault, step, [...path, 'params']) ?? wrongAt(fault, step, [...path, 'params'], usual)
+  const error = wrongWord(fault, step, [...path, 'params'], mission) ?? wrongAt(fault, step, [...path, 'params'], usual)
   // A plan need not fit clusters of every size: it may name a node that only large ones have.
   const sizes =
     nodes === undefined
@@ -183,10 +183,18 @@ function wrongStep(
   return refusal === null ? null : refused([...path, 'type'], refusal)
 }
 
-/** Nodes may be named by words; what is neither is wrong in a cluster of any size. */
-function wrongWord(fault: Fault, { params }: PlannedFault, path: Path): PlanError | null {
-  const expected: PlanExpected = { code: 'node-or-word', words: Object.keys(TARGET_WORDS) }
-  const known = (one: unknown): boolean => isTargetWord(one) || NODE_IDS.includes(one as NodeId)
+/**
+ * Nodes may be named by words, by those for roles in their mission alone; all else is wrong in a cluster of any size.
+ */
+function wrongWord(
+  fault: Fault,
+  { params }: PlannedFault,
+  path: Path,
+  mission: Scenario | undefined,
+): PlanError | null {
+  const words = targetWordsWith(Object.keys(mission?.lesson.roles ?? {})),
+    expected: PlanExpected = { code: 'node-or-word', words }
+  const known = (one: unknown): boolean => words.some(word => word === one) || NODE_IDS.includes(one as NodeId)
   for (const [name, field] of Object.entries(fault.fields)) {
     const value = params[name]
     const at =

@@ -6,7 +6,7 @@ import { no, yes } from './class-record.ts'
 import type { Change, ClassRecord, Playing, SetUp } from './class-record.ts'
 import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
 import { MINUTES_USUAL, minutesMost, simulatedMs } from './round-length.ts'
-import { noteSeats } from './seatings.ts'
+import { nextTurn, noteSeats } from './seatings.ts'
 import { formClusters } from './seats.ts'
 
 /** From the lobby through briefing, round and debrief to the end of a class. */
@@ -71,6 +71,10 @@ export function startRound(
     { scenario: id, level, minutes = MINUTES_USUAL } = record.setUp,
     scenario = scenarios[id]
   if (scenario === undefined) return no('There is no such mission.')
+  const turns =
+    scenario.cast === undefined
+      ? undefined
+      : { scenario: id, seats: record.clusters.map(({ seats }) => nextTurn(record, id, seats)) }
   const playing: Playing = {
     round,
     setUp: record.setUp,
@@ -78,16 +82,18 @@ export function startRound(
     chaos,
     ...(record.plan === undefined ? {} : { plan: record.plan }),
     clusters: record.clusters.map(({ name, seats }, index) => {
-      const { recordingId, seed } = clusters[index] as { recordingId: string; seed: Seed }
+      const { recordingId, seed } = clusters[index] as { recordingId: string; seed: Seed },
+        turn = turns?.seats[index]
       return {
         recordingId,
         seed,
         name,
         playedBy: seats.map(who => (who !== null && here.has(who) ? 'student' : 'bot')),
+        ...(turn === undefined ? {} : { turn }),
       }
     }),
   }
-  return yes(noteSeats({ ...record, phase: 'round', round, playing }))
+  return yes(noteSeats({ ...record, phase: 'round', round, playing }, turns))
 }
 
 /** round -> debrief, once every cluster has ended. */

@@ -110,6 +110,8 @@ export interface PlayingCluster {
   seed: Seed
   name: string
   playedBy: readonly PlayedBy[]
+  /** The seat that has the rare role; absent where the mission has no roles. */
+  turn?: number
 }
 
 const APPLIED_KEPT = 64

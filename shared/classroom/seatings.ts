@@ -7,6 +7,8 @@
 export interface Seating {
   round: number
   clusters: readonly (readonly (string | null)[])[]
+  /** Of a mission with roles: which it was, and the seat of each cluster that had the rare role. */
+  turns?: { scenario: string; seats: readonly number[] }
 }
 
 /** What of a class's record seats are noted from, and where. */
@@ -26,16 +28,19 @@ export const SEATINGS_KEPT_MAX = 40
 /**
  * The record with the seats of now noted for the round that is played. A seat that is empty now keeps the student who
  * had it before, and one of another student's is theirs from now on. Nothing changes while no round is played.
+ * `dealt`: the turns of a round that begins.
  */
-export function noteSeats<R extends Seated>(record: R): R {
+export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns']): R {
   if (record.phase !== 'round') return record
   const { round, clusters, seatings = [] } = record
-  const before = seatingOf(record, round)
+  const before = seatingOf(record, round),
+    turns = dealt ?? before?.turns
   const noted: Seating = {
     round,
     clusters: clusters.map(({ seats }, cluster) =>
       seats.map((who, seat) => who ?? before?.clusters[cluster]?.[seat] ?? null),
     ),
+    ...(turns === undefined ? {} : { turns }),
   }
   return { ...record, seatings: [...seatings.filter(one => one.round !== round), noted].slice(-SEATINGS_KEPT_MAX) }
 }
@@ -43,4 +48,24 @@ export function noteSeats<R extends Seated>(record: R): R {
 /** Who sat where in a round; null for a round that is not remembered, as in a record from before seats were noted. */
 export function seatingOf(record: Seated, round: number): Seating | null {
   return record.seatings?.find(one => one.round === round) ?? null
+}
+
+/**
+ * The seat of a cluster that gets the rare role in the next round of a mission: that of the student who has not had it
+ * for longest. So all have it before anybody has it again, wherever they sat. A student who is alone with bots has it
+ * every other round.
+ */
+export function nextTurn(
+  { seatings = [] }: Pick<Seated, 'seatings'>,
+  scenario: string,
+  seats: readonly (string | null)[],
+): number {
+  const holders = seatings.flatMap(({ clusters, turns }) =>
+    turns?.scenario === scenario ? [turns.seats.map((seat, cluster) => clusters[cluster]?.[seat])] : [],
+  )
+  const students = seats.filter(who => who !== null),
+    lastHad = (student: string): number => holders.findLastIndex(round => round.includes(student)),
+    [next] = students.toSorted((a, b) => lastHad(a) - lastHad(b))
+  if (next === undefined) return 0
+  return seats.indexOf(students.length === 1 && holders.at(-1)?.includes(next) === true ? null : next)
 }

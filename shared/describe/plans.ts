@@ -20,6 +20,8 @@ export const targetWords: { readonly [W in TargetWord]: string } = {
   majority: 'a majority',
   'leaders-minority': 'the leader with a minority',
   'leaders-majority': 'the leader with a majority',
+  bank: 'the bank',
+  'any-till': 'one till',
 }
 const told = (value: Json): Json =>
   Array.isArray(value) ? (value as readonly Json[]).map(told) : isTargetWord(value) ? targetWords[value] : value

@@ -62,6 +62,7 @@ const settings = z.strictObject({
   durationMs: ms,
   position: z.string().max(80).exactOptional(),
   chosen: z.record(z.string().max(40), z.int()).exactOptional(),
+  turn: z.int().exactOptional(),
 })
 
 const header = z.strictObject({

@@ -1,6 +1,6 @@
 import { registry } from '../faults/index.ts'
 import type { Round } from './failure.ts'
-import { nodeIds } from '../sim/create.ts'
+import { nodeIds, turnIn } from '../sim/create.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
 import type { Fields } from '../sim/model/fields.ts'
 import type { Input, RecordedAction } from '../sim/model/inputs.ts'
@@ -12,8 +12,8 @@ import type { Json, NodeId } from '../sim/model/types.ts'
 type Renamed = ReadonlyMap<NodeId, NodeId>
 
 /**
- * The round without some of its seats. Those that stay move up and keep clock, player and misconception. Parameters of
- * faults lose the nodes that go; a fault that is left without any, or that so small a cluster cannot have, goes too,
+ * The round without some of its seats. Those that stay move up and keep clock, player, role and misconception. Parameters
+ * of faults lose the nodes that go; a fault that is left without any, or that so small a cluster cannot have, goes too,
  * and so does what was done at a seat that goes or about a message of its node. It need not be a round that the mission
  * allows: check the number of nodes before.
  */
@@ -30,6 +30,7 @@ export function withoutSeats(scenario: Scenario, { seed, settings, inputs }: Rou
       nodes: kept.length,
       clockOffsetsMs: settings.clockOffsetsMs.filter(stays),
       playedBy: settings.playedBy.filter(stays),
+      ...(scenario.cast === undefined ? {} : { turn: Math.max(0, kept.indexOf(turnIn({ seed, settings }))) }),
       beliefs: Object.fromEntries(
         kept.flatMap((seat, at) => {
           const belief = settings.beliefs[String(seat)]

@@ -25,8 +25,8 @@ export interface Parts {
 
 /** The roles that a world's nodes were dealt. Its seed does not tell them: a future has another one. */
 function castIn({ nodes }: World): { roles?: Roles } {
-  const roles = nodes.flatMap(({ self }) => (self.role === undefined ? [] : [[self.id, self.role] as const]))
-  return roles.length === 0 ? {} : { roles: Object.fromEntries(roles) }
+  const roles = nodes[0]?.self.roles
+  return roles === undefined ? {} : { roles }
 }
 
 /** Makes a run of a world: all that is derived from it, and nothing that it would not hold itself. */

@@ -41,10 +41,15 @@ export function timingsOf(
       }
 }
 
+/** The seat whose turn it is to play the rare role, in a mission that has one. */
+export const turnIn = ({ seed, settings: { nodes, turn } }: RoundStart): number =>
+  turn ?? drawBetween(seed, 'turn', 0, 0, 0, nodes - 1)
+
 /** What claims, trials and figures know of their cluster: as it was at the start, whatever is chosen later. */
-export function clusterOf(scenario: Scenario, { seed, settings: { nodes, level, chosen } }: RoundStart): ClusterInfo {
-  const ids = nodeIds(nodes),
-    roles = scenario.cast?.(ids, diceOf(seed, 'cast'))
+export function clusterOf(scenario: Scenario, round: RoundStart): ClusterInfo {
+  const { nodes, level, chosen } = round.settings,
+    ids = nodeIds(nodes),
+    roles = scenario.cast?.(ids, turnIn(round))
   return {
     nodes: ids,
     timings: timingsOf(scenario, level, nodes, chosen),
@@ -92,6 +97,7 @@ export function wrongSettings(scenario: Scenario, seed: Seed, settings: Settings
     return `A round lasts from ${DURATION_MS_MIN} to ${TIME_MS_MAX} ms.`
   if (settings.position !== undefined && !Object.hasOwn(scenario.positions ?? {}, settings.position))
     return `${scenario.id} has no start position ${settings.position}.`
+  if (settings.turn !== undefined && !whole(settings.turn, 0, nodes - 1)) return `There is no seat ${settings.turn}.`
   for (const [seat, belief] of Object.entries(settings.beliefs)) {
     if (!whole(Number(seat), 0, nodes - 1)) return `There is no seat ${seat}.`
     const wrong = wrongBelief(scenario, belief)
@@ -136,7 +142,7 @@ export function createWorld(scenario: Scenario, seed: Seed, settings: Settings):
         inbox: [],
         requests: [],
         timings,
-        ...(role === undefined ? {} : { role }),
+        ...(roles === undefined || role === undefined ? {} : { role, roles }),
       },
       clock,
       playedBy: settings.playedBy[seat] ?? 'bot',

@@ -12,6 +12,8 @@ export const LobbySeat = schema(
     here: t.boolean(),
     /** Who plays it now: `student` or `bot`. */
     playedBy: t.string(),
+    /** In a briefing: its role in the round to come. Empty at other times, and where all nodes are alike. */
+    role: t.string(),
   },
   'LobbySeat',
 )

@@ -6,7 +6,8 @@ import type { Phase, Readback } from '../../../shared/classroom/phase.ts'
 
 export interface LobbyCluster {
   name: string
-  seats: { node: string; student: string; name: string; here: boolean; playedBy: string }[]
+  /** `role`: as a briefing tells it. */
+  seats: { node: string; student: string; name: string; here: boolean; playedBy: string; role?: string }[]
 }
 
 /** What everybody in the class knows, as plain values. `readAtMs`: the page's own clock when `elapsedMs` was read. */
@@ -70,12 +71,13 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     standInAfterS: state.standInAfterS,
     clusters: [...state.clusters].map(cluster => ({
       name: cluster.name,
-      seats: [...cluster.seats].map(({ node, student, name, here, playedBy }) => ({
+      seats: [...cluster.seats].map(({ node, student, name, here, playedBy, role }) => ({
         node,
         student,
         name,
         here,
         playedBy,
+        ...(role === '' ? {} : { role }),
       })),
     })),
     readAtMs: same ? before.readAtMs : nowMs,

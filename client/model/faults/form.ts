@@ -1,4 +1,4 @@
-import { isTargetWord, resolve, TARGET_WORDS } from '../../../shared/chaos/targets.ts'
+import { isTargetWord, resolve, targetWordsWith } from '../../../shared/chaos/targets.ts'
 import type { Cast, TargetWord } from '../../../shared/chaos/targets.ts'
 import { drawBetween } from '../../../shared/sim/engine/random.ts'
 import type { Seed, Json, NodeId } from '../../../shared/sim/model/types.ts'
@@ -55,7 +55,8 @@ export function usualValues(fault: Fault): FormValues {
   )
 }
 
-const targetWords = Object.keys(TARGET_WORDS).filter(isTargetWord)
+/** By hand a role is aimed at by its node, which the picture shows. */
+const targetWords = targetWordsWith([])
 const whereSomebodyLeads: readonly TargetWord[] = ['any', 'leaders-minority', 'leaders-majority']
 /**
  * Words for nodes that the form offers, in the order of the list. `unled`: nobody leads in this mission, and the

@@ -1,3 +1,4 @@
+import type { LobbyCluster } from '../../link/room/lobby-view.ts'
 import { computed, effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
@@ -22,7 +23,7 @@ import { keepInTab } from '../../link/storage/tab.ts'
 export interface OwnPlace {
   cluster: string
   node: string
-  seats: { node: string; student: string; name: string; here: boolean; playedBy: string }[]
+  seats: LobbyCluster['seats']
 }
 
 /** One student's page: the link, what it has heard, and what is in hand. */

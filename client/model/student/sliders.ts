@@ -47,11 +47,13 @@ function mostOf(spec: Spec, self: Self, action: Action, name: string, { least, m
 }
 
 /**
- * The numbers that the student may set, in every role: at L3 roles change faster than a hand moves. A number for one
- * peer is there once that peer is picked (`target`).
+ * The numbers that the student may set, whatever the node does just now: at L3 that changes faster than a hand moves.
+ * Only a role that was dealt has numbers of its own. A number for one peer is there once that peer is picked
+ * (`target`).
  */
 export function dialsOf(scenario: Scenario, self: Self, target: NodeId | null): Dial[] {
   return settersOf(scenario)
+    .filter(([, { role = self.role }]) => role === self.role)
     .flatMap(([kind, spec]): Dial[] => {
       const peer = asksPeer(spec),
         picked = target !== null && self.peers.includes(target) ? target : null

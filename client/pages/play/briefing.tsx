@@ -8,15 +8,20 @@ import { usePictureEarly } from './lobby.tsx'
 import { Mates } from './mates.tsx'
 import { HowTo, Rules } from './round/rule-card.tsx'
 import { LostBanner, Top } from './round/top.tsx'
-import { isAsked } from '../../model/cluster/has-clients.ts'
+import { isAsked, isAskedAt } from '../../model/cluster/has-clients.ts'
+import { inRole } from '../../model/student/in-role.ts'
 import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '../../../shared/analysis/earned.ts'
 
 /** The mission in sixty words, its rules, and how to hold the screen. */
 export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
   usePictureEarly()
-  const mission = missionNow(lobby.scenario),
-    place = game.place.value
+  const place = game.place.value,
+    roles = Object.fromEntries(place?.seats.map(({ node, role = '' }) => [node, role]) ?? []),
+    own = place?.node ?? '',
+    whole = missionNow(lobby.scenario),
+    mission = whole && inRole(whole, roles[own]),
+    role = mission?.lesson.roles?.[roles[own] ?? '']
   return (
     <div class="play">
       <Top game={game}>
@@ -42,6 +47,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
               <NodeGlyph letter={place.node} own sizePx={96} />
               <p>
                 <b>{texts.youAre(place.node)}</b>
+                {role && <strong translate>{role.youAre}</strong>}
                 <span>
                   <b>{texts.levelName(lobby.level)}</b> {texts.levels[lobby.level]}
                 </span>
@@ -56,7 +62,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
               <Explained label={mission.lesson.ruleCard.title}>
                 <Rules scenario={mission} level={lobby.level} />
               </Explained>
-              <HowTo level={lobby.level} asked={isAsked(mission, lobby.clusterSize)} />
+              <HowTo level={lobby.level} asked={isAskedAt(mission, lobby.clusterSize, own, roles)} />
             </>
           )}
         </section>

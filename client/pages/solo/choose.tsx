@@ -10,6 +10,7 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/solo.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { RoleChoice, roleIn } from './role-choice.tsx'
 
 /** What is played, at which level, and what is hidden in it. */
 export function Choose({
@@ -69,7 +70,7 @@ export function Choose({
         <form
           onSubmit={event => {
             event.preventDefault()
-            if (isSeed(seed)) onStart({ ...choice, seed })
+            if (isSeed(seed)) onStart({ ...choice, seed, role: roleIn(choice) })
           }}
         >
           <fieldset class="solo-missions">
@@ -89,6 +90,7 @@ export function Choose({
             ))}
           </fieldset>
           <section class="solo-dials">
+            <RoleChoice choice={choice} onChange={role => change({ role })} />
             <div>
               <span>{texts.level}</span>
               <Segmented

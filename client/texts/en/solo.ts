@@ -5,6 +5,7 @@ export const texts = {
   lead: 'You are one node, bots are the others. The whole world runs in this page: it needs no class, and no network.',
   mission: 'Mission',
   level: 'How much you do',
+  role: 'Role',
   size: 'Nodes',
   minutes: 'Length',
   minutesOf: (minutes: number) => `${minutes} min`,

@@ -138,6 +138,8 @@ export const texts: Words<typeof english> = {
     all: 'todos los nodos',
     any: 'un nodo',
     'any-other': 'uno de los demás',
+    bank: 'el banco',
+    'any-till': 'una caja',
     half: 'la mitad de los nodos',
     'half-of-others': 'la mitad de los demás',
     minority: 'una minoría',

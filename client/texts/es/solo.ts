@@ -7,6 +7,7 @@ export const texts: Words<typeof english> = {
   lead: 'Eres un nodo y los demás son bots. Todo el mundo corre en esta página: no hace falta clase ni red.',
   mission: 'Misión',
   level: 'Cuánto haces tú',
+  role: 'Papel',
   size: 'Nodos',
   minutes: 'Duración',
   minutesOf: minutes => `${minutes} min`,

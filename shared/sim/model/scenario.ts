@@ -54,6 +54,8 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    * verbs that are never on the screen together may share one. Left out where no student is offered the action.
    */
   key?: number
+  /** The one role that has it; absent: all. */
+  role?: string
   fields: Fields
   /** On a button: a verb with its object. */
   label(self: Self<S>): string
@@ -96,6 +98,8 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
 export interface Rule<S extends Shape> {
   on: readonly Trigger[]
   sort: 'chore' | 'handler' | 'judgement'
+  /** The one role that is told of it; absent: all. */
+  role?: string
   /** Shown to students as a hint, and among what is left to them. */
   sentence: Timed
   when(self: Self<S>, event: NodeEvent<S>): boolean
@@ -143,9 +147,9 @@ export interface Workload<S extends Shape> {
   stickyPercent: number
   /**
    * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
-   * `round`: the numbers that hold for the whole cluster now.
+   * `round`: the numbers that hold for the whole cluster now. `roles`: empty where all nodes are alike.
    */
-  operation(customer: number, n: number, dice: Dice, carried: Json | null, round: Timings): S['operation']
+  operation(customer: number, n: number, dice: Dice, carried: Json | null, round: Timings, roles: Roles): S['operation']
   /**
    * What a customer keeps of an answer and brings along with its next request; null for nothing new. Absent: customers
    * bring nothing.
@@ -266,8 +270,11 @@ export interface Scenario<S extends Shape = Shape> {
   leading?: Leading
   /** Named durations. One has a meaning for the world too: no clock begins more than `clockErrorMs` off. */
   timings(level: Level): Timings
-  /** Deals the roles of a cluster, once a round, from its seed; absent where all nodes are alike. */
-  cast?(nodes: readonly NodeId[], dice: Dice): Roles
+  /**
+   * Deals the roles of a cluster, of which `lesson.roles` tells. `turn`: the seat whose turn it is to play the role that
+   * only one node has. Absent where all nodes are alike.
+   */
+  cast?(nodes: readonly NodeId[], turn: number): Roles
   /** Where a round may begin other than at its beginning. */
   positions?: { readonly [id: string]: Position<S> }
   /** The help level at which it is mostly played; absent: L2. */
@@ -320,9 +327,10 @@ export interface Scenario<S extends Shape = Shape> {
   /**
    * What playing well is paid with: customers served. `wrongCosts`: so many of them for each wrong answer, found by
    * measuring (`npm run bench -- par`). `figure`: what is paid instead where nobody asks for anything.
-   * `payer`: the node that pays for a breach that is about no answer; absent: the cluster alone pays.
+   * `payer`: the node that pays for a breach; absent: the one that gave the wrong answer, or else the cluster alone.
+   * `partner`: a role that customers never ask, and that has a part in every answer: it earns each of them too.
    */
-  pay: { wrongCosts: number; figure?: string; payer?(breach: FactOf<'breached'>): NodeId }
+  pay: { wrongCosts: number; figure?: string; payer?(breach: FactOf<'breached'>): NodeId; partner?: string }
   /** What a request needs of the cluster; absent where each needs a majority. Who could not be served is excused. */
   needs?(operation: S['operation']): Need
   /** What an answer was worth; absent where every one serves. */

@@ -75,6 +75,8 @@ export interface Self<S extends Shape = Shape> {
   timings: Timings
   /** What it is in this round, e.g. `lock`; absent where all nodes are alike. */
   role?: string
+  /** What all nodes are: roles are told before the round. */
+  roles?: Roles
 }
 /** Which node has which role. */
 export type Roles = { readonly [node: NodeId]: string }
@@ -130,6 +132,8 @@ export interface Settings {
   position?: string
   /** What the whole cluster has chosen before the round; a number that is not named is as usual. */
   chosen?: { readonly [name: string]: number }
+  /** In a mission with roles: the seat whose turn it is to play the rare one. Absent: it is drawn from the seed. */
+  turn?: number
 }
 
 export type { Json }
@@ -140,5 +144,5 @@ export type Seed = number
 /** What decides how a cluster begins its round. The header of a recording is one. */
 export interface RoundStart {
   seed: Seed
-  settings: Pick<Settings, 'nodes' | 'level' | 'chosen'>
+  settings: Pick<Settings, 'nodes' | 'level' | 'chosen' | 'turn'>
 }

@@ -39,7 +39,14 @@ export function ask(run: Run, customer: number): void {
   const { workload } = run.scenario
   state.open = {
     n,
-    operation: workload.operation(customer, n, dice, state.carried ?? null, nodeAt(run, 0).self.timings),
+    operation: workload.operation(
+      customer,
+      n,
+      dice,
+      state.carried ?? null,
+      nodeAt(run, 0).self.timings,
+      run.cluster.roles ?? {},
+    ),
     startedMs: now,
     deadlineMs: now + workload.deadlineMs,
     hop: 0,

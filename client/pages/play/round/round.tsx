@@ -27,7 +27,8 @@ import { useSounds } from './sounds.ts'
 import { useTick } from '../../../components/hooks/use-tick.ts'
 import { StandIn } from './stand-in.tsx'
 import { LostBanner, Top } from './top.tsx'
-import { isAsked } from '../../../model/cluster/has-clients.ts'
+import { isAsked, isAskedAt } from '../../../model/cluster/has-clients.ts'
+import { inRole } from '../../../model/student/in-role.ts'
 import { lengthText, secondsText } from '../../../../shared/i18n/format.ts'
 import { Asleep, ASLEEP_AFTER_MS, pressGuess } from '../asleep.tsx'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
@@ -172,7 +173,9 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   useSounds(game, desk, self.clockMs, seat.level, watched !== true)
   const { glossary } = seat.scenario.lesson,
     glossed = (text: string) => <Glossed text={text} glossary={glossary} />,
-    asked = isAsked(seat.scenario, seat.self.peers.length + 1),
+    nodes = self.peers.length + 1,
+    asked = isAskedAt(seat.scenario, nodes, self.id, self.roles),
+    told = useMemo(() => inRole(seat.scenario, self.role), [seat.scenario, self.role]),
     framed = seat.scenario.drawing !== undefined
   const openRules = useMemo(() => () => setRulesOpen(true), [])
   useKeys(event => {
@@ -204,7 +207,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
         {game.place.value !== null && !game.alone && (
           <span class="wide-only">{texts.cluster(game.place.value.cluster)}</span>
         )}
-        {student.score.value !== null && <Scores score={student.score.value} asked={asked} />}
+        {student.score.value !== null && <Scores score={student.score.value} asked={isAsked(seat.scenario, nodes)} />}
         {lobby.paused && !game.alone && student.question.value === null && (
           <span class="stopped" role="status">
             {lobby.whyPaused === '' ? texts.stopped : texts.stoppedItself}
@@ -215,14 +218,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
       <h1 class="sr-only">{texts.youAre(seat.self.id)}</h1>
       {isAsleep && <Asleep game={game} seat={seat} forMs={asleepMs} />}
       <div class="round">
-        <Inbox
-          game={game}
-          desk={desk}
-          scenario={seat.scenario}
-          level={seat.level}
-          clockMs={self.clockMs}
-          onRules={openRules}
-        />
+        <Inbox game={game} desk={desk} scenario={told} level={seat.level} clockMs={self.clockMs} onRules={openRules} />
         <main class="centre">
           <div class={framed ? 'world is-framed' : 'world'}>
             <Stage
@@ -276,9 +272,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
         </Requests>
       </div>
       <LostBanner game={game} />
-      {rulesOpen && (
-        <RuleSheet scenario={seat.scenario} level={seat.level} asked={asked} onClose={() => setRulesOpen(false)} />
-      )}
+      {rulesOpen && <RuleSheet scenario={told} level={seat.level} asked={asked} onClose={() => setRulesOpen(false)} />}
       {watched !== true && <Meanings />}
     </div>
   )

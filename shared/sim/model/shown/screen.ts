@@ -114,11 +114,26 @@ export interface SmallTable {
   rows: readonly (readonly string[])[]
 }
 
+/** One screen: of each rule a bold start and the rest. */
+export interface RuleCard {
+  title: string
+  rules: readonly { strong: Timed; rest: Timed }[]
+}
+
+/** A role as its player is told of it. `name`: a word or two. `youAre`: what it is and does, in one sentence. */
+export interface RoleWords {
+  name: string
+  youAre: string
+  ruleCard: RuleCard
+}
+
 export interface Lesson {
   /** For the student, 60 words at most. */
   brief: string
-  /** One screen: a bold start and the rest. */
-  ruleCard: { title: string; rules: readonly { strong: Timed; rest: Timed }[] }
+  /** Where there are roles, this is the card of the wall and the instructor: students have that of their role. */
+  ruleCard: RuleCard
+  /** The roles that `cast` deals, the most common first. */
+  roles?: { readonly [role: string]: RoleWords }
   /**
    * `does`: the sort of fault that `say` asks for, where the mission's own plan has one about then. `answers`: for a
    * question that is put to the whole class, two to five. `table`: figures to go with what is said, few and short.

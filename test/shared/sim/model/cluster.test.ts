@@ -11,10 +11,8 @@ import { seedsTo } from '../../../draws.ts'
 
 /** What a mission may say of its whole cluster: roles, whom customers ask, where it begins, what all share. */
 
-const cast: NonNullable<Scenario['cast']> = (nodes, dice) => {
-  const lock = nodes[dice.between('lock', '', 0, nodes.length - 1)]
-  return Object.fromEntries(nodes.map(id => [id, id === lock ? 'lock' : 'worker']))
-}
+const cast: NonNullable<Scenario['cast']> = (nodes, turn) =>
+  Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'lock' : 'worker']))
 
 describe('a cluster', () => {
   test('[CAST-1] has its roles from the seed; each node knows its own, and claims know all', () => {
