@@ -39,4 +39,8 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
   ),
+  'exactly-once': mission(
+    () => import('./exactly-once/index.ts'),
+    () => import('./exactly-once/words/es.ts'),
+  ),
 }

@@ -30,6 +30,9 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'logical-clocks': { stamp: { when: () => false }, answer: turnAway('too-few') },
   'quorum-store': { query: turnAway('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
+  'exactly-once': {
+    paid: { on: ['request'], when: () => true, ...turnAway('unpaid') },
+  },
 }
 
 /** Rules with which a whole cluster says yes to everybody at once, and looks at nothing first. */
@@ -74,6 +77,7 @@ const agreeing: typeof refusing = {
       act: self => self.requests.map(({ n }) => ({ kind: 'serve', request: n })),
     },
   },
+  'exactly-once': { paid: { on: ['request'], when: () => true, ...turnAway('paid') } },
 }
 
 /** What is changed of a mission's rules by whoever plays in a way; nothing for good rules. */

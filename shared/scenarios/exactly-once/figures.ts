@@ -1,0 +1,67 @@
+import { addTime, newSteps, percentileMs } from '../percentiles.ts'
+import type { Steps } from '../percentiles.ts'
+import { recovery } from '../recovery.ts'
+import { summed } from '../summed.ts'
+import type { Figure } from '../../sim/model/scenario.ts'
+import { behindDesk, lineFolds, newLine } from './claims/short-line.ts'
+import type { Line } from './claims/short-line.ts'
+import { PLACES } from './state.ts'
+import { english } from './words/en.ts'
+
+type Counts = { charges: number; paid: number }
+
+/** What retries cost the bank: charges sent for each customer who was told “paid”. */
+const charges: Figure = {
+  title: english.figures.charges,
+  unit: 'count',
+  init: (): Counts => ({ charges: 0, paid: 0 }),
+  fold(state: Counts, fact) {
+    if (fact.kind === 'sent' && fact.body.kind === 'charge') state.charges++
+    if (fact.kind === 'replied' && fact.reply.kind === 'paid') state.paid++
+  },
+  ...summed(
+    (state: Counts) => ({ ...state }),
+    ({ charges: sent, paid }) => (paid === 0 ? null : Math.round((sent * 10) / paid) / 10),
+  ),
+  objective: { atMost: 2.5 },
+}
+
+/** The median, from the customer's asking to “paid”. */
+const payTime: Figure = {
+  title: english.figures['pay-time'],
+  unit: 'ms',
+  init: newSteps,
+  fold(took: Steps, fact) {
+    if (fact.kind === 'replied' && fact.reply.kind === 'paid') addTime(took, fact.tookMs)
+  },
+  ...summed(
+    ({ count, of }: Steps) => ({ ...of, count }),
+    ({ count, ...of }) => percentileMs({ count, of }, 50),
+  ),
+  objective: { atMost: 25_000 },
+}
+
+type Longest = Line & { most: number }
+
+const longestLine: Figure = {
+  title: english.figures['longest-line'],
+  unit: 'count',
+  init: (): Longest => ({ ...newLine(), most: 0 }),
+  fold(state: Longest, fact) {
+    if (fact.kind === 'acted') lineFolds.acted(state, fact)
+    if (fact.kind === 'crashed') lineFolds.crashed(state, fact)
+    state.most = Math.max(state.most, behindDesk(state))
+  },
+  value: ({ bank, most }: Longest) => (bank === null ? null : most),
+  objective: { atMost: PLACES },
+}
+
+export const figures = {
+  charges,
+  'pay-time': payTime,
+  'longest-line': longestLine,
+  recovery: recovery(english.figures.recovery, ({ kind }) => kind === 'paid', [
+    { percent: 90, atMost: 40_000 },
+    { percent: 100, atMost: 120_000 },
+  ]),
+} as const satisfies { [id: string]: Figure }

@@ -1,0 +1,92 @@
+import { factsIn } from '../tell-facts.ts'
+import { wordedIn } from '../worded.ts'
+import type { Scenario } from '../../sim/model/scenario.ts'
+import { allows } from './allows.ts'
+import { bankActionsIn } from './bank-actions.ts'
+import { chaos, chaosLimits } from './chaos.ts'
+import { claims } from './claims/index.ts'
+import { figures } from './figures.ts'
+import { misconceptions } from './misconceptions.ts'
+import { levels, rules } from './rules.ts'
+import { bankDrawing } from './shown/bank-drawing.ts'
+import { betsIn } from './shown/bets.ts'
+import { diaryIn } from './shown/diary.ts'
+import { hindsightIn } from './shown/hindsight.ts'
+import { tillDrawing } from './shown/till-drawing.ts'
+import { tellingIn } from './shown/view.ts'
+import { dueMs, hear, isBank, state, timings, unanswered } from './state.ts'
+import { tillActionsIn } from './till-actions.ts'
+import type { ExactlyOnce } from './types.ts'
+import { english } from './words/en.ts'
+import type { OnceWords } from './words/en.ts'
+import { workload } from './workload.ts'
+
+/**
+ * Mission 9: did my payment go through? Tills deliver at least once, the bank books each key at most once, and together
+ * that is exactly once (Helland, “Idempotence is not a medical condition”, 2012).
+ */
+const base: Omit<
+  Scenario<ExactlyOnce>,
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+> = {
+  id: 'exactly-once',
+  version: 1,
+  nodes: { min: 3, usual: 5, max: 7 },
+  timings,
+  cast: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
+  speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
+  latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+  state,
+  settled: ['book'],
+  messages: {
+    charge: { letter: 'S', family: 'order', name: 'CHARGE', about: ({ key }) => key },
+    booked: { letter: 'K', family: 'answer', name: 'BOOKED', about: ({ key }) => key },
+    busy: { letter: 'N', family: 'answer', name: 'BUSY', about: ({ key }) => key, hollow: () => true },
+  },
+  arrive(self, from, message) {
+    self.memory.heardAtMs[from] = self.clockMs
+    hear(self, message)
+  },
+  alarms(self) {
+    const due = unanswered(self).map(({ tries }) => dueMs(self, tries))
+    return {
+      again: due.length === 0 ? null : Math.min(...due),
+      desk: self.memory.line.length === 0 ? null : self.memory.readAtMs,
+    }
+  },
+  rules,
+  levels,
+  misconceptions,
+  workload,
+  needs: ({ bank }) => ({ node: bank }),
+  outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
+  pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partner: 'bank' },
+  claims,
+  figures,
+  bentClocks: false,
+  chaos,
+  chaosLimits,
+  allows,
+}
+
+/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
+export function exactlyOnceIn(words: OnceWords): Scenario<ExactlyOnce> {
+  return {
+    ...base,
+    ...wordedIn(base, words),
+    title: words.title,
+    lesson: words.lesson,
+    actions: { ...tillActionsIn(words.keys), ...bankActionsIn(words.keys) },
+    refusals: words.refusals,
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
+    tellFact: factsIn(words.facts),
+    drawing: (self, canvas, request) =>
+      isBank(self) ? bankDrawing(self, canvas, words.bank) : tillDrawing(self, canvas, request, words.till),
+    ...tellingIn(words.screen),
+  }
+}
+
+export const exactlyOnce = exactlyOnceIn(english)
+export { exactlyOnce as mission, exactlyOnceIn as missionIn }

@@ -1,0 +1,143 @@
+import { secondsText } from '../../../i18n/format.ts'
+import type { Hindsight, Review, Surprise } from '../../../sim/model/shown/screen.ts'
+import { isSound } from '../allows.ts'
+import { PLACES, hasKey, isBank, purchaseOf, twinOf, unanswered, waiting } from '../state.ts'
+import type { Action, BankAction, ExactlyOnce, Self, TillAction } from '../types.ts'
+import type { HindsightWords } from '../words/hindsight-en.ts'
+import { bookingsOf, doubles, fateOf, lineOf, unheard } from './truth.ts'
+import type { Cluster } from './truth.ts'
+
+/** A silence that lasts so long is no usual way there and back, in ms. */
+const SILENCE_MS = 14_000
+/** So many letters of one purchase in the line are impatience. */
+const CROWD = 3
+
+function reviewTill(
+  self: Self,
+  action: Extract<TillAction, { request: number }>,
+  truth: Cluster,
+  { did, was }: HindsightWords,
+): Review | null {
+  const request = self.requests.find(({ n }) => n === action.request),
+    tries = self.memory.tries[action.request]
+  if (request === undefined || action.kind === 'charge') return null
+  const purchase = purchaseOf(request.operation),
+    fate = fateOf(truth, purchase),
+    waited = secondsText(self.clockMs - (tries?.sinceMs ?? request.atMs), 'whole'),
+    review = { did: did[action.kind](purchase, waited), was: was.fate[fate] }
+  switch (action.kind) {
+    // After a lost answer the same key is what saves the customer's money.
+    case 'again':
+      return { ...review, fitted: fate !== 'inLine', weight: fate === 'booked' ? 9 : 6 }
+    case 'paid':
+      return { ...review, fitted: fate === 'booked', weight: 1 }
+    default:
+      return { ...review, fitted: fate === 'nowhere', weight: 7 }
+  }
+}
+
+function reviewBank(
+  self: Self,
+  action: Extract<BankAction, { kind: 'book' | 'repeat' }>,
+  truth: Cluster,
+  { did, was }: HindsightWords,
+): Review | null {
+  const [charge] = self.memory.line
+  if (charge === undefined) return null
+  const isNew = bookingsOf(truth, charge.purchase).length === 0
+  return {
+    did: did[action.kind](charge.key),
+    was: isNew ? was.newPurchase : hasKey(self.disk.book, charge.key) ? was.inBook : was.otherKey,
+    fitted: isNew === (action.kind === 'book'),
+    weight: twinOf(self, charge) === undefined ? 1 : isNew ? 6 : 8,
+  }
+}
+
+function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
+  const { did, was } = words,
+    letters = was.letters(lineOf(truth).length)
+  switch (action.kind) {
+    case 'book':
+    case 'repeat':
+      return reviewBank(self, action, truth, words)
+    case 'take':
+    case 'busy':
+      return {
+        did: did[action.kind],
+        was: letters,
+        fitted: isSound(self, action),
+        weight: action.kind === 'busy' ? 7 : 2,
+      }
+    case 'set-backoff':
+      return {
+        did: did.backoff(secondsText(action.firstWaitMs), action.growth),
+        was: letters,
+        fitted: isSound(self, action),
+        weight: 9,
+      }
+    case 'set-places':
+      return { did: did.places(action.places), was: letters, fitted: isSound(self, action), weight: 9 }
+    default:
+      return reviewTill(self, action, truth, words)
+  }
+}
+
+const surprising = (weight: number, [believed = '', was = '']: readonly string[]): Surprise => ({
+  headline: [believed, was],
+  weight,
+})
+
+/** The gravest first. */
+function tillSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {
+  const twice = doubles(truth)
+    .flat()
+    .findLast(({ till, key, purchase }) => till === self.id && key !== purchase)
+  if (twice !== undefined) return surprising(100, say.newKey(twice.purchase))
+  const untrue = self.memory.told.findLast(
+    told => (told.kind === 'paid') !== (fateOf(truth, purchaseOf(told)) === 'booked'),
+  )
+  if (untrue !== undefined)
+    return surprising(
+      98,
+      say[untrue.kind === 'paid' && untrue.booked !== null ? 'misled' : untrue.kind](purchaseOf(untrue)),
+    )
+  for (const { request, tries } of unanswered(self)) {
+    const purchase = purchaseOf(request.operation),
+      copies = lineOf(truth).filter(one => one.purchase === purchase).length
+    if (copies >= CROWD) return surprising(80, say.impatient(copies))
+    if (self.clockMs - tries.firstAtMs >= SILENCE_MS && fateOf(truth, purchase) === 'booked')
+      return surprising(65, say.moved(purchase))
+  }
+  return null
+}
+
+/** The gravest first. */
+function bankSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {
+  const twice = doubles(truth),
+    sameKey = twice.flatMap(all => all.filter((one, at) => hasKey(all.slice(0, at), one.key))).at(-1)
+  if (sameKey !== undefined) return surprising(100, say.bookedTwice(sameKey.key))
+  const empty = self.memory.handled.findLast(({ how, key }) => how === 'repeat' && !hasKey(self.disk.book, key))
+  if (empty !== undefined) return surprising(98, say.lookedAlike(empty.key))
+  if (twice.length > 0) return surprising(85, say.twoKeys)
+  if (waiting(self) > PLACES) return surprising(80, say.longLine(waiting(self)))
+  const deaf = unheard(truth).find(({ waitedMs }) => waitedMs >= 2 * SILENCE_MS)
+  return deaf === undefined ? null : surprising(65, say.unheard(purchaseOf(deaf.request.operation), deaf.till))
+}
+
+/** What a node believed and did, beside what was the case. */
+export const hindsightIn = (words: HindsightWords): Hindsight<ExactlyOnce> => ({
+  review: (self, action, truth) => review(self, action, truth, words),
+  surprise: (self, truth) => (isBank(self) ? bankSurprise : tillSurprise)(self, truth, words.headlines),
+  peer(self, peer) {
+    const [till, bank] = isBank(self) ? [peer, self] : [self, peer],
+      key = unanswered(till)
+        .flatMap(({ tries }) => tries.keys)
+        .find(one => hasKey(bank.disk.book, one))
+    if (key !== undefined)
+      return { was: (isBank(peer) ? words.was.hadBooked : words.was.waitedFor)(key), differs: true }
+    return {
+      was: isBank(peer) ? words.was.letters(peer.memory.line.length) : words.was.customers(peer.requests.length),
+      differs: false,
+    }
+  },
+})

@@ -1,0 +1,139 @@
+import { heardView } from '../../last-heard.ts'
+import { secondsText } from '../../../i18n/format.ts'
+import type { Badge, Panel, StudentView, Told } from '../../../sim/model/shown/screen.ts'
+import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Letter, OpenRequest } from '../../../sim/model/types.ts'
+import {
+  PLACES,
+  deskMsOf,
+  dueMs,
+  isAtDoor,
+  isBank,
+  isInLine,
+  payments,
+  purchaseOf,
+  readAtDesk,
+  twinOf,
+  unanswered,
+  waitMs,
+  waiting,
+} from '../state.ts'
+import { PRICES } from '../types.ts'
+import type { ExactlyOnce, Message, Operation, Self } from '../types.ts'
+import type { OnceWords } from '../words/en.ts'
+
+type Say = OnceWords['screen']
+type OwnView = Pick<StudentView, 'role' | 'ring' | 'now' | 'panels'>
+
+/** The axis of a till's waits ends here, in ms. */
+const WAITS_MS_MAX = 40_000
+/** Rows of the bank's table. */
+const HANDLED_SHOWN = 5
+
+function tillView(self: Self, say: Say): OwnView {
+  const [first] = unanswered(self).toSorted((a, b) => dueMs(self, a.tries) - dueMs(self, b.tries))
+  if (first === undefined) return { role: say.youAre.till, ring: null, now: null, panels: [] }
+  const { request, tries } = first,
+    purchase = purchaseOf(request.operation)
+  const waits: Panel = {
+    kind: 'waits',
+    title: say.waits.title,
+    legend: say.waits.legend,
+    mostMs: WAITS_MS_MAX,
+    rows: [
+      {
+        label: purchase,
+        earlierMs: self.memory.tookMs,
+        nowMs: self.clockMs - tries.sinceMs,
+        limitMs: waitMs(self.disk, tries),
+      },
+    ],
+  }
+  return {
+    role: say.youAre.till,
+    ring: { label: say.waitEnds, fromMs: tries.sinceMs, dueMs: dueMs(self, tries) },
+    now: self.clockMs < dueMs(self, tries) ? null : say.waited(purchase, secondsText(waitMs(self.disk, tries))),
+    panels: [waits],
+  }
+}
+
+function bankView(self: Self, say: Say): OwnView {
+  const { line, readAtMs, handled } = self.memory,
+    read = readAtDesk(self)
+  const latest: Panel = {
+    kind: 'table',
+    title: say.handled.title,
+    head: say.handled.head,
+    empty: say.handled.none,
+    rows: handled
+      .slice(-HANDLED_SHOWN)
+      .toReversed()
+      .map(({ n, key, till, how }) => ({ key: String(n), cells: [key, till, say.handled.how[how]] })),
+  }
+  return {
+    role: say.youAre.bank,
+    ring: line.length === 0 ? null : { label: say.letterRead, fromMs: readAtMs - deskMsOf(self), dueMs: readAtMs },
+    now: read === undefined ? null : say.atDesk(read.key, twinOf(self, read)?.key ?? null),
+    panels: [latest],
+  }
+}
+
+const view = (self: Self, say: Say): StudentView => ({
+  ...(isBank(self) ? bankView : tillView)(self, say),
+  fill: isBank(self) ? 'full' : 'empty',
+  pennant: false,
+  plate: [],
+  peers: Object.fromEntries(
+    self.peers.map(peer => [
+      peer,
+      heardView(self.memory.heardAtMs, peer, self.roles?.[peer] === 'bank' ? say.is.bank : say.is.till),
+    ]),
+  ),
+})
+
+function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
+  const { from, message } = letter,
+    { key } = message,
+    tries = payments(self).find(one => one.tries.keys.includes(key))?.tries
+  switch (message.kind) {
+    case 'charge':
+      return {
+        text: say.charges(from, message.amount, key),
+        why: isAtDoor(self, letter) ? say.atDoor(waiting(self), PLACES, isInLine(self, key)) : null,
+        stale: !isAtDoor(self, letter) && !isInLine(self, key),
+      }
+    case 'booked':
+      return { text: say.booked(from, key), why: null, stale: tries === undefined }
+    case 'busy':
+      return { text: say.busy(from, key), why: null, stale: tries?.isBusy !== true || tries.booked !== null }
+  }
+}
+
+function holdOf(self: Self, { n, operation }: OpenRequest<Operation>, say: Say): string {
+  const tries = self.memory.tries[n],
+    purchase = purchaseOf(operation)
+  if (tries === undefined) return say.notSent(purchase)
+  if (tries.booked !== null) return say.isBooked(purchase)
+  const ago = secondsText(self.clockMs - tries.sinceMs, 'whole')
+  return tries.isBusy ? say.wasBusy(purchase, ago) : say.sent(purchase, tries.keys.length, ago)
+}
+
+/** All that a screen says, in the words of a language. */
+export function tellingIn(
+  say: Say,
+): Pick<Scenario<ExactlyOnce>, 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'tellOperation' | 'badge'> {
+  const command = ({ item }: Operation): string => say.command(say.items[item], PRICES[item])
+  return {
+    view: self => view(self, say),
+    tellLetter: (self, letter) => tellLetter(self, letter, say),
+    tellRequest: (self, request) => ({ command: command(request.operation), hold: holdOf(self, request, say) }),
+    tellReply: reply => say.replied[reply.kind](purchaseOf(reply)),
+    tellOperation: operation => `${command(operation)} (${purchaseOf(operation)})`,
+    badge({ memory }, self): Badge {
+      if (!isBank(self)) return { fill: 'empty', pennant: false, tab: '', words: say.is.till }
+      // A crashed node has no memory.
+      const letters = (memory.line ?? []).length
+      return { fill: 'full', pennant: false, tab: String(letters), words: say.bankWith(letters) }
+    },
+  }
+}

@@ -1,0 +1,110 @@
+import { fail } from '../../sim/model/assert.ts'
+import { integer, request } from '../../sim/model/fields.ts'
+import type { Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Letter, OpenRequest } from '../../sim/model/types.ts'
+import { GROWTH, isBank, payments, purchaseOf, withLatest } from './state.ts'
+import { PRICES } from './types.ts'
+import type { ExactlyOnce, Message, Operation, Reply, Self, TillAction, Tries } from './types.ts'
+import type { OnceWords } from './words/en.ts'
+
+type On = Letter<Message> | OpenRequest<Operation> | null
+const isRequest = (on: On): on is OpenRequest<Operation> => on !== null && 'operation' in on
+const triesOn = (self: Self, on: On): Tries | undefined => (isRequest(on) ? self.memory.tries[on.n] : undefined)
+const isUnanswered = (self: Self, on: On): boolean => triesOn(self, on)?.booked === null
+const waitingOf = (self: Self, n: number): OpenRequest<Operation> =>
+  self.requests.find(one => one.n === n) ?? fail(`request ${n} does not wait`)
+
+/** A key that nobody has used: the till, its request, and the try. */
+const freshKey = (self: Self, n: number): string => `${self.id}${n}-${(self.memory.tries[n]?.keys.length ?? 0) + 1}`
+
+function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): void {
+  const { operation } = waitingOf(self, n),
+    { keys = [], firstAtMs = self.clockMs, booked = null } = self.memory.tries[n] ?? {}
+  // What was tried for customers who have left is forgotten.
+  self.memory.tries = Object.fromEntries(payments(self).map(one => [one.request.n, one.tries]))
+  self.memory.tries[n] = { keys: [...keys, key], firstAtMs, sinceMs: self.clockMs, isBusy: false, booked }
+  out.send(operation.bank, {
+    kind: 'charge',
+    key,
+    till: self.id,
+    customer: operation.customer,
+    amount: PRICES[operation.item],
+    purchase: purchaseOf(operation),
+  })
+}
+
+function answer(self: Self, n: number, kind: Reply['kind'], out: Out<ExactlyOnce>): void {
+  const waits = waitingOf(self, n),
+    { customer, number } = waits.operation,
+    reply = { kind, customer, number, booked: self.memory.tries[n]?.booked ?? null }
+  delete self.memory.tries[n]
+  self.memory.told = withLatest(self.memory.told, reply)
+  out.reply(waits, reply)
+}
+
+/** The verbs of a till. */
+export function tillActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce>['actions'], TillAction['kind']> {
+  const onTicket = { role: 'till', fields: { request: request() } }
+  return {
+    charge: {
+      ...onTicket,
+      key: 2,
+      label: () => say.charge,
+      consequence: (_self, on) => (isRequest(on) ? say.withKey(purchaseOf(on.operation)) : ''),
+      offered: (self, on) => isRequest(on) && triesOn(self, on) === undefined,
+      refusal: (self, action) => (self.memory.tries[action.request] === undefined ? null : { code: 'charged-already' }),
+      perform: (self, { request: n }, out) => sendCharge(self, n, purchaseOf(waitingOf(self, n).operation), out),
+    },
+    paid: {
+      ...onTicket,
+      key: 1,
+      label: () => say.paid,
+      consequence: (self, on) => (isUnanswered(self, on) ? say.nobodyTold : say.bankTold),
+      offered: (self, on) => triesOn(self, on) !== undefined,
+      warning: (self, action) => ((self.memory.tries[action.request]?.booked ?? null) === null ? say.notBooked : null),
+      perform: (self, action, out) => answer(self, action.request, 'paid', out),
+    },
+    again: {
+      ...onTicket,
+      key: 3,
+      label: () => say.again,
+      consequence: (self, on) => say.sameKey(triesOn(self, on)?.keys.at(-1) ?? ''),
+      offered: isUnanswered,
+      refusal: (self, action) => (self.memory.tries[action.request] === undefined ? { code: 'charge-first' } : null),
+      perform: (self, { request: n }, out) =>
+        sendCharge(self, n, self.memory.tries[n]?.keys.at(-1) ?? fail('refused before'), out),
+    },
+    'new-key': {
+      ...onTicket,
+      key: 4,
+      label: () => say.anew,
+      consequence: (self, on) => (isRequest(on) ? say.newKey(freshKey(self, on.n)) : ''),
+      offered: isUnanswered,
+      perform: (self, { request: n }, out) => sendCharge(self, n, freshKey(self, n), out),
+    },
+    unpaid: {
+      ...onTicket,
+      key: 5,
+      label: () => say.unpaid,
+      consequence: () => say.nobodyTold,
+      offered: isUnanswered,
+      perform: (self, action, out) => answer(self, action.request, 'unpaid', out),
+    },
+    'set-backoff': {
+      role: 'till',
+      fields: {
+        firstWaitMs: integer(say.firstWait, 'ms', 2_000, 40_000, 12_000, 1_000),
+        growth: integer(say.growth, '×', 1, 3, GROWTH),
+      },
+      label: () => say.setBackoff,
+      now: ({ disk: { firstWaitMs, growth } }) => ({ firstWaitMs, growth }),
+      // A slider at L3. Below it each wait is the student's own decision.
+      offered: () => false,
+      refusal: self => (isBank(self) ? { code: 'other-role' } : null),
+      perform(self, { firstWaitMs, growth }, out) {
+        Object.assign(self.disk, { firstWaitMs, growth })
+        out.sync()
+      },
+    },
+  }
+}

@@ -1,0 +1,37 @@
+import { seconds } from '../../../invariants/common/words.ts'
+import type { ClaimWords } from '../../../sim/model/claim.ts'
+
+export type ClaimsWords = {
+  readonly [C in 'no-double-charge' | 'no-lost-payment' | 'no-hidden-charge' | 'short-line']: ClaimWords
+}
+
+export const english: ClaimsWords = {
+  'no-double-charge': {
+    words: 'No purchase is booked twice.',
+    prevention: 'Use the purchase as the key at every try, and book only a key that is not in the book on disk.',
+    sentence: v =>
+      `${v['bank']} booked ${v['purchase']} at ${seconds(v['firstMs'])} and again at ${seconds(v['atMs'])}. ${
+        v['newKey'] === null ? 'The key was the same.' : `${v['payer']} had sent it with a new key, ${v['newKey']}.`
+      }`,
+  },
+  'no-lost-payment': {
+    words: 'If a customer is told "paid", the payment is on the disk of the bank.',
+    prevention: 'A till says "paid" only after "booked". The bank says "booked" only of a key in its book.',
+    sentence: v =>
+      `${v['till']} said "paid" at ${seconds(v['atMs'])}, but ${v['purchase']} was not booked.${
+        v['payer'] === v['till'] ? '' : ` ${v['payer']} had said that it was.`
+      }`,
+  },
+  'no-hidden-charge': {
+    words: 'If a customer is told "not charged", no money moves for that purchase.',
+    prevention: 'Silence does not mean no. Try again with the same key until the bank answers.',
+    sentence: v =>
+      `${v['payer']} said "not charged" at ${seconds(v['deniedMs'])}. ${v['bank']} booked ${v['purchase']} at ${seconds(v['bookedMs'])}.`,
+  },
+  'short-line': {
+    words: 'At most six letters wait behind the desk of the bank.',
+    prevention: 'When every place is taken, say "busy".',
+    sentence: v =>
+      `${v['payer']} took one more letter at ${seconds(v['atMs'])}, so ${v['waiting']} waited behind its desk.`,
+  },
+}
