@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { resolve } from '../../../shared/chaos/targets.ts'
+import { readPlan } from '../../../shared/chaos/validate-plan.ts'
 import { oneWay } from '../../../shared/faults/network/one-way.ts'
 import { drawBetween } from '../../../shared/sim/engine/random.ts'
 
@@ -25,4 +26,17 @@ test('[TARGETS-1] a node that is alone at one end of the links is not named at t
     }
   }
   expect(overlapped).toBeGreaterThan(20)
+})
+
+test('[TARGETS-2] a word for a role means who has it, and fits a plan only in a mission with that role', () => {
+  const roles = { A: 'till', B: 'till', C: 'bank', D: 'till', E: 'till' },
+    pick = (_what: string, _least: number, most: number): number => most
+  expect(resolve(oneWay, { from: ['bank'], to: ['any-till'] }, { ids, leader: 'A', roles, pick })).toEqual({
+    from: ['C'],
+    to: ['E'],
+  })
+  const steps = [{ do: 'fault', atMs: 0, type: 'crash', params: { nodes: ['bank'] }, durationMs: 5_000 }],
+    fits = (scenario: string): boolean =>
+      readPlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', scenario, seed: null, steps })).ok
+  expect(['exactly-once', 'election'].map(fits)).toEqual([true, false])
 })

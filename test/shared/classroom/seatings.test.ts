@@ -5,6 +5,7 @@ import { moveStudent } from '../../../shared/classroom/seats.ts'
 import { newClass } from '../../../shared/classroom/class-record.ts'
 import type { Change, ClassRecord } from '../../../shared/classroom/class-record.ts'
 import { SEATINGS_KEPT_MAX, seatingOf } from '../../../shared/classroom/seatings.ts'
+import { headersOf } from '../../../server/round/recordings.ts'
 
 const must = (change: Change): ClassRecord => {
   if (!change.ok) throw new Error(change.reason)
@@ -84,5 +85,46 @@ describe('who sat where', () => {
     const { seatings: _none, ...old } = playing()
     expect(seatingOf(old, 1)).toBeNull()
     expect(seats(join(old, 'cyd'))).toEqual([['ann', 'bob', 'cyd']])
+  })
+})
+
+describe('the rare role', () => {
+  const classOf = (students: string[], clusterSize: number): ClassRecord =>
+    students.reduce(join, must(setUp(newClass('A class'), { scenario: 'exactly-once', level: 'L2', clusterSize })))
+
+  /** Who is the bank of each cluster, by the headers of so many rounds. `between`: what happens after each. */
+  function banks(first: ClassRecord, rounds: number, between = (record: ClassRecord): ClassRecord => record): string[] {
+    let record = first
+    return Array.from({ length: rounds }, () => {
+      record = started(record)
+      const who = headersOf(record.playing!).map(
+        ({ settings }, at) => record.clusters[at]?.seats[settings.turn!] ?? 'bot',
+      )
+      record = between(must(debrief(record)))
+      return who.join(' ')
+    })
+  }
+
+  test('[TURN-1] goes round the students of each cluster, and passes the bots by', () => {
+    expect(banks(classOf(['a', 'b', 'c', 'd', 'e'], 4), 4)).toEqual(['a b', 'c d', 'e b', 'a d'])
+  })
+
+  test('[TURN-2] is a lone student’s every other round', () => {
+    expect(banks(classOf(['a'], 3), 4)).toEqual(['a', 'bot', 'a', 'bot'])
+  })
+
+  test('[TURN-3] goes by who has had it, not by the seat, and other missions between do not count', () => {
+    const swapped = (record: ClassRecord): ClassRecord =>
+        must(moveStudent(record, 'a', { cluster: 0, seat: record.round % 3 })),
+      other = (record: ClassRecord): ClassRecord =>
+        must(
+          setUp(must(debrief(started(must(setUp(record, { ...record.setUp, scenario: 'election' }))))), record.setUp),
+        )
+    for (const between of [swapped, other])
+      expect(banks(classOf(['a', 'b', 'c'], 3), 3, between).toSorted()).toEqual(['a', 'b', 'c'])
+  })
+
+  test('[TURN-4] leaves no trace in a round without roles', () => {
+    expect(JSON.stringify([playing(), headersOf(playing().playing!)])).not.toContain('turn')
   })
 })
