@@ -168,7 +168,9 @@ function wrongStep(
   const fault = Object.hasOwn(registry, step.type) ? registry[step.type] : undefined
   if (fault === undefined) return must([...path, 'type'], { code: 'one-of', options: Object.keys(registry) }, step.type)
   const usual = nodeIds(nodes ?? mission?.nodes.usual ?? NODES_USUAL)
-  const error = wrongWord(fault, step, [...path, 'params'], mission) ?? wrongAt(fault, step, [...path, 'params'], usual)
+  const word = wrongWord(fault, step, [...path, 'params'], mission)
+  if (word !== null) return word
+  const error = wrongAt(fault, step, [...path, 'params'], usual)
   // A plan need not fit clusters of every size: it may name a node that only large ones have.
   const sizes =
     nodes === undefined

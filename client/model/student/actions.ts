@@ -145,7 +145,7 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
   })
   const requests = [...self.requests]
     .sort((a, b) => a.deadlineAtMs - b.deadlineAtMs)
-    .map(request => ({ request, choices: offered('request', request) }))
+    .map(request => ({ request, choices: offered('request', request), ...scenario.tellRequest(self, request) }))
   const dock = offered(null, null)
 
   const kept = letters.find(
@@ -153,7 +153,9 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
       each.letter.n === before.letter && each.choices.length > 0 && (each.waits || each.letter.n === before.taken),
   )
   const hotLetter = kept ?? letters.find(each => each.waits) ?? null
-  const hotRequest = isPolicy ? null : (requests.find(each => each.request.n === before.request) ?? requests[0] ?? null)
+  const due = requests.filter(({ early, request }) => early !== true || request.n === before.takenRequest),
+    first = due.length === 0 ? requests : due,
+    hotRequest = isPolicy ? null : (first.find(each => each.request.n === before.request) ?? first[0] ?? null)
   const room = KEYS_MAX - Math.min(dock.length, KEYS_MAX)
   const both = (hotLetter?.choices.length ?? 0) + (hotRequest?.choices.length ?? 0)
   const onlyOne = hotLetter !== null && hotRequest !== null && both > room
@@ -171,12 +173,7 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
             : 'done'
     return { ...rest, state }
   })
-  const tickets = requests.map(({ request, choices }): Ticket => ({
-    request,
-    choices,
-    hot: requestHot && request === hotRequest.request,
-    ...scenario.tellRequest(self, request),
-  }))
+  const tickets = requests.map((one): Ticket => ({ ...one, hot: requestHot && one === hotRequest }))
 
   const hotKeys = [...(letterHot ? hotLetter.choices : []), ...(requestHot ? hotRequest.choices : [])]
   // What does not fit waits until something hot is dealt with: the mission lists its actions in order of weight.
@@ -195,6 +192,7 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
       letter: letterHot ? hotLetter.letter.n : null,
       request: requestHot ? hotRequest.request.n : null,
       taken: before.taken,
+      takenRequest: before.takenRequest,
       last: before.last,
     },
   }

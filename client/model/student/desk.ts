@@ -100,6 +100,8 @@ export interface Ticket {
   request: OpenRequest
   command: string
   hold: string
+  /** Nothing should be done about it yet. */
+  early?: boolean
   hot: boolean
   choices: Choice[]
 }
@@ -112,6 +114,8 @@ export interface Picked {
   letter: number | null
   request: number | null
   taken: number | null
+  /** The ticket that they took themselves: it stays hot though it is early. */
+  takenRequest?: number | undefined
   last: 'letter' | 'request' | null
 }
 

@@ -108,7 +108,12 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
     isDown,
     waiting: () => asked.map(({ action }) => action),
     take(column, n) {
-      picked.value = { ...picked.value, [column]: n, last: column, ...(column === 'letter' ? { taken: n } : {}) }
+      picked.value = {
+        ...picked.value,
+        [column]: n,
+        last: column,
+        ...(column === 'letter' ? { taken: n } : { takenRequest: n }),
+      }
     },
     aim(peer) {
       target.value = target.value === peer ? null : peer

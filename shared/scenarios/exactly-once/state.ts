@@ -76,7 +76,8 @@ export function hear(self: Self, message: Message): void {
     if (!tries.keys.includes(message.key)) continue
     if (message.kind === 'booked') {
       tries.booked = message.key
-      self.memory.tookMs = withLatest(self.memory.tookMs, self.clockMs - tries.firstAtMs)
+      // After a second try nobody knows which one was answered (Karn and Partridge, 1987).
+      if (tries.keys.length === 1) self.memory.tookMs = withLatest(self.memory.tookMs, self.clockMs - tries.firstAtMs)
     } else {
       tries.isBusy = true
       tries.sinceMs = self.clockMs

@@ -19,7 +19,7 @@ export interface ExactlyOnce {
     heardAtMs: LastHeard
     /** A till's: what it has tried, by the number of the request. */
     tries: { [request: string]: Tries }
-    /** A till's: how long its latest payments took, from the first charge to “booked”. */
+    /** A till's: how long the bank took to say “booked”, of the latest payments that needed one try. */
     tookMs: number[]
     /** A till's: its latest answers. */
     told: Reply[]

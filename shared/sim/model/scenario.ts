@@ -353,7 +353,8 @@ export interface Scenario<S extends Shape = Shape> {
   /** A picture of what the node believes, in the place of the plate. `request`: the one in the student's hand. */
   drawing?(self: Self<S>, canvas: Canvas, request: OpenRequest<S['operation']> | null): Drawing
   tellLetter(self: Self<S>, letter: Letter<S['message']>): Told
-  tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): { command: string; hold: string }
+  /** `early`: nothing should be done about it yet, though it can be. Another customer then gets the keys. */
+  tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): { command: string; hold: string; early?: boolean }
   tellReply(reply: S['reply']): string
   /** What a customer wants, in a few words, for who sees the whole cluster; absent: the operation's own fields. */
   tellOperation?(operation: S['operation']): string

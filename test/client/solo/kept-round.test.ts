@@ -90,3 +90,11 @@ test('[KEPT-3] nothing is taken up at another address, of another version, or fr
   keepRound({ ...solo, soFar: () => ({ entries: [], header: { ...solo.soFar().header, scenarioVersion: 1 } }) })
   expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
 })
+
+test.each(['bank', 'till'])('practice as the %s is that role at any seed, and after a reload', async role => {
+  for (const seed of [1, 2, 3]) {
+    const solo = await reloaded(startSolo({ ...choiceOf('exactly-once', seed), hidden: false, role }))
+    expect(solo.link.sim.self(0).role).toBe(role)
+    solo.game.close()
+  }
+})

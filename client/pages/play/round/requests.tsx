@@ -60,12 +60,18 @@ export function Requests({
         {desk.tickets.length === 0 && (
           <p class="side-empty">{game.student.crash.value === null ? texts.noCustomer : texts.customersDown}</p>
         )}
-        {desk.tickets.map(({ request, command, hold, hot, choices }) => (
+        {desk.tickets.map(({ request, command, hold, early, hot, choices }) => (
           <RequestTicket
             key={request.n}
             command={command}
             hot={hot}
-            hold={hot || choices.length === 0 ? <Glossed text={hold} glossary={glossary} /> : texts.nextInLine}
+            hold={
+              hot || early === true || choices.length === 0 ? (
+                <Glossed text={hold} glossary={glossary} />
+              ) : (
+                texts.nextInLine
+              )
+            }
             secondsLeft={(request.deadlineAtMs - clockMs) / 1_000}
             secondsTotal={(request.deadlineAtMs - request.atMs) / 1_000}
             {...(choices.length === 0

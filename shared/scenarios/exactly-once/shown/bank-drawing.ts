@@ -24,9 +24,9 @@ function lineMarks(self: Self, { place, top, row, headPx }: Sizes, say: Say): Ma
     const charge = self.memory.line[PLACES - at],
       left = at * place,
       width = place - GAP
-    if (charge === undefined) return labelled([left, top], width, row, 'leaving', say.free)
+    if (charge === undefined) return labelled([left, top], width, row, 'empty', say.free)
     return [
-      box([left, top], width, row, 'empty'),
+      box([left, top], width, row, 'quiet'),
       { kind: 'packet', at: [left + width / 2, top + row * 0.36], message: 'charge' },
       text([left + width / 2, top + row * 0.79], charge.key, { mono: true, ink: 'strong' }),
     ]
@@ -54,7 +54,7 @@ function deskMarks(self: Self, left: number, { place, desk, top, row, headPx, ke
     ),
   ]
   if (charge === undefined)
-    return [...around, ...labelled([left, top], desk, row, 'leaving', say.deskTakes(secondsText(deskMs)))]
+    return [...around, ...labelled([left, top], desk, row, 'empty', say.deskTakes(secondsText(deskMs)))]
   return [
     ...around,
     box([left, top], desk, row, 'empty'),
@@ -88,7 +88,7 @@ function bookMarks(self: Self, left: number, twin: Charge | undefined, sizes: Si
       const booking = shown[at],
         corner = [left - at * (desk + 2 * GAP), bookTop] as const
       return booking === undefined
-        ? [box(corner, desk, entry, 'leaving')]
+        ? [box(corner, desk, entry, 'empty')]
         : labelled(corner, desk, entry, booking === twin ? 'own' : 'told', entryText(booking), {
             mono: true,
             sizePx: keyPx,

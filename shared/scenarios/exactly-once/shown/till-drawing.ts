@@ -11,6 +11,9 @@ import type { OnceWords } from '../words/en.ts'
 type Say = OnceWords['till']
 type Story = keyof Say['stories']
 
+/** No answer can come sooner, so until then silence says nothing: the shortest ways, and the desk. In ms. */
+const ANSWER_MS_MIN = 6_000
+
 /** A place between the till (0) and the bank (100), in the lane of charges (-1), of answers (1), or between them. */
 type Along = (percent: number, lane: -1 | 0 | 1) => Point
 
@@ -31,6 +34,7 @@ const answered = (at: Along, word: 'booked' | 'busy'): Mark[] => [
 
 /** What travels in each story, and how the bank's book looks in it. */
 const STORIES: { readonly [S in Story]: { tone: Tone; marks(at: Along): Mark[] } } = {
+  sent: { tone: 'unknown', marks: at => [way(at(0, 0), at(65, 0)), packet(at(30, 0), 'charge')] },
   chargeLost: {
     tone: 'empty',
     marks: at => [way(at(0, 0), at(65, 0)), packet(at(30, 0), 'charge'), { kind: 'cross', at: at(82, 0) }],
@@ -45,7 +49,7 @@ const STORIES: { readonly [S in Story]: { tone: Tone; marks(at: Along): Mark[] }
     ],
   },
   inLine: {
-    tone: 'leaving',
+    tone: 'empty',
     marks: at => [
       way(at(0, 0), at(35, 0)),
       ...[82, 60].map((percent): Mark => ({ kind: 'packet', at: at(percent, 0), message: 'charge', dim: true })),
@@ -81,6 +85,7 @@ function knownOf(self: Self, request: OpenRequest<Operation> | null, say: Say): 
   if (tries === undefined) return [say.unsent(purchase), ['unsent']]
   if (tries.booked !== null) return [say.booked(purchase), ['booked']]
   if (tries.isBusy) return [say.busy(purchase), ['busy']]
+  if (self.clockMs - tries.firstAtMs < ANSWER_MS_MIN) return [say.sent(purchase), ['sent']]
   return [say.silence(secondsText(self.clockMs - tries.sinceMs, 'whole')), ['chargeLost', 'answerLost', 'inLine']]
 }
 

@@ -5,7 +5,6 @@ import type { Scenario } from '../../../sim/model/scenario.ts'
 import type { Letter, OpenRequest } from '../../../sim/model/types.ts'
 import {
   PLACES,
-  deskMsOf,
   dueMs,
   isAtDoor,
   isBank,
@@ -42,7 +41,7 @@ function tillView(self: Self, say: Say): OwnView {
     mostMs: WAITS_MS_MAX,
     rows: [
       {
-        label: purchase,
+        label: request.operation.bank,
         earlierMs: self.memory.tookMs,
         nowMs: self.clockMs - tries.sinceMs,
         limitMs: waitMs(self.disk, tries),
@@ -58,7 +57,7 @@ function tillView(self: Self, say: Say): OwnView {
 }
 
 function bankView(self: Self, say: Say): OwnView {
-  const { line, readAtMs, handled } = self.memory,
+  const { handled } = self.memory,
     read = readAtDesk(self)
   const latest: Panel = {
     kind: 'table',
@@ -72,7 +71,7 @@ function bankView(self: Self, say: Say): OwnView {
   }
   return {
     role: say.youAre.bank,
-    ring: line.length === 0 ? null : { label: say.letterRead, fromMs: readAtMs - deskMsOf(self), dueMs: readAtMs },
+    ring: null,
     now: read === undefined ? null : say.atDesk(read.key, twinOf(self, read)?.key ?? null),
     panels: [latest],
   }
@@ -126,7 +125,11 @@ export function tellingIn(
   return {
     view: self => view(self, say),
     tellLetter: (self, letter) => tellLetter(self, letter, say),
-    tellRequest: (self, request) => ({ command: command(request.operation), hold: holdOf(self, request, say) }),
+    tellRequest: (self, request) => ({
+      command: command(request.operation),
+      hold: holdOf(self, request, say),
+      early: unanswered(self).some(one => one.request.n === request.n && self.clockMs < dueMs(self, one.tries)),
+    }),
     tellReply: reply => say.replied[reply.kind](purchaseOf(reply)),
     tellOperation: operation => `${command(operation)} (${purchaseOf(operation)})`,
     badge({ memory }, self): Badge {

@@ -34,7 +34,6 @@ const screen = {
   charges: (till: string, amount: number, key: string): string => `${till} charges ${amount} for ${key}`,
   atDoor: (waiting: number, places: number, isInLine: boolean): string =>
     `${waiting} of ${places} places are taken.${isInLine ? ' This key is in your line already.' : ''}`,
-  letterRead: 'letter read',
   atDesk: (key: string, twin: string | null): string =>
     `At your desk: ${key}. ${twin === null ? 'It looks like nothing in your book.' : `In your book: ${twin}.`}`,
   handled: {
@@ -49,10 +48,12 @@ const screen = {
 const till = {
   noCustomer: 'No customer. Nothing is on its way.',
   unsent: (purchase: string): string => `You have sent nothing for ${purchase}.`,
+  sent: (purchase: string): string => `Your charge for ${purchase} has left.`,
   silence: (time: string): string => `You charged ${time} ago and heard nothing. Three stories fit.`,
   booked: (purchase: string): string => `The bank has answered for ${purchase}. One story fits.`,
   busy: (purchase: string): string => `The bank had no place for ${purchase}.`,
   stories: {
+    sent: { title: 'An answer needs time', book: 'its book', moral: 'there, the desk, and back again' },
     chargeLost: { title: 'The charge got lost', book: 'not booked', moral: 'the bank knows nothing' },
     answerLost: { title: 'The answer got lost', book: 'booked', moral: 'the money has moved' },
     inLine: { title: 'It waits in line', book: 'not yet', moral: 'the money will move' },

@@ -24,7 +24,6 @@ const screen: OnceWords['screen'] = {
   charges: (till, amount, key) => `${till} cobra ${amount} por ${key}`,
   atDoor: (waiting, places, isInLine) =>
     `${waiting} de ${places} sitios ocupados.${isInLine ? ' Esta clave ya está en tu cola.' : ''}`,
-  letterRead: 'carta leída',
   atDesk: (key, twin) =>
     `En tu mesa: ${key}. ${twin === null ? 'No se parece a nada de tu libro.' : `En tu libro: ${twin}.`}`,
   handled: {
@@ -42,10 +41,12 @@ export const spanish: OnceWords = {
   till: {
     noCustomer: 'No hay clientes. Nada está en camino.',
     unsent: purchase => `No has enviado nada por ${purchase}.`,
+    sent: purchase => `Tu cobro por ${purchase} ha salido.`,
     silence: time => `Cobraste hace ${time} y no oyes nada. Caben tres historias.`,
     booked: purchase => `El banco respondió por ${purchase}. Cabe una historia.`,
     busy: purchase => `El banco no tenía sitio para ${purchase}.`,
     stories: {
+      sent: { title: 'Una respuesta lleva tiempo', book: 'su libro', moral: 'la ida, la mesa y la vuelta' },
       chargeLost: { title: 'Se perdió el cobro', book: 'sin anotar', moral: 'el banco no sabe nada' },
       answerLost: { title: 'Se perdió la respuesta', book: 'anotada', moral: 'el dinero se movió' },
       inLine: { title: 'Espera en la cola', book: 'aún no', moral: 'el dinero se moverá' },

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { deskOf } from '../../../../client/model/student/actions.ts'
 import { dialsOf } from '../../../../client/model/student/sliders.ts'
 import { inRole } from '../../../../client/model/student/in-role.ts'
 import { watchEarned } from '../../../../shared/analysis/earned.ts'
@@ -22,12 +23,12 @@ import { playedBy } from '../../analysis/nights.ts'
 const mission = scenarios['exactly-once']!
 const ROUND_MS = 300_000
 
-/** A is the bank, B and C are tills; every message takes 2 s. One customer comes, once a second at the earliest. */
-function shop({ byHand = false, scenario = mission, beliefs = {} } = {}) {
+/** A is the bank, B and C are tills; every message takes 2 s. Customers rest for 1 s. */
+function shop({ byHand = false, scenario = mission, beliefs = {}, customers = 1 } = {}) {
   const facts: Fact[] = [],
     lone: Scenario = {
       ...scenario,
-      workload: { ...scenario.workload, customers: () => 1, gapMs: () => [1_000, 1_000] },
+      workload: { ...scenario.workload, customers: () => customers, gapMs: () => [1_000, 1_000] },
     },
     settings = settingsFor(lone, 1, 3, ROUND_MS, 'L1', [byHand ? 'student' : 'bot', 'bot', 'bot'], beliefs),
     sim = start({ scenario: lone, faults, sink: fact => facts.push(fact) }, 1, {
@@ -230,3 +231,18 @@ function headlinesOf(rules: string): string[] {
   headlines.set(rules, [...found])
   return [...found]
 }
+
+test('[TILL-3] the keys go to the customer whose time has come, unless the student has taken another', () => {
+  const { sim, fault } = shop({ customers: 3 })
+  fault(0, 'one-way', unheard, 60_000)
+  sim.runUntil(2_000)
+  const self = structuredClone(
+      [1, 2].map(seat => sim.self(seat)).find(({ requests }) => requests.length === 2),
+    ) as Self,
+    hot = (takenRequest?: number) =>
+      deskOf(mission, self, 'L2', { letter: null, request: 1, taken: null, takenRequest, last: null }, null).picked
+        .request
+  expect(hot()).toBe(1)
+  self.memory.tries[2]!.booked = 'c2-1'
+  expect([hot(), hot(1)]).toEqual([2, 1])
+})

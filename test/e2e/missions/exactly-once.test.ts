@@ -1,0 +1,54 @@
+import type { Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import { needs } from '../../needs.ts'
+import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
+import { site } from '../browser.ts'
+
+describe.skipIf(needs('chromium'))('exactly-once in a class', () => {
+  const at = site('exactly-once', () => ({ newSeed: () => 1 }))
+
+  test('[ONCE-CLASS-1] a till hears nothing and makes up a key, the bank books it, and then they change roles', async () => {
+    const { code, secret } = await openAt(at.served.url),
+      host = await joinAt(at.served.url, code, { role: 'host', secret }),
+      command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
+    const bank = await at.visit(`/play?code=${code}#name=Ada`)
+    await until('Ada', () => host.lobby.here === 1)
+    const till = await at.visit(`/play?code=${code}#name=Bo`)
+    await until('Bo', () => host.lobby.here === 2)
+    await command({ kind: 'set-up', scenario: 'exactly-once', level: 'L2', clusterSize: 3, minutes: 20 })
+    await command({ kind: 'stand-in', afterS: 0 })
+    await command({ kind: 'brief' })
+    await bank.getByText('You are the bank: book each key once').waitFor()
+    await till.getByRole('heading', { name: 'Rules of the till' }).waitFor()
+    await command({ kind: 'start', chaos: false })
+    await command({ kind: 'pause' })
+    await command({ kind: 'fault', cluster: 0, type: 'one-way', params: { from: ['A'], to: ['B'] }, durationMs: null })
+    for (const page of [bank, till]) await page.locator('.dock').waitFor()
+
+    /** Lets the world run until a page shows something. Then it crawls, since a world that stands takes no key. */
+    async function runTo(page: Page, shown: RegExp): Promise<void> {
+      await command({ kind: 'speed', speed: 4 })
+      await page.getByText(shown).first().waitFor()
+      await command({ kind: 'speed', speed: 0.25 })
+      await page.waitForTimeout(STEADY_MS)
+    }
+    await command({ kind: 'resume' })
+    await runTo(till, /your wait of 12 s is over/)
+    await till.getByText('The answer got lost', { exact: true }).waitFor()
+    await till.keyboard.press('4')
+    await runTo(bank, /At your desk: B\d+-2\. In your book: c\d-1\./)
+    await bank.keyboard.press('3')
+    await bank.getByRole('rowheader', { name: /B\d+-2/ }).waitFor()
+    await command({ kind: 'end' })
+    await till.getByRole('heading', { name: /a new key\. The customer paid twice\./ }).waitFor()
+    await bank.getByRole('heading', { name: 'You saw two keys. It was one purchase.' }).waitFor()
+
+    await command({ kind: 'brief' })
+    await till.getByText('You are the bank: book each key once').waitFor()
+    await bank.getByText('You are a till').waitFor()
+    await command({ kind: 'start', chaos: false })
+    await till.getByText('Your desk', { exact: true }).waitFor()
+    expect(await bank.locator('.rules-title').innerText()).toContain('Rules of the till')
+  })
+})
