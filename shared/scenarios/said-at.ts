@@ -20,3 +20,14 @@ export const rulesAt = (scenario: Scenario, level: Level): { strong: string; res
     strong: saidAt(strong, scenario, level),
     rest: saidAt(rest, scenario, level),
   }))
+
+/** A mission as the player of a role reads it: with the card of that role, and none of the rules of another. */
+export function inRole(scenario: Scenario, role: string | undefined): Scenario {
+  const own = scenario.lesson.roles?.[role ?? '']
+  if (own === undefined) return scenario
+  return {
+    ...scenario,
+    lesson: { ...scenario.lesson, ruleCard: own.ruleCard },
+    rules: Object.fromEntries(Object.entries(scenario.rules).filter(([, rule]) => (rule.role ?? role) === role)),
+  }
+}

@@ -12,10 +12,10 @@ import type { Json, NodeId } from '../sim/model/types.ts'
 type Renamed = ReadonlyMap<NodeId, NodeId>
 
 /**
- * The round without some of its seats. Those that stay move up and keep clock, player, role and misconception. Parameters
- * of faults lose the nodes that go; a fault that is left without any, or that so small a cluster cannot have, goes too,
- * and so does what was done at a seat that goes or about a message of its node. It need not be a round that the mission
- * allows: check the number of nodes before.
+ * The round without some of its seats. Those that stay move up and keep clock, player, role and misconception.
+ * Parameters of faults lose the nodes that go; a fault that is left without any, or that so small a cluster cannot
+ * have, goes too, and so does what was done at a seat that goes or about a message of its node. It need not be a round
+ * that the mission allows: check the number of nodes before.
  */
 export function withoutSeats(scenario: Scenario, { seed, settings, inputs }: Round, dropped: readonly number[]): Round {
   const ids = nodeIds(settings.nodes)

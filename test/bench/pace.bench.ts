@@ -1,5 +1,5 @@
 import { missionsAsked } from './sim/missions-asked.ts'
-import { NODE_IDS } from '../../shared/sim/model/types.ts'
+import { clusterOf } from '../../shared/sim/create.ts'
 import type { Thing } from '../shared/reveal/students.ts'
 import { median, print } from './table.ts'
 import { secondsText } from '../../shared/i18n/format.ts'
@@ -33,12 +33,17 @@ function paceOf(rounds: readonly Thing[][]) {
 
 const results = missions.flatMap(mission =>
   (['L1', 'L2'] as const).flatMap(level => {
-    const rounds = Array.from({ length: ROUNDS }, (_, n) => sit(mission, { seed: n + 1, level, seats: SEATS }).things)
-    return SEATS.map(seat => ({
+    // Where there are roles, a seat has another in each round: then a row is a role.
+    const played = Array.from({ length: ROUNDS }, (_, n) => {
+      const { recording, things } = sit(mission, { seed: n + 1, level, seats: SEATS }),
+        { nodes, roles } = clusterOf(mission, recording.header)
+      return nodes.map((node, at) => ({ seat: roles?.[node] ?? node, things: things[at] ?? [] }))
+    }).flat()
+    return [...new Set(played.map(({ seat }) => seat))].toSorted().map(seat => ({
       mission: mission.id,
       level,
       seat,
-      ...paceOf(rounds.map(things => things[seat] ?? [])),
+      ...paceOf(played.flatMap(one => (one.seat === seat ? [one.things] : []))),
     }))
   }),
 )
@@ -63,7 +68,7 @@ print(
   results.map(({ mission, level, seat, firstMs, medianMs, longestMs, decisions, bets, busiest }) => [
     mission,
     level,
-    NODE_IDS[seat] ?? '',
+    seat,
     ...[firstMs, medianMs, longestMs].map(ms => secondsText(ms, 'whole')),
     decisions.toFixed(1),
     bets.toFixed(1),

@@ -9,7 +9,7 @@ import { Mates } from './mates.tsx'
 import { HowTo, Rules } from './round/rule-card.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked, isAskedAt } from '../../model/cluster/has-clients.ts'
-import { inRole } from '../../model/student/in-role.ts'
+import { inRole } from '../../../shared/scenarios/said-at.ts'
 import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '../../../shared/analysis/earned.ts'
 

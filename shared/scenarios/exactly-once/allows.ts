@@ -1,9 +1,8 @@
 import { unreachable } from '../../sim/model/assert.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
-import { triggerOf } from '../../analysis/decisions/pending-rules.ts'
 import { rules } from './rules.ts'
 import type { OnceRule } from './rules.ts'
-import { GROWTH, PLACES, hasKey, hasWaited, isInLine, waiting } from './state.ts'
+import { GROWTH, PLACES, hasKey, hasWaited, isBank, isInLine, waiting } from './state.ts'
 import type { Action, ExactlyOnce, Self } from './types.ts'
 
 /** A first wait shorter than this repeats charges that are only on their way; a longer one leaves one try. In ms. */
@@ -46,8 +45,14 @@ export function isSound(self: Self, action: Action): boolean {
   }
 }
 
-/** What a node that plays well could have done at an event. It lets pass only what no rule acts on. */
-export const allows = (self: Self, event: NodeEvent<ExactlyOnce>, action: Action | 'nothing'): boolean =>
-  action === 'nothing'
-    ? !Object.values<OnceRule>(rules).some(rule => rule.on.includes(triggerOf(event)) && rule.when(self, event))
-    : isSound(self, action)
+/**
+ * What a node that plays well could have done at an event. It lets pass what no rule acts on, and a charge that it may
+ * turn away: to drop it without a word is load shedding, which the till's backoff bears.
+ */
+export function allows(self: Self, event: NodeEvent<ExactlyOnce>, action: Action | 'nothing'): boolean {
+  if (action !== 'nothing') return isSound(self, action)
+  if (isBank(self) && event.on === 'message' && isSound(self, { kind: 'busy', letter: event.letter.n })) return true
+  return !Object.values<OnceRule>(rules).some(
+    ({ on, when }) => on.some(trigger => trigger.startsWith(event.on)) && when(self, event),
+  )
+}

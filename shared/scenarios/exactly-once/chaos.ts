@@ -25,12 +25,10 @@ export const chaosLimits: ChaosLimits = {
   'slow-node': { ...most(60_000), params: { workMs: [100, 5_000] } },
 }
 
-const loss = { do: 'fault', type: 'loss', params: { from: ['all'], to: ['all'], share: 30 } } as const
-
 /**
  * The network copies some of the first charges. Then each story of a silence has its time. Charges and answers are
  * lost. Charges are kept back, and reach the bank all at once. Its answers alone are lost, and it crashes before the
- * tills have tried again.
+ * tills have tried again. At last one till does not reach it.
  */
 export const chaos: readonly MissionStep[] = [
   {
@@ -41,7 +39,14 @@ export const chaos: readonly MissionStep[] = [
     params: { from: ['all'], to: ['bank'], share: 50 },
     durationMs: 14_000,
   },
-  { ...loss, atMs: 14_000, lateMs: 6_000, durationMs: 50_000 },
+  {
+    do: 'fault',
+    atMs: 14_000,
+    lateMs: 6_000,
+    type: 'loss',
+    params: { from: ['all'], to: ['all'], share: 30 },
+    durationMs: 50_000,
+  },
   {
     do: 'fault',
     atMs: 100_000,
@@ -59,5 +64,12 @@ export const chaos: readonly MissionStep[] = [
     durationMs: 15_000,
   },
   { do: 'fault', atMs: 196_000, lateMs: 4_000, type: 'crash', params: { nodes: ['bank'] }, durationMs: 10_000 },
-  { ...loss, atMs: 250_000, lateMs: 10_000, durationMs: 25_000 },
+  {
+    do: 'fault',
+    atMs: 245_000,
+    lateMs: 10_000,
+    type: 'one-way',
+    params: { from: ['any-till'], to: ['bank'] },
+    durationMs: 35_000,
+  },
 ]

@@ -14,8 +14,8 @@ const isUnanswered = (self: Self, on: On): boolean => triesOn(self, on)?.booked 
 const waitingOf = (self: Self, n: number): OpenRequest<Operation> =>
   self.requests.find(one => one.n === n) ?? fail(`request ${n} does not wait`)
 
-/** A key that nobody has used: the till, its request, and the try. */
-const freshKey = (self: Self, n: number): string => `${self.id}${n}-${(self.memory.tries[n]?.keys.length ?? 0) + 1}`
+/** A key that nobody has used: of the request, the till and the try, such as `k4C2`. */
+const freshKey = (self: Self, n: number): string => `k${n}${self.id}${(self.memory.tries[n]?.keys.length ?? 0) + 1}`
 
 function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): void {
   const { operation } = waitingOf(self, n),
@@ -66,7 +66,7 @@ export function tillActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce
     },
     again: {
       ...onTicket,
-      key: 3,
+      key: 2,
       label: () => say.again,
       consequence: (self, on) => say.sameKey(triesOn(self, on)?.keys.at(-1) ?? ''),
       offered: isUnanswered,
@@ -76,7 +76,7 @@ export function tillActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce
     },
     'new-key': {
       ...onTicket,
-      key: 4,
+      key: 3,
       label: () => say.anew,
       consequence: (self, on) => (isRequest(on) ? say.newKey(freshKey(self, on.n)) : ''),
       offered: isUnanswered,
@@ -84,7 +84,7 @@ export function tillActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce
     },
     unpaid: {
       ...onTicket,
-      key: 5,
+      key: 4,
       label: () => say.unpaid,
       consequence: () => say.nobodyTold,
       offered: isUnanswered,

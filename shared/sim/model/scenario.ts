@@ -271,8 +271,8 @@ export interface Scenario<S extends Shape = Shape> {
   /** Named durations. One has a meaning for the world too: no clock begins more than `clockErrorMs` off. */
   timings(level: Level): Timings
   /**
-   * Deals the roles of a cluster, of which `lesson.roles` tells. `turn`: the seat whose turn it is to play the role that
-   * only one node has. Absent where all nodes are alike.
+   * Deals the roles of a cluster, of which `lesson.roles` tells. `turn`: the seat whose turn it is to play the role
+   * that only one node has. Absent where all nodes are alike.
    */
   cast?(nodes: readonly NodeId[], turn: number): Roles
   /** Where a round may begin other than at its beginning. */

@@ -75,7 +75,8 @@ describe.each(Object.keys(scenarios))('the knowledge horizon in a round of %s', 
       if (past.has(event)) known++
       if (facts[event]!.node === null) worldly++
     }
-    expect(known).toBeGreaterThan(TRIPLES / 5)
+    // Both answers must be common. Where all talk to one node alone, each knows less than where all talk to all.
+    expect(known).toBeGreaterThan(TRIPLES / 6)
     expect(known).toBeLessThan((TRIPLES * 4) / 5)
     expect(worldly).toBeGreaterThan(0)
   })

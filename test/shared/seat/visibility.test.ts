@@ -75,7 +75,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { facts } = playWild(scenario, seed, {
         nodes: scenario.nodes.usual,
-        durationMs: 60_000,
+        durationMs: Math.max(60_000, scenario.workload.deadlineMs + 20_000),
         gapMsMost: 1_500,
         clicks: 'any',
         faults: true,
@@ -143,6 +143,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
             'memory',
             'peers',
             'requests',
+            ...(scenario.cast === undefined ? [] : ['role', 'roles']),
             'timings',
           ])
           for (const letter of self.inbox)

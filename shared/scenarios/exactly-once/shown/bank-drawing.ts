@@ -64,7 +64,7 @@ function deskMarks(self: Self, left: number, { place, desk, top, row, headPx, ke
   ]
 }
 
-/** The booking that the letter at the desk looks like lies right below it: whether the keys agree is left to the eye. */
+/** The booking that the letter at the desk looks like lies right below it. The student compares the keys. */
 function bookMarks(self: Self, left: number, twin: Charge | undefined, sizes: Sizes, say: Say): Mark[] {
   const { desk, top, row, bookTop, entry, entries, headPx, keyPx } = sizes,
     { book } = self.disk,

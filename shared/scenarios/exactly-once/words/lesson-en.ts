@@ -75,9 +75,9 @@ export const lesson: Lesson = {
       answers: ['In memory', 'On disk, with the booking', 'The tills keep them'],
     },
     {
-      atMs: 250_000,
-      say: 'Lose messages again. Real tills add a circuit breaker: after many failures they stop calling for a while.',
-      does: 'loss',
+      atMs: 245_000,
+      say: 'Lose all charges of one till. A real one has a circuit breaker: after many failures it stops calling for a while.',
+      does: 'one-way',
     },
   ],
   questions: [

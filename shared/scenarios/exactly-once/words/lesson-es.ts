@@ -81,9 +81,9 @@ export const lesson: Lesson = {
       answers: ['En memoria', 'En disco, con la anotación', 'Las guardan las cajas'],
     },
     {
-      atMs: 250_000,
-      say: 'Pierde mensajes otra vez. Las cajas reales añaden un disyuntor: tras muchos fallos dejan de llamar un rato.',
-      does: 'loss',
+      atMs: 245_000,
+      say: 'Pierde todos los cobros de una caja. Una real tiene un disyuntor: tras muchos fallos deja de llamar un rato.',
+      does: 'one-way',
     },
   ],
   questions: [

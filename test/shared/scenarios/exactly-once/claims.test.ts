@@ -45,17 +45,17 @@ describe('no-double-charge', () => {
     ['second', 1],
   ])('[ONCE-3] two keys are the doing of the till that made one up, if that is booked %s', (_, place) => {
     const one = before('no-double-charge'),
-      madeUp = charge('c1-1', 'C1-2', 'C'),
+      madeUp = charge('c1-1', 'k1C2', 'C'),
       book = [charge('c1-1')].toSpliced(place, 0, madeUp),
       witness = [sends(one, 500, madeUp), stores(one, 1_000, book.slice(0, 1)), stores(one, 2_000, book)]
     expect(said(one)).toEqual([
-      { witness, sentence: 'A booked c1-1 at 1 s and again at 2 s. C had sent it with a new key, C1-2.' },
+      { witness, sentence: 'A booked c1-1 at 1 s and again at 2 s. C had sent it with a new key, k1C2.' },
     ])
   })
 
   test('[ONCE-4] a made-up key that is booked twice is the bank’s doing all the same', () => {
     const one = before('no-double-charge'),
-      madeUp = charge('c1-1', 'C1-1', 'C')
+      madeUp = charge('c1-1', 'k1C1', 'C')
     sends(one, 500, madeUp)
     const both = stores(one, 1_000, [madeUp, madeUp])
     expect(said(one)).toEqual([{ witness: [both], sentence: expect.stringContaining('The key was the same.') }])
@@ -65,7 +65,7 @@ describe('no-double-charge', () => {
 describe('no-lost-payment', () => {
   test('[ONCE-5] holds once the purchase is on disk, under whatever key, and even for a till that guessed', () => {
     const one = before('no-lost-payment')
-    stores(one, 1_000, [charge('c1-1', 'C1-1')])
+    stores(one, 1_000, [charge('c1-1', 'k1C1')])
     one.answers(2_000, 'B', reply('paid'))
     expect(said(one)).toEqual([])
   })

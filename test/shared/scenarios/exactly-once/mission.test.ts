@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { deskOf } from '../../../../client/model/student/actions.ts'
 import { dialsOf } from '../../../../client/model/student/sliders.ts'
-import { inRole } from '../../../../client/model/student/in-role.ts'
+import { inRole } from '../../../../shared/scenarios/said-at.ts'
 import { watchEarned } from '../../../../shared/analysis/earned.ts'
 import { faults } from '../../../../shared/faults/index.ts'
 import { settingsFor } from '../../../../shared/recording/header.ts'
