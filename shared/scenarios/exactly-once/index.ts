@@ -60,6 +60,7 @@ const base: Omit<
   workload,
   needs: ({ bank }) => ({ node: bank }),
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
+  // No wrong idea serves more customers than good play, so any price will do. At 3 a guess must be right 3 times in 4.
   pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partner: 'bank' },
   claims,
   figures,

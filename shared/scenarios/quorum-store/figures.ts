@@ -3,7 +3,7 @@ import type { Steps } from '../percentiles.ts'
 import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Figure } from '../../sim/model/scenario.ts'
-import type { SimMs } from '../../sim/model/types.ts'
+import { recovery } from '../recovery.ts'
 import { summed } from '../summed.ts'
 import type { Operation, Reply } from './types.ts'
 import { english } from './words/en.ts'
@@ -15,9 +15,6 @@ interface State {
   took: { [kind in Operation['kind']]: Steps }
   queries: number
   stores: number
-  faults: string[]
-  calmMs: SimMs | null
-  answeredMs: SimMs | null
 }
 
 const init = (cluster: ClusterInfo): State => ({
@@ -26,9 +23,6 @@ const init = (cluster: ClusterInfo): State => ({
   took: { read: newSteps(), write: newSteps() },
   queries: 0,
   stores: 0,
-  faults: [],
-  calmMs: 0,
-  answeredMs: null,
 })
 
 function fold(raw: object, fact: Fact): void {
@@ -47,7 +41,6 @@ function fold(raw: object, fact: Fact): void {
       delete state.asked[fact.request]
       if (kind === undefined || reply.kind === 'failed') return
       addTime(state.took[kind], fact.tookMs)
-      if (state.calmMs !== null) state.answeredMs ??= fact.atMs
       return
     }
     case 'sent': {
@@ -56,18 +49,6 @@ function fold(raw: object, fact: Fact): void {
       if (kind === 'store') state.stores++
       return
     }
-    case 'fault-started':
-      state.faults.push(fact.fault)
-      state.calmMs = null
-      state.answeredMs = null
-      return
-    case 'fault-ended':
-      state.faults = state.faults.filter(one => one !== fact.fault)
-      if (state.faults.length === 0) {
-        state.calmMs = fact.atMs
-        state.answeredMs = null
-      }
-      return
     default:
   }
 }
@@ -98,29 +79,13 @@ const messages: Figure = {
   objective: null,
 }
 
-/** Liveness: from the last heal until a customer is answered. Nothing to say while something is broken. */
-const recovery: Figure = {
-  title: english.figures.recovery,
-  unit: 'ms',
-  init,
-  fold,
-  value(raw, nowMs) {
-    const { calmMs, answeredMs } = raw as State
-    if (calmMs === null) return null
-    if (answeredMs !== null) return answeredMs - calmMs
-    return nowMs - calmMs > 120_000 ? nowMs - calmMs : null
-  },
-  objective: { atMost: 60_000 },
-  shares: [
-    { percent: 90, atMost: 40_000 },
-    { percent: 99, atMost: 60_000 },
-    { percent: 100, atMost: 120_000 },
-  ],
-}
-
 export const figures = {
   'read-time': time('read', english.figures['read-time']),
   'write-time': time('write', english.figures['write-time']),
   messages,
-  recovery,
+  recovery: recovery(english.figures.recovery, ({ kind }) => kind !== 'failed', [
+    { percent: 90, atMost: 40_000 },
+    { percent: 99, atMost: 60_000 },
+    { percent: 100, atMost: 120_000 },
+  ]),
 } as const satisfies { [id: string]: Figure }

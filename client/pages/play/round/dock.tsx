@@ -87,7 +87,7 @@ export function Dock({
           <Keys
             game={game}
             choices={desk.dock}
-            hot={({ id, warning }) => verbs.includes(id) && warning === null}
+            hot={({ id, warning }) => [...verbs, ...(desk.view.nowBetween ?? [])].includes(id) && warning === null}
             peers={seat.self.peers}
           />
         )}

@@ -22,7 +22,7 @@ import type { ExactlyOnce, Message, Operation, Self } from '../types.ts'
 import type { OnceWords } from '../words/en.ts'
 
 type Say = OnceWords['screen']
-type OwnView = Pick<StudentView, 'role' | 'ring' | 'now' | 'panels'>
+type OwnView = Pick<StudentView, 'role' | 'ring' | 'now' | 'nowBetween' | 'panels'>
 
 /** The axis of a till's waits ends here, in ms. */
 const WAITS_MS_MAX = 40_000
@@ -73,6 +73,7 @@ function bankView(self: Self, say: Say): OwnView {
     role: say.youAre.bank,
     ring: null,
     now: read === undefined ? null : say.atDesk(read.key, twinOf(self, read)?.key ?? null),
+    nowBetween: ['book', 'repeat'],
     panels: [latest],
   }
 }

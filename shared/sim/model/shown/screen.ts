@@ -88,6 +88,8 @@ export interface StudentView {
   now: string | null
   /** The action that `now` names, if it names one: its key is yellow. */
   nowAbout?: string
+  /** Actions between which `now` asks to choose: their keys are yellow alike, so that none looks right. */
+  nowBetween?: readonly string[]
   /** The peer that an action would go to if the student picks none; absent: the one last heard to lead. */
   aim?: NodeId | null
   /** Beside the stage, below the customers; where nobody asks for anything, in their place. */
