@@ -1,5 +1,6 @@
 import type { Scenario } from '../sim/model/scenario.ts'
 import { place as election } from './election/place.ts'
+import { place as exactlyOnce } from './exactly-once/place.ts'
 import { place as heartbeat } from './heartbeat/place.ts'
 import { place as latencyBudget } from './latency-budget/place.ts'
 import { place as logicalClocks } from './logical-clocks/place.ts'
@@ -51,6 +52,11 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
     election,
+  ),
+  'exactly-once': mission(
+    () => import('./exactly-once/index.ts'),
+    () => import('./exactly-once/words/es.ts'),
+    exactlyOnce,
   ),
   'latency-budget': mission(
     () => import('./latency-budget/index.ts'),

@@ -30,6 +30,9 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'logical-clocks': { stamp: { when: () => false }, answer: turnAway('too-few') },
   'quorum-store': { query: turnAway('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
+  'exactly-once': {
+    paid: { on: ['request'], when: () => true, ...turnAway('unpaid') },
+  },
   'latency-budget': { degrade: { on: ['request'], when: () => true, ...turnAway('degrade') } },
 }
 
@@ -75,6 +78,7 @@ const agreeing: typeof refusing = {
       act: self => self.requests.map(({ n }) => ({ kind: 'serve', request: n })),
     },
   },
+  'exactly-once': { paid: { on: ['request'], when: () => true, ...turnAway('paid') } },
   'latency-budget': { whole: { on: ['request'], when: () => true, ...turnAway('whole') } },
 }
 
