@@ -63,6 +63,7 @@ export function tellingIn(
     tellRequest: (self, request) => ({
       command: say.command(request.operation.page),
       hold: pageOf(self, request) === undefined ? say.notAsked : say.lacks(missingOf(self, request)),
+      early: pageOf(self, request) !== undefined && newsOf(self, request, say) === null,
     }),
     tellReply: reply => say.replied(reply.page, reply.kind === 'whole' ? [] : reply.missing),
     tellOperation: ({ page }) => say.command(page),

@@ -118,6 +118,14 @@ describe('a page', () => {
     expect(does({ kind: 'hedge', request: 1 })).toEqual(['get prices E'])
   })
 
+  test('leaves the keys to other customers until a part is late', () => {
+    const { self, does } = nodeAt(0),
+      isEarlyAt = (clockMs: number) => mission.tellRequest({ ...self, clockMs }, self.requests[0]!).early
+    expect(isEarlyAt(0)).toBe(false)
+    does({ kind: 'ask', request: 1 })
+    expect([11_999, 12_000].map(isEarlyAt)).toEqual([true, false])
+  })
+
   test('no part is asked for without end', () => {
     const { does } = nodeAt(0)
     does({ kind: 'ask', request: 1 })
