@@ -39,4 +39,8 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
   ),
+  sharding: mission(
+    () => import('./sharding/index.ts'),
+    () => import('./sharding/words/es.ts'),
+  ),
 }

@@ -54,7 +54,7 @@ function choicesOf(
         if (on !== null) action[name] = on.n
         break
       case 'peer':
-        if (target === null) asks.push({ name, field })
+        if (target === null || spec.row !== undefined) asks.push({ name, field })
         else {
           action[name] = target
           aimed = true
@@ -88,15 +88,18 @@ function choicesOf(
     ? null
     : (spec.consequence?.(self, on, aimed ? target : null) ?? (aimed && target !== null ? texts.toPeer(target) : null))
   const [{ name, field } = { name: '', field: null }] = asks
-  if (asks.length !== 1 || field?.type !== 'choice' || field.options.length > OPTIONS_MAX)
+  const few = field?.type === 'choice' && field.options.length <= OPTIONS_MAX ? field : null,
+    words = spec.row?.(self) ?? few?.options
+  if (asks.length !== 1 || words === undefined)
     return [choice({ id, number: spec.key ?? null, label: spec.label(self), consequence, action, asks, inRow: false })]
-  const row = field.options.map(word => ({
-    word,
-    ...(spec.option?.(self, word) ?? { label: field.names?.[word] ?? word, consequence }),
-  }))
+  const row = words.flatMap((word, at) =>
+    word === null
+      ? []
+      : { word, at, ...(spec.option?.(self, word) ?? { label: few?.names?.[word] ?? word, consequence }) },
+  )
   // What the question is about is part of what each answer means: when the words change, these are other keys.
   const about = row.map(({ label }) => label).join(' ')
-  return row.map(({ word, label, consequence: does }, at) =>
+  return row.map(({ word, at, label, consequence: does }) =>
     choice({
       id: `${id} ${word} of ${about}`,
       number: spec.key === undefined ? null : spec.key + at,

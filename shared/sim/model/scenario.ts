@@ -83,6 +83,11 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    * consequence.
    */
   option?(self: Self<S>, word: string): { label: string; consequence: string }
+  /**
+   * For an action that asks for a peer, or for one word of many: those that have a key now, in a row from `key` on.
+   * Null leaves a number free. Absent: a word of few has its key always, and a peer is picked on the stage.
+   */
+  row?(self: Self<S>): readonly (string | null)[]
   /** Whether the button is on the screen now. Keeps a screen at six; never a check. */
   offered(self: Self<S>, letterOrRequest: Letter<S['message']> | OpenRequest<S['operation']> | null): boolean
   /** Physics only; null when it can be done. `refusals` of the mission has a sentence for each code. */
@@ -143,9 +148,9 @@ export interface Workload<S extends Shape> {
   stickyPercent: number
   /**
    * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
-   * `round`: the numbers that hold for the whole cluster now.
+   * `round`: the numbers that hold for the whole cluster now. `crowd`: dice that fall alike for all customers.
    */
-  operation(customer: number, n: number, dice: Dice, carried: Json | null, round: Timings): S['operation']
+  operation(customer: number, n: number, dice: Dice, carried: Json | null, round: Timings, crowd: Dice): S['operation']
   /**
    * What a customer keeps of an answer and brings along with its next request; null for nothing new. Absent: customers
    * bring nothing.
@@ -256,6 +261,21 @@ export type OwnSentences<R extends { readonly code: string }> = {
   readonly [C in R['code']]: C extends ActionRefusal['code'] ? never : Sentences<R>[C]
 }
 
+/** Of some rounds together: customers who were served right, and answers that were wrong. */
+export interface Served {
+  right: number
+  wrong: number
+}
+
+/** A question that is answered after each round, by playing it again with another design. */
+export interface Counterfactual {
+  question: string
+  /** The mission with the other design. It is loaded only then. */
+  load(): Promise<Scenario>
+  /** Both results side by side, in a sentence or two. */
+  answer(round: Served, fork: Served): string
+}
+
 export interface Scenario<S extends Shape = Shape> {
   id: string
   title: string
@@ -339,6 +359,7 @@ export interface Scenario<S extends Shape = Shape> {
   /** Questions for quiet minutes, the most telling first. One of them can be asked at any time. */
   bets?: { readonly [id: string]: Bet<S> }
   hindsight?: Hindsight<S>
+  counterfactual?: Counterfactual
   /** For the search for a wrong idea: a bot's note on what it is about to do, or (null) on what it leaves undone. */
   diary?(self: Self<S>, action: S['action'] | null): DiaryLine | null
   view(self: Self<S>): StudentView

@@ -1,5 +1,6 @@
 import { rest, diceAt, requestIdOf, openOf } from './client-replies.ts'
 import { clockAt } from '../engine/clock.ts'
+import { diceOf } from '../engine/dice.ts'
 import { HELD_MAX, REQUESTS_WAITING_MAX } from '../model/limits.ts'
 import { emit, emitAt, nodeAt, schedule, since } from '../engine/context.ts'
 import { refreshAlarms } from './alarms.ts'
@@ -36,10 +37,11 @@ export function ask(run: Run, customer: number): void {
     next = asked[turn % asked.length] ?? 0
   const seat = isFaithful && state.knows !== null ? state.knows : next
   const now = run.world.nowMs
-  const { workload } = run.scenario
+  const { workload } = run.scenario,
+    crowd = diceOf(run.world.seed, 'crowd')
   state.open = {
     n,
-    operation: workload.operation(customer, n, dice, state.carried ?? null, nodeAt(run, 0).self.timings),
+    operation: workload.operation(customer, n, dice, state.carried ?? null, nodeAt(run, 0).self.timings, crowd),
     startedMs: now,
     deadlineMs: now + workload.deadlineMs,
     hop: 0,

@@ -303,7 +303,7 @@ describe('a seed that cannot be played', () => {
       ...election.workload,
       operation(customer, n, dice, carried, round) {
         if (dice.between('crack', 'here', 0, 3) === 0) throw new Error('the stamp is broken')
-        return election.workload.operation(customer, n, dice, carried, round)
+        return election.workload.operation(customer, n, dice, carried, round, crowd)
       },
     },
   }

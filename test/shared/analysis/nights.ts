@@ -30,6 +30,7 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'logical-clocks': { stamp: { when: () => false }, answer: turnAway('too-few') },
   'quorum-store': { query: turnAway('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
+  sharding: { take: { when: () => false }, volunteer: { when: () => false } },
 }
 
 /** Rules with which a whole cluster says yes to everybody at once, and looks at nothing first. */
@@ -73,6 +74,11 @@ const agreeing: typeof refusing = {
       when: self => self.requests.length > 0,
       act: self => self.requests.map(({ n }) => ({ kind: 'serve', request: n })),
     },
+  },
+  sharding: {
+    take: { when: (_self, event) => event.on === 'message' },
+    confirm: { when: () => false },
+    give: { act: ({ peers }) => [{ kind: 'give', to: peers[0] }, { kind: 'serve-on' }] },
   },
 }
 

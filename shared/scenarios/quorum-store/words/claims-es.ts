@@ -1,6 +1,7 @@
 import type { ClaimWords } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import type { ClaimId } from '../claims/index.ts'
+import { linearizableInSpanish } from '../../linearizable-es.ts'
 import { capital, inSeconds } from '../../../i18n/format.ts'
 
 const version = (said: Json | undefined): string =>
@@ -17,32 +18,9 @@ const wentBack =
         : `${customer(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} a los ${inSeconds(Number(v['newestMs']), 'exact', ',')} s y luego ${then} la versión ${version(v['version'])}, ${JSON.stringify(v['version']) === JSON.stringify(v['newest']) ? 'la misma' : 'anterior'}, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`,
     )
 
-interface Did {
-  client: number
-  f: string
-  arg: Json
-  result?: Json
-  status: string
-  atMs: [number, number | null]
-}
-const did = ({ client, f, arg, result, status, atMs: [call, ret] }: Did): string => {
-  const what =
-    f === 'write'
-      ? `escribió ${JSON.stringify(arg)}`
-      : status === 'ok'
-        ? `leyó ${result === null ? 'nada' : JSON.stringify(result)}`
-        : 'leía'
-  return `el cliente ${client + 1} ${what} (del segundo ${inSeconds(Number(call), 'whole')} ${ret === null ? 'en adelante' : `al ${inSeconds(Number(ret), 'whole')}`})`
-}
-
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
 export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
-  linearizable: {
-    words: 'Cada operación parece suceder en un solo momento, entre su petición y su respuesta.',
-    prevention: 'Responde solo cuando quien lea después no pueda ver algo más antiguo.',
-    sentence: v =>
-      `Ningún orden explica lo que pasó con ${v['object'] === '' ? 'el objeto' : v['object']}: ${(v['operations'] as unknown as Did[]).map(did).join(', ')}.`,
-  },
+  linearizable: linearizableInSpanish,
   'no-lost-write': {
     words: 'Si a un cliente se le dijo «guardado», el valor sigue ahí cuando acaban todos los fallos.',
     prevention:

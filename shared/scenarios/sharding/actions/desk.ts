@@ -1,0 +1,103 @@
+import { integer, request } from '../../../sim/model/fields.ts'
+import type { Out } from '../../../sim/model/scenario.ts'
+import type { OpenRequest } from '../../../sim/model/types.ts'
+import { fail } from '../../../sim/model/assert.ts'
+import { lineOf, noteCustomer } from '../load.ts'
+import { CROWDED_FROM_USUAL, nextHop, rangeOf, servedFrom, timeOf } from '../state.ts'
+import type { Node, Operation, Shard, Sharding } from '../types.ts'
+import type { ShardingWords } from '../words/en.ts'
+import { isHandFree, requestOf } from './in-hand.ts'
+import type { On, Specs } from './in-hand.ts'
+
+const CROWDED_FROM_MAX = 8
+
+/** Answers a customer from a shard. That takes the desk's time. */
+export function answer(
+  self: Node,
+  customer: OpenRequest<Operation>,
+  { range, epoch, values }: Shard,
+  out: Pick<Out<Sharding>, 'sync' | 'reply'>,
+): void {
+  const { operation } = customer,
+    { key } = operation,
+    { memory, clockMs } = self
+  if (operation.kind === 'write') values[key] = operation.value
+  // A read waits for the disk too: a crash may have left what it reads written but not synced.
+  out.sync()
+  out.reply(
+    customer,
+    operation.kind === 'write' ? { kind: 'stored', key, epoch } : { kind: 'value', key, epoch, value: values[key] ?? null },
+  )
+  noteCustomer(self, range, null)
+  const waiting = lineOf(self).length
+  memory.deskFreeAtMs = clockMs + timeOf(self, 'deskMs')
+  if (waiting === 0) memory.crowdedAtMs = null
+  else memory.busyAtMs = clockMs
+  if (waiting >= self.disk.crowdedFrom) memory.crowdedAtMs = clockMs
+}
+
+/** The verbs for customers. */
+export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redirect' | 'serve-on' | 'set-line'> {
+  const asked = (on: On): number | null => (on !== null && 'operation' in on ? rangeOf(on.operation) : null)
+  const hopOf = (self: Node, on: On): string | null => {
+    const range = asked(on)
+    return range === null ? null : nextHop(self, range)
+  }
+  const shardFor = (self: Node, n: number): Shard | undefined => servedFrom(self, rangeOf(requestOf(self, n).operation))
+  return {
+    serve: {
+      key: 4,
+      fields: { request: request() },
+      label: () => say.serve,
+      consequence: self => say.takes(timeOf(self, 'deskMs')),
+      offered: (self, on) => isHandFree(self) && lineOf(self).some(one => one.n === on?.n),
+      refusal(self, action) {
+        if (shardFor(self, action.request) === undefined) return { code: 'not-here' }
+        return self.clockMs < self.memory.deskFreeAtMs ? { code: 'desk-busy' } : null
+      },
+      perform: (self, action, out) =>
+        answer(self, requestOf(self, action.request), shardFor(self, action.request) ?? fail('no such range here'), out),
+    },
+    redirect: {
+      key: 5,
+      fields: { request: request() },
+      label: () => say.redirect,
+      consequence: (self, on) => say.to(hopOf(self, on) ?? ''),
+      offered: (self, on) => isHandFree(self) && hopOf(self, on) !== null,
+      refusal: (self, action) =>
+        hopOf(self, requestOf(self, action.request)) === null ? { code: 'no-other-owner' } : null,
+      perform(self, action, out) {
+        const customer = requestOf(self, action.request),
+          to = hopOf(self, customer) ?? fail('no other owner')
+        noteCustomer(self, rangeOf(customer.operation), to)
+        out.redirect(customer, to)
+      },
+    },
+    'serve-on': {
+      key: 7,
+      fields: {},
+      label: self => say.serveOn(self.disk.leaving?.shard.range ?? 0),
+      consequence: () => say.fromOldCopy,
+      offered: self =>
+        isHandFree(self) &&
+        self.disk.leaving?.isServed === false &&
+        self.requests.some(({ operation }) => rangeOf(operation) === self.disk.leaving?.shard.range),
+      refusal: self => (self.disk.leaving === null ? { code: 'nothing-leaves' } : null),
+      warning: ({ disk: { leaving } }) => (leaving === null ? null : say.twoOwners(leaving.to)),
+      perform({ disk: { leaving }, memory, clockMs }) {
+        if (leaving !== null) leaving.isServed = true
+        memory.deskFreeAtMs = Math.max(memory.deskFreeAtMs, clockMs)
+      },
+    },
+    'set-line': {
+      fields: { crowdedFrom: integer(say.setLine, '', 1, CROWDED_FROM_MAX, CROWDED_FROM_USUAL) },
+      label: () => say.setLine,
+      now: ({ disk: { crowdedFrom } }) => ({ crowdedFrom }),
+      offered: () => false,
+      perform({ disk }, { crowdedFrom }, out) {
+        disk.crowdedFrom = crowdedFrom
+        out.sync()
+      },
+    },
+  }
+}

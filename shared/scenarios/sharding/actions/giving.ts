@@ -1,0 +1,125 @@
+import { fail } from '../../../sim/model/assert.ts'
+import { choice, peer } from '../../../sim/model/fields.ts'
+import type { Out } from '../../../sim/model/scenario.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import { askedOf, byHeat, hasOffered, isSilent, needy, sentOnTo, takers } from '../load.ts'
+import { RANGES, heldOf, noteOwner, ownedBy } from '../state.ts'
+import type { Node, Sharding } from '../types.ts'
+import type { ShardingWords } from '../words/en.ts'
+import { isHandFree } from './in-hand.ts'
+import type { Specs } from './in-hand.ts'
+
+/** Of six keys one takes the sentence back. */
+const PEER_KEYS_MAX = 5
+
+/** Each peer in its own place. Where there are too many, the last of `ranked` has no key. */
+const peerRow = ({ peers }: Node, ranked: readonly NodeId[]): (NodeId | null)[] =>
+  peers.map(one => (ranked.indexOf(one) < PEER_KEYS_MAX ? one : null))
+
+/** The range that waits in the hand for its peer. */
+export function rangeInHand({ memory: { hand } }: Node): number | null {
+  return hand === null || hand.holds === 'help' ? null : hand.holds
+}
+
+/** Sends the range that leaves, once the disk knows that it has left. */
+function sendLeaving({ disk: { leaving }, memory, clockMs }: Node, out: Out<Sharding>): void {
+  const { to, shard } = leaving ?? fail('no range leaves')
+  memory.sentAtMs = clockMs
+  memory.sends++
+  out.sync()
+  out.send(to, { kind: 'move', shard: { ...shard, epoch: shard.epoch + 1, values: { ...shard.values } } })
+}
+
+/** Two sentences of two presses each, "Give 9" "to B" and "Offer help" "to B", and the copy that is sent again. */
+export function givingActions(
+  say: ShardingWords['keys'],
+): Specs<'pick' | 'give' | 'volunteer' | 'offer' | 'put-back' | 'repeat'> {
+  return {
+    pick: {
+      key: 1,
+      fields: { range: choice(say.range, RANGES.map(String)) },
+      label: () => say.pick,
+      row(self) {
+        const ranges = byHeat(self).map(String)
+        return [ranges[0] ?? null, ranges.slice(1).at(-1) ?? null]
+      },
+      option: (self, range) => ({ label: say.give(Number(range)), consequence: say.asked(askedOf(self, Number(range))) }),
+      offered: self => isHandFree(self) && self.disk.leaving === null && self.disk.held.length > 0,
+      refusal(self, { range }) {
+        if (self.disk.leaving !== null) return { code: 'one-at-a-time' }
+        return heldOf(self, Number(range)) === undefined ? { code: 'not-here' } : null
+      },
+      perform({ memory, clockMs }, { range }) {
+        memory.hand = { holds: Number(range), sinceMs: clockMs }
+      },
+    },
+    give: {
+      key: 4,
+      fields: { to: peer() },
+      label: () => say.handOver,
+      row: self => peerRow(self, takers(self)),
+      option: (self, to) => ({
+        label: say.to(to),
+        consequence: isSilent(self, to) ? say.silent : say.owns(ownedBy(self, to).length, hasOffered(self, to)),
+      }),
+      offered: self => rangeInHand(self) !== null,
+      refusal: self => (rangeInHand(self) === null ? { code: 'nothing-in-hand' } : null),
+      perform(self, { to }, out) {
+        const { disk, memory } = self,
+          shard = heldOf(self, rangeInHand(self) ?? -1) ?? fail('the range in hand is not held')
+        disk.held = disk.held.filter(one => one !== shard)
+        disk.leaving = { shard, to, isServed: false }
+        noteOwner(self, shard.range, shard.epoch + 1, to)
+        memory.hand = memory.crowdedAtMs = null
+        memory.sends = 0
+        delete memory.offeredAtMs[to]
+        sendLeaving(self, out)
+      },
+    },
+    volunteer: {
+      key: 3,
+      fields: {},
+      label: () => say.volunteer,
+      consequence: () => say.toOnePeer,
+      offered: isHandFree,
+      perform({ memory, clockMs }) {
+        memory.hand = { holds: 'help', sinceMs: clockMs }
+      },
+    },
+    offer: {
+      key: 4,
+      fields: { to: peer() },
+      label: () => say.offer,
+      row: self => peerRow(self, needy(self)),
+      option: (self, to) => ({
+        label: say.to(to),
+        consequence: isSilent(self, to) ? say.silent : say.bears(ownedBy(self, to).length, sentOnTo(self, to)),
+      }),
+      offered: ({ memory }) => memory.hand?.holds === 'help',
+      refusal: ({ memory }) => (memory.hand?.holds === 'help' ? null : { code: 'nothing-in-hand' }),
+      perform({ memory, clockMs }, { to }, out) {
+        memory.hand = null
+        memory.busyAtMs = clockMs
+        out.send(to, { kind: 'help' })
+      },
+    },
+    'put-back': {
+      key: 3,
+      fields: {},
+      label: () => say.putBack,
+      offered: self => !isHandFree(self),
+      perform({ memory }) {
+        memory.hand = null
+      },
+    },
+    repeat: {
+      key: 1,
+      fields: {},
+      label: () => say.repeat,
+      consequence: ({ disk }) => say.to(disk.leaving?.to ?? ''),
+      offered: self => isHandFree(self) && self.disk.leaving !== null,
+      refusal: ({ disk }) => (disk.leaving === null ? { code: 'nothing-leaves' } : null),
+      perform: (self, _action, out) => sendLeaving(self, out),
+    },
+  }
+}

@@ -1,0 +1,100 @@
+import { letter } from '../../../sim/model/fields.ts'
+import type { Out } from '../../../sim/model/scenario.ts'
+import type { Letter } from '../../../sim/model/types.ts'
+import { isNew, newsIn, noteOwner, takenOf } from '../state.ts'
+import type { Node, Shard, Sharding } from '../types.ts'
+import type { ShardingWords } from '../words/en.ts'
+import { isHandFree, isLetter, letterOf } from './in-hand.ts'
+import type { On, Specs } from './in-hand.ts'
+
+/** Whether a "have" is about the very move that is under way. */
+export const endsMove = ({ disk: { leaving } }: Node, { range, epoch }: { range: number; epoch: number }): boolean =>
+  leaving?.shard.range === range && leaving.shard.epoch + 1 === epoch
+
+/** The giver throws its copy away on this word, so the disk comes first. */
+function sayHave({ from, message: { shard } }: Letter<{ shard: Shard }>, out: Out<Sharding>): void {
+  out.sync()
+  out.send(from, { kind: 'have', range: shard.range, epoch: shard.epoch })
+}
+
+/** The verbs for letters, and the map that is told to all. */
+export function letterActions(
+  say: ShardingWords['keys'],
+): Specs<'take' | 'confirm' | 'forget' | 'forget-early' | 'learn' | 'tell'> {
+  const isOpenMove = (self: Node, on: On): boolean => isHandFree(self) && isLetter(on, 'move') && !on.handled
+  const forget = ({ disk }: Node, _action: object, out: Out<Sharding>): void => {
+    disk.leaving = null
+    out.sync()
+  }
+  return {
+    take: {
+      key: 8,
+      fields: { letter: letter('move') },
+      label: () => say.take,
+      consequence: () => say.servesIt,
+      offered: isOpenMove,
+      warning: (self, action) => (isNew(self, letterOf(self, action.letter, 'move').message.shard) ? null : say.oldCopy),
+      perform(self, action, out) {
+        const move = letterOf(self, action.letter, 'move'),
+          { range, epoch, values } = move.message.shard,
+          { disk, memory, clockMs } = self
+        disk.held = [...disk.held.filter(one => one.range !== range), { range, epoch, values: { ...values } }].toSorted(
+          (a, b) => a.range - b.range,
+        )
+        disk.taken[range] = Math.max(epoch, takenOf(self, range))
+        // A range that comes back has arrived where it was sent, though the word of that was lost.
+        if (disk.leaving?.shard.range === range && epoch > disk.leaving.shard.epoch) disk.leaving = null
+        noteOwner(self, range, epoch, self.id)
+        memory.busyAtMs = clockMs
+        memory.deskFreeAtMs = Math.max(memory.deskFreeAtMs, clockMs)
+        sayHave(move, out)
+      },
+    },
+    confirm: {
+      key: 9,
+      fields: { letter: letter('move') },
+      label: () => say.confirm,
+      consequence: () => say.takesNothing,
+      offered: isOpenMove,
+      warning: (self, action) => (isNew(self, letterOf(self, action.letter, 'move').message.shard) ? say.lastCopy : null),
+      perform: (self, action, out) => sayHave(letterOf(self, action.letter, 'move'), out),
+    },
+    forget: {
+      key: 8,
+      fields: { letter: letter('have') },
+      label: () => say.forget,
+      consequence: () => say.endsMove,
+      offered: (self, on) => isHandFree(self) && isLetter(on, 'have') && endsMove(self, on.message),
+      refusal: (self, action) =>
+        endsMove(self, letterOf(self, action.letter, 'have').message) ? null : { code: 'nothing-leaves' },
+      perform: forget,
+    },
+    'forget-early': { fields: {}, label: () => say.forget, offered: () => false, perform: forget },
+    learn: {
+      key: 8,
+      fields: { letter: letter('map') },
+      label: () => say.learn,
+      consequence: () => say.higherWins,
+      offered: (self, on) => isHandFree(self) && isLetter(on, 'map') && newsIn(self, on.message.map).length > 0,
+      // No sync: what a power cut takes of it, the next map brings again.
+      perform(self, action) {
+        const { map } = letterOf(self, action.letter, 'map').message
+        for (const range of newsIn(self, map)) noteOwner(self, range, map.epochs[range] ?? 0, map.owners[range] ?? '')
+      },
+    },
+    tell: {
+      key: 6,
+      fields: {},
+      label: () => say.tell,
+      consequence: () => say.toAll,
+      offered: isHandFree,
+      perform({ disk, memory, peers, clockMs }, _action, out) {
+        const map = { owners: [...disk.map.owners], epochs: [...disk.map.epochs] }
+        memory.toldAtMs = clockMs
+        // A move that a power cut could still undo must not get into the maps of others.
+        if (disk.leaving !== null) out.sync()
+        for (const to of peers) out.send(to, { kind: 'map', map })
+      },
+    },
+  }
+}

@@ -1,0 +1,50 @@
+import type { NodeEvent } from '../../sim/model/types.ts'
+import { rangeInHand } from './actions/giving.ts'
+import { isHandFree, isLetter } from './actions/in-hand.ts'
+import { canSpare, hasRoom, hotRange, lineOf, needy, takers } from './load.ts'
+import { canGive, copyAsked, shouldGive, shouldHelp } from './rules.ts'
+import { isNew, ownedBy } from './state.ts'
+import type { Action, Node, Self, Sharding } from './types.ts'
+
+/** A move has a price, so it needs a reason: somebody waits, or a peer owns much less. */
+const hasReason = (self: Node): boolean =>
+  shouldGive(self) ||
+  (canGive(self) &&
+    (lineOf(self).length > 0 || self.peers.some(peer => ownedBy(self, peer).length + 2 <= self.disk.held.length)))
+
+/** The hot range takes its crowd along: it should go only where nothing else is. */
+const isGoodTaker = (self: Node, to: string): boolean =>
+  to === takers(self)[0] ||
+  (hasRoom(self, to) && (rangeInHand(self) !== hotRange(self) || ownedBy(self, to).length === 0))
+
+function mayLetPass(self: Self, event: NodeEvent<Sharding>): boolean {
+  if (event.on !== 'alarm') return copyAsked(self, event) === null
+  if (event.name === 'picked' || event.name === 'volunteered') return isHandFree(self)
+  if (event.name === 'surplus') return !shouldGive(self) || lineOf(self).length < self.disk.crowdedFrom
+  return !shouldHelp(self) || self.disk.held.length > 0
+}
+
+/** What a node that plays well could have done, with what it knew. */
+export function allows(self: Self, event: NodeEvent<Sharding>, action: Action | 'nothing'): boolean {
+  if (action === 'nothing') return mayLetPass(self, event)
+  switch (action.kind) {
+    case 'pick':
+      return hasReason(self)
+    case 'give':
+      return isGoodTaker(self, action.to)
+    case 'volunteer':
+      return shouldHelp(self) || self.memory.crowdedAtMs === null
+    case 'offer':
+      return action.to === needy(self)[0] || canSpare(self, action.to)
+    case 'take':
+    case 'confirm': {
+      const letter = self.inbox.find(({ n }) => n === action.letter)
+      return isLetter(letter, 'move') && isNew(self, letter.message.shard) === (action.kind === 'take')
+    }
+    case 'serve-on':
+    case 'forget-early':
+      return false
+    default:
+      return true
+  }
+}

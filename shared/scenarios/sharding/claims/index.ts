@@ -1,0 +1,28 @@
+import { linearizable } from '../../../invariants/index.ts'
+import type { Claim } from '../../../sim/model/claim.ts'
+import type { HistorySpec } from '../../../sim/model/scenario.ts'
+import type { Sharding } from '../types.ts'
+import { answersAfterMoves } from './moves.ts'
+import { noLostRange } from './no-lost-range.ts'
+import { noOldOwner } from './no-old-owner.ts'
+import { oneOwner } from './one-owner.ts'
+
+/** Each key is one register. */
+export const history: HistorySpec<Sharding> = {
+  model: 'register',
+  init: null,
+  call: operation =>
+    operation.kind === 'write'
+      ? { f: 'write', key: operation.key, arg: operation.value }
+      : { f: 'read', key: operation.key, arg: null },
+  answer: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.value : undefined }),
+}
+
+/** All claims of the mission, in the order in which the cockpit shows them. */
+export const claims = {
+  linearizable: { ...linearizable(history), trials: answersAfterMoves } as unknown as Claim,
+  'one-owner': oneOwner as unknown as Claim,
+  'no-old-owner': noOldOwner as unknown as Claim,
+  'no-lost-range': noLostRange as unknown as Claim,
+} as const satisfies { readonly [id: string]: Claim }
+export type ClaimId = keyof typeof claims

@@ -1,0 +1,110 @@
+import type { Fact } from '../../sim/model/facts.ts'
+import type { Figure } from '../../sim/model/scenario.ts'
+import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import { addTime, newSteps, percentileMs } from '../percentiles.ts'
+import type { Steps } from '../percentiles.ts'
+import { summed } from '../summed.ts'
+import { RANGES, rangeOf } from './state.ts'
+import type { Operation, Range, Reply } from './types.ts'
+import { english } from './words/en.ts'
+import { workload } from './workload.ts'
+
+/** How long customers wait. One who leaves without an answer has waited until the deadline. */
+const p95: Figure = {
+  title: english.figures.p95,
+  unit: 'ms',
+  init: newSteps,
+  fold(took: Steps, fact: Fact) {
+    if (fact.kind === 'replied') addTime(took, fact.tookMs)
+    if (fact.kind === 'expired') addTime(took, workload.deadlineMs)
+  },
+  ...summed(
+    ({ of, count }: Steps) => ({ ...of, count }),
+    ({ count, ...of }) => percentileMs({ count, of }, 95),
+  ),
+  objective: { atMost: 15_000 },
+}
+
+type Answers = { [node: NodeId]: number }
+
+/** The share of all answers that the busiest desk gave. */
+const busiest: Figure = {
+  title: english.figures.busiest,
+  unit: 'percent',
+  init: () => ({}),
+  fold(answers: Answers, fact: Fact) {
+    if (fact.kind === 'replied') answers[fact.node] = (answers[fact.node] ?? 0) + 1
+  },
+  ...summed(
+    (answers: Answers) => ({ ...answers }),
+    answers => {
+      const counts = Object.values(answers),
+        all = counts.reduce((sum, count) => sum + count, 0)
+      return all === 0 ? null : Math.round((100 * Math.max(...counts)) / all)
+    },
+  ),
+  objective: null,
+}
+
+type Hops = { customers: number; hops: number }
+
+/** How often a customer is sent on, on average. */
+const hops: Figure = {
+  title: english.figures.hops,
+  unit: 'count',
+  init: (): Hops => ({ customers: 0, hops: 0 }),
+  fold(state: Hops, fact: Fact) {
+    if (fact.kind === 'requested' && fact.hop === 0) state.customers++
+    if (fact.kind === 'redirected') state.hops++
+  },
+  ...summed(
+    (state: Hops) => ({ ...state }),
+    sums => (sums.customers === 0 ? null : Math.round((10 * sums.hops) / sums.customers) / 10),
+  ),
+  objective: null,
+}
+
+interface Recovery {
+  faults: string[]
+  /** Since when nothing is broken; null while something is. */
+  calmMs: SimMs | null
+  /** Ranges that were asked for since then and are not answered yet, by when they were first asked. */
+  askedMs: { [range: Range]: SimMs }
+  answered: Range[]
+  longestMs: number
+}
+const calmSince = (calmMs: SimMs | null): Omit<Recovery, 'faults'> => ({ calmMs, askedMs: {}, answered: [], longestMs: 0 })
+
+/** Liveness: after the last heal, the longest that any range went from its first request to its first answer. */
+const recovery: Figure = {
+  title: english.figures.recovery,
+  unit: 'ms',
+  init: (): Recovery => ({ faults: [], ...calmSince(0) }),
+  fold(state: Recovery, fact: Fact) {
+    if (fact.kind === 'fault-started') Object.assign(state, calmSince(null), { faults: [...state.faults, fact.fault] })
+    if (fact.kind === 'fault-ended') {
+      state.faults = state.faults.filter(one => one !== fact.fault)
+      if (state.faults.length === 0) state.calmMs = fact.atMs
+    }
+    if (state.calmMs === null || state.answered.length === RANGES.length) return
+    if (fact.kind !== 'requested' && fact.kind !== 'replied') return
+    const range = rangeOf((fact.kind === 'replied' ? fact.reply : fact.operation) as Operation | Reply)
+    if (state.answered.includes(range)) return
+    const askedMs = (state.askedMs[range] ??= fact.atMs)
+    if (fact.kind === 'requested') return
+    state.longestMs = Math.max(state.longestMs, fact.atMs - askedMs)
+    state.answered.push(range)
+    delete state.askedMs[range]
+  },
+  value: ({ calmMs, askedMs, answered, longestMs }: Recovery, nowMs) =>
+    calmMs === null || answered.length === 0
+      ? null
+      : Math.max(longestMs, ...Object.values(askedMs).map(ms => nowMs - ms)),
+  objective: { atMost: 60_000 },
+  shares: [
+    { percent: 90, atMost: 60_000 },
+    { percent: 100, atMost: 120_000 },
+  ],
+}
+
+export const figures = { p95, busiest, hops, recovery } as const satisfies { [id: string]: Figure }

@@ -1,0 +1,78 @@
+import type { Scenario } from '../../sim/model/scenario.ts'
+import { factsIn } from '../tell-facts.ts'
+import { wordedIn } from '../worded.ts'
+import { deskActions } from './actions/desk.ts'
+import { givingActions } from './actions/giving.ts'
+import { letterActions } from './actions/letters.ts'
+import { allows } from './allows.ts'
+import { chaos, chaosLimits } from './chaos.ts'
+import { claims, history } from './claims/index.ts'
+import { figures } from './figures.ts'
+import { misconceptions } from './misconceptions.ts'
+import { alarms, levels, rules } from './rules.ts'
+import { betsIn } from './shown/bets.ts'
+import { diaryIn } from './shown/diary.ts'
+import { drawingIn } from './shown/drawing.ts'
+import { hindsightIn } from './shown/hindsight.ts'
+import { tellingIn } from './shown/view.ts'
+import { state, timings } from './state.ts'
+import type { Sharding } from './types.ts'
+import { english } from './words/en.ts'
+import type { ShardingWords } from './words/en.ts'
+import { workload } from './workload.ts'
+
+/**
+ * Mission 10: split it, do not copy it. Partitioning by key range, with rebalancing and a hot spot (Kleppmann,
+ * "Designing Data-Intensive Applications", 2017, chapter 6). What happens in it does not depend on its words.
+ */
+export function shardingIn(words: ShardingWords): Scenario<Sharding> {
+  const mission: Scenario<Sharding> = {
+    id: 'sharding',
+    version: 1,
+    title: words.title,
+    lesson: words.lesson,
+    nodes: { min: 3, usual: 5, max: 7 },
+    timings,
+    speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
+    latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+    state,
+    messages: {
+      move: { letter: 'S', family: 'order', name: 'MOVE', about: ({ shard }) => `${shard.range} ${shard.epoch}` },
+      have: { letter: 'K', family: 'answer', name: 'HAVE', about: ({ range, epoch }) => `${range} ${epoch}` },
+      map: { letter: 'L', family: 'beat', name: 'MAP', about: () => '' },
+      help: { letter: 'O', family: 'ask', name: 'OFFER', about: () => '' },
+    },
+    arrive({ memory, clockMs }, from, { kind }) {
+      memory.heardAtMs[from] = clockMs
+      if (kind === 'help') memory.offeredAtMs[from] = clockMs
+    },
+    actions: { ...givingActions(words.keys), ...deskActions(words.keys), ...letterActions(words.keys) },
+    refusals: words.refusals,
+    alarms,
+    levels,
+    ...wordedIn({ rules, claims, figures, misconceptions }, words),
+    workload,
+    history,
+    // No other node can stand in for an owner that is down: that is the price of having no copies, and is not excused.
+    needs: () => 'itself',
+    pay: { wrongCosts: 10 },
+    bentClocks: false,
+    chaos,
+    chaosLimits,
+    allows,
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    counterfactual: {
+      ...words.copying,
+      load: async () => (await import('./copying.ts')).withCopies(mission),
+    },
+    diary: diaryIn(words.hindsight),
+    drawing: drawingIn(words.drawing),
+    tellFact: factsIn(words.facts),
+    ...tellingIn(words.screen),
+  }
+  return mission
+}
+
+export const sharding = shardingIn(english)
+export { sharding as mission, shardingIn as missionIn }

@@ -1,0 +1,162 @@
+import type { Rule } from '../../sim/model/scenario.ts'
+import type { ClockMs, Letter, NodeEvent } from '../../sim/model/types.ts'
+import { rangeInHand } from './actions/giving.ts'
+import { isHandFree, isLetter } from './actions/in-hand.ts'
+import { endsMove } from './actions/letters.ts'
+import { byHeat, canSpare, hasOffered, hasRoom, lineOf, needy, poorHelpers, takers } from './load.ts'
+import { isNew, newsIn, nextHop, rangeOf, timeOf } from './state.ts'
+import type { Message, Node, Self, Shard, Sharding } from './types.ts'
+import { english } from './words/en.ts'
+
+export type ShardingRule = Rule<Sharding>
+type Event = NodeEvent<Sharding>
+const letterIn = (event: Event): Letter<Message> | null => (event.on === 'message' ? event.letter : null)
+
+/** Whether a node could give a range away and keep one. */
+export const canGive = ({ disk }: Node): boolean => disk.leaving === null && disk.held.length > 1
+
+/** When each alarm is due. `surplus`: there is a reason to give a range away. `calm`: the desk has room. */
+export function alarms(self: Node): { readonly [name: string]: ClockMs | null } {
+  const { disk, memory } = self,
+    { hand } = memory,
+    reasons = canGive(self)
+      ? [memory.crowdedAtMs, ...poorHelpers(self).map(peer => memory.offeredAtMs[peer])].flatMap(ms => ms ?? [])
+      : []
+  return {
+    desk: lineOf(self).length === 0 ? null : memory.deskFreeAtMs,
+    // Two alarms, since each goes off once a millisecond, and a node that wakes up may begin both sentences in one.
+    picked: hand !== null && hand.holds !== 'help' ? hand.sinceMs : null,
+    volunteered: hand?.holds === 'help' ? hand.sinceMs : null,
+    surplus: reasons.length === 0 ? null : Math.max(...reasons),
+    calm: memory.busyAtMs + timeOf(self, 'calmMs'),
+    repeat: disk.leaving === null ? null : memory.sentAtMs + timeOf(self, 'repeatMs'),
+    tell: memory.toldAtMs + timeOf(self, 'repeatMs'),
+  }
+}
+
+/** Whether a node that plays well would give a range away now. */
+export const shouldGive = (self: Node): boolean =>
+  canGive(self) &&
+  (self.memory.crowdedAtMs === null
+    ? poorHelpers(self).some(peer => hasOffered(self, peer))
+    : self.peers.some(peer => hasRoom(self, peer)))
+
+/** Whether it would offer help now. */
+export const shouldHelp = (self: Node): boolean =>
+  self.clockMs >= self.memory.busyAtMs + timeOf(self, 'calmMs') &&
+  self.disk.leaving === null &&
+  self.peers.some(peer => canSpare(self, peer))
+
+/** The copy that an event asks about. Of several letters with the same copy only the last one asks. */
+export function copyAsked(self: Self, event: Event): Shard | null {
+  const letter = letterIn(event)
+  if (!isLetter(letter, 'move') || letter.handled) return null
+  const { shard } = letter.message,
+    isSame = (other: Letter<Message>): boolean =>
+      isLetter(other, 'move') && other.message.shard.range === shard.range && other.message.shard.epoch === shard.epoch
+  return self.inbox.some(other => other.n > letter.n && isSame(other)) ? null : shard
+}
+
+/** The two rules for a copy that comes: take it over where `takes` says so, else only say "have". */
+export function copyRules(takes: (self: Node, shard: Shard) => boolean): { take: ShardingRule; confirm: ShardingRule } {
+  const rule = (kind: 'take' | 'confirm'): ShardingRule => ({
+    on: ['message move'],
+    sort: 'judgement',
+    sentence: english.rules[kind],
+    when(self, event) {
+      const shard = copyAsked(self, event)
+      return shard !== null && takes(self, shard) === (kind === 'take')
+    },
+    act: (_self, event) => [{ kind, letter: letterIn(event)?.n ?? -1 }],
+  })
+  return { take: rule('take'), confirm: rule('confirm') }
+}
+
+const astray = (self: Node): Self['requests'] =>
+  self.requests.filter(({ operation }) => nextHop(self, rangeOf(operation)) !== null)
+
+/** In the order in which they are asked: the map is up to date before anybody is sent on by it. */
+export const rules = {
+  learn: {
+    on: ['message map'],
+    sort: 'chore',
+    sentence: english.rules.learn,
+    when(self, event) {
+      const letter = letterIn(event)
+      return isLetter(letter, 'map') && newsIn(self, letter.message.map).length > 0
+    },
+    act: (_self, event) => [{ kind: 'learn', letter: letterIn(event)?.n ?? -1 }],
+  },
+  ...copyRules(isNew),
+  forget: {
+    on: ['message have'],
+    sort: 'handler',
+    sentence: english.rules.forget,
+    when(self, event) {
+      const letter = letterIn(event)
+      return isLetter(letter, 'have') && endsMove(self, letter.message)
+    },
+    act: (_self, event) => [{ kind: 'forget', letter: letterIn(event)?.n ?? -1 }],
+  },
+  serve: {
+    on: ['request', 'alarm desk', 'message move'],
+    sort: 'chore',
+    sentence: english.rules.serve,
+    when: self => self.clockMs >= self.memory.deskFreeAtMs && lineOf(self).length > 0,
+    act: self => [{ kind: 'serve', request: lineOf(self)[0]?.n ?? -1 }],
+  },
+  redirect: {
+    on: ['request', 'message have', 'message map'],
+    sort: 'chore',
+    sentence: english.rules.redirect,
+    when: self => astray(self).length > 0,
+    act: self => astray(self).map(({ n }) => ({ kind: 'redirect', request: n })),
+  },
+  pick: {
+    on: ['alarm surplus'],
+    sort: 'judgement',
+    sentence: english.rules.pick,
+    when: self => isHandFree(self) && shouldGive(self),
+    act: self => [{ kind: 'pick', range: String(byHeat(self).at(-1)) }],
+  },
+  give: {
+    on: ['alarm picked'],
+    sort: 'judgement',
+    sentence: english.rules.give,
+    when: self => rangeInHand(self) !== null,
+    act: self => [{ kind: 'give', to: takers(self)[0] ?? '' }],
+  },
+  volunteer: {
+    on: ['alarm calm', 'alarm tell'],
+    sort: 'judgement',
+    sentence: english.rules.volunteer,
+    when: self => isHandFree(self) && shouldHelp(self),
+    act: () => [{ kind: 'volunteer' }],
+  },
+  offer: {
+    on: ['alarm volunteered'],
+    sort: 'judgement',
+    sentence: english.rules.offer,
+    when: ({ memory }) => memory.hand?.holds === 'help',
+    act: self => [{ kind: 'offer', to: needy(self)[0] ?? '' }],
+  },
+  repeat: {
+    on: ['alarm repeat'],
+    sort: 'chore',
+    sentence: english.rules.repeat,
+    when: ({ disk }) => disk.leaving !== null,
+    act: () => [{ kind: 'repeat' }],
+  },
+  tell: {
+    on: ['alarm tell'],
+    sort: 'chore',
+    sentence: english.rules.tell,
+    when: () => true,
+    act: () => [{ kind: 'tell' }],
+  },
+} as const satisfies { [id: string]: ShardingRule }
+
+const chores = ['learn', 'serve', 'redirect', 'repeat', 'tell']
+
+/** What runs by itself at each level; a bot runs all. */
+export const levels = { L0: [], L1: chores, L2: [...chores, 'forget'], L3: Object.keys(rules) } as const

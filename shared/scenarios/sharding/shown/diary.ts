@@ -1,0 +1,40 @@
+import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
+import { rangeInHand } from '../actions/giving.ts'
+import { isLetter } from '../actions/in-hand.ts'
+import { lineOf } from '../load.ts'
+import { shouldGive } from '../rules.ts'
+import { isNew, takenOf } from '../state.ts'
+import type { Action, Self } from '../types.ts'
+import type { HindsightWords } from '../words/hindsight-en.ts'
+
+/** What a bot notes of its own play. */
+export const diaryIn =
+  ({ diary }: HindsightWords) =>
+  (self: Self, action: Action | null): DiaryLine | null => {
+    const leaves = self.disk.leaving?.shard.range ?? 0
+    if (action === null)
+      return self.memory.crowdedAtMs !== null && shouldGive(self) && lineOf(self).length > self.disk.crowdedFrom + 1
+        ? { text: diary.keeps(self.disk.held.length), isClue: true }
+        : null
+    switch (action.kind) {
+      case 'give':
+        return { text: diary.give(rangeInHand(self) ?? 0, action.to), isClue: false }
+      case 'serve-on':
+        return { text: diary.serveOn(leaves), isClue: true }
+      case 'forget':
+      case 'forget-early':
+        return { text: diary.forget(leaves, action.kind === 'forget'), isClue: action.kind === 'forget-early' }
+      case 'take':
+      case 'confirm': {
+        const letter = self.inbox.find(({ n }) => n === action.letter)
+        if (!isLetter(letter, 'move')) return null
+        const { shard } = letter.message
+        return {
+          text: diary[action.kind](shard.range, shard.epoch, takenOf(self, shard.range)),
+          isClue: action.kind === 'take' && !isNew(self, shard),
+        }
+      }
+      default:
+        return null
+    }
+  }

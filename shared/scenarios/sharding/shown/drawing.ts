@@ -1,0 +1,103 @@
+import type { Canvas, Drawing, Mark, Tone } from '../../../sim/model/shown/drawing.ts'
+import { box, inkOn, labelled, line, text } from '../../marks.ts'
+import { rangeInHand } from '../actions/giving.ts'
+import { WINDOW_MS, askedOf, isSilent, lineOf } from '../load.ts'
+import { RANGES, heldOf, ownerOf, timeOf } from '../state.ts'
+import type { Node, Range } from '../types.ts'
+import type { ShardingWords } from '../words/en.ts'
+
+type Say = ShardingWords['drawing']
+
+/** In px. `row`: the top of the ranges. `slip`: what one customer adds to a stack. `below`: the middle of what hangs. */
+const SIZES = {
+  full: { row: 124, cell: 72, gap: 6, slip: 5, stackMax: 15, below: 238, moving: 48, digit: 28 },
+  compact: { row: 72, cell: 50, gap: 4, slip: 3, stackMax: 11, below: 151, moving: 32, digit: 22 },
+} as const
+type Grid = (typeof SIZES)[keyof typeof SIZES] & { width: number; step: number }
+
+const middleOf = ({ step }: Grid, range: Range): number => (range + 0.5) * step
+
+/** How a range stands in the row: its tone, and the word below its number. */
+function standingOf(self: Node, range: Range, say: Say): [Tone, string] {
+  const owner = ownerOf(self, range)
+  if (heldOf(self, range) !== undefined) return ['own', rangeInHand(self) === range ? say.whither : say.yours]
+  if (self.disk.leaving?.shard.range === range) return ['leaving', say.left]
+  if (owner === self.id) return ['leaving', say.comes]
+  const isDoubted = self.memory.heardAtMs[owner] !== undefined && isSilent(self, owner)
+  return isDoubted ? ['quiet', `${owner}?`] : ['empty', owner]
+}
+
+/** A slip for each customer of an own range; dots above the others, whose load a node cannot see. */
+function loadMarks(self: Node, range: Range, grid: Grid): Mark[] {
+  const width = grid.step - 4 * grid.gap,
+    x = middleOf(grid, range),
+    floor = grid.row - grid.gap
+  if (heldOf(self, range) === undefined)
+    return self.disk.leaving?.shard.range === range
+      ? []
+      : [box([x - width / 2, floor - 7 * grid.slip], width, 7 * grid.slip, 'unknown')]
+  const asked = askedOf(self, range),
+    slips = Math.min(asked, grid.stackMax)
+  return [
+    ...Array.from({ length: slips }, (_, at) => {
+      const y = floor - at * grid.slip - 1
+      return line([[x - width / 2, y], [x + width / 2, y]], { ink: 'strong' })
+    }),
+    text([x, floor - slips * grid.slip - 8], String(asked), { ink: 'strong', mono: true }),
+  ]
+}
+
+function rangeMarks(self: Node, range: Range, grid: Grid, say: Say): Mark[] {
+  const [tone, word] = standingOf(self, range, say),
+    { row, cell, gap, step, digit } = grid,
+    x = middleOf(grid, range)
+  return [
+    ...loadMarks(self, range, grid),
+    box([range * step + gap / 2, row], step - gap, cell, tone),
+    text([x, row + cell * 0.35], String(range), { ...inkOn(tone), sizePx: digit, mono: true }),
+    text([x, row + cell * 0.78], word, inkOn(tone)),
+  ]
+}
+
+/** A range that has left the row hangs below it, on a thread to its next owner: nobody is known to serve it. */
+function leavingMarks(self: Node, grid: Grid, say: Say): Mark[] {
+  const { leaving } = self.disk
+  if (leaving === null) return []
+  const { moving, below, row, cell, width } = grid,
+    { range } = leaving.shard,
+    x = middleOf(grid, range),
+    side = x < width / 2 ? 1 : -1
+  return [
+    line([[x, row + cell], [x, below - moving / 2]], { dash: 'dotted' }),
+    { kind: 'tie', at: [x - (side * moving) / 2, below], to: leaving.to },
+    ...labelled([x - moving / 2, below - moving / 2], moving, moving, 'leaving', String(range), {
+      sizePx: 22,
+      mono: true,
+      ink: 'strong',
+    }),
+    text([x + side * (moving / 2 + 8), below], say.sent(leaving.to, Math.max(1, self.memory.sends)), {
+      anchor: side === 1 ? 'start' : 'end',
+      ink: 'strong',
+    }),
+  ]
+}
+
+/** The key space as a row of ten ranges, with their owners by the node's own map. */
+export const drawingIn =
+  (say: Say) =>
+  (self: Node, { width, isCompact }: Canvas): Drawing => {
+    const grid: Grid = { ...SIZES[isCompact ? 'compact' : 'full'], width, step: width / RANGES.length },
+      waiting = lineOf(self).length,
+      desk = say.desk(waiting, waiting * timeOf(self, 'deskMs')),
+      { held, leaving } = self.disk
+    return {
+      summary: `${say.summary(held.map(({ range }) => ({ range, asked: askedOf(self, range) })))} ${desk}.`,
+      marks: [
+        text([grid.gap / 2, 9], say.title, { anchor: 'start', ink: 'strong', sizePx: isCompact ? 13 : 18 }),
+        text([width - grid.gap / 2, 9], say.legend(WINDOW_MS), { anchor: 'end' }),
+        ...RANGES.flatMap(range => rangeMarks(self, range, grid, say)),
+        ...leavingMarks(self, grid, say),
+        ...(leaving === null ? [text([width / 2, grid.below], desk, { ink: 'strong', sizePx: 15 })] : []),
+      ],
+    }
+  }

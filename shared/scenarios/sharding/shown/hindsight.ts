@@ -1,0 +1,111 @@
+import type { Hindsight, Review, Surprise, TrueNode, Truth } from '../../../sim/model/shown/screen.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import { nodesWhere } from '../../from-above.ts'
+import { rangeInHand } from '../actions/giving.ts'
+import { isLetter } from '../actions/in-hand.ts'
+import { lineOf } from '../load.ts'
+import { RANGES, heldOf, isNew, ownedBy, ownerOf, servedFrom, takenOf } from '../state.ts'
+import type { Action, Range, Self, Sharding } from '../types.ts'
+import type { HindsightWords } from '../words/hindsight-en.ts'
+
+type Above = Truth<Sharding>
+
+/** A line of so many is worth a headline. */
+const LONG_LINE = 3
+
+/** How many wait at a desk; nobody does at one that is down. */
+export const waitingAt = ({ self, state }: TrueNode<Sharding>): number =>
+  state === 'crashed' ? 0 : lineOf(self).length
+
+export const nodeNamed = ({ nodes }: Above, id: NodeId): TrueNode<Sharding> | undefined =>
+  nodes.find(({ self }) => self.id === id)
+
+/** The nodes that would answer for a range. */
+const serversOf = (truth: Above, range: Range): NodeId[] =>
+  nodesWhere(truth, ({ self }) => servedFrom(self, range) !== undefined)
+
+/** The ranges that a node's map has at another node than the one that holds them. */
+export const misplaced = (self: Self, truth: Above): { range: Range; holder: NodeId }[] =>
+  RANGES.flatMap(range => {
+    const holders = nodesWhere(truth, node => heldOf(node.self, range) !== undefined)
+    return holders[0] === undefined || holders.includes(ownerOf(self, range)) ? [] : { range, holder: holders[0] }
+  })
+
+function review({ did, was }: HindsightWords, self: Self, action: Action, truth: Above): Review | null {
+  switch (action.kind) {
+    case 'give':
+    case 'offer': {
+      const peer = nodeNamed(truth, action.to)
+      if (peer === undefined) return null
+      const isDown = peer.state !== 'ok',
+        [theirs, own] = [waitingAt(peer), lineOf(self).length],
+        then = isDown ? was.down(action.to) : was.desk(action.to, theirs, peer.self.disk.held.length)
+      return action.kind === 'give'
+        ? { did: did.gave(rangeInHand(self) ?? 0, action.to, own), was: then, fitted: !isDown && theirs <= own, weight: 7 }
+        : { did: did.offered(action.to), was: then, fitted: true, weight: Math.min(8, 1 + 2 * theirs) }
+    }
+    case 'take':
+    case 'confirm': {
+      const letter = self.inbox.find(({ n }) => n === action.letter)
+      if (!isLetter(letter, 'move')) return null
+      const { range, epoch } = letter.message.shard,
+        isFresh = isNew(self, letter.message.shard)
+      return {
+        did: did[action.kind](range, epoch, takenOf(self, range)),
+        was: isFresh ? was.unserved : was.oldCopy,
+        fitted: isFresh === (action.kind === 'take'),
+        weight: isFresh ? 3 : 8,
+      }
+    }
+    case 'serve-on': {
+      if (self.disk.leaving === null) return null
+      const { shard, to } = self.disk.leaving,
+        isTaken = serversOf(truth, shard.range).includes(to)
+      return { did: did.servedOn(shard.range), was: isTaken ? was.servedToo(to) : was.notYet(to), fitted: false, weight: 9 }
+    }
+    default:
+      return null
+  }
+}
+
+/** One headline for each way in which a round goes wrong, the worst first. */
+function surprise({ believed, was }: HindsightWords, self: Self, truth: Above): Surprise | null {
+  const isKept = (range: Range): boolean =>
+    truth.nodes.some(({ self: one }) => heldOf(one, range) !== undefined || one.disk.leaving?.shard.range === range)
+  for (const range of RANGES) {
+    const servers = serversOf(truth, range),
+      other = servers.find(id => id !== self.id)
+    if (other !== undefined && servers.includes(self.id))
+      return { headline: [believed.serves(range), was.servedToo(other)], weight: 100 }
+  }
+  const lost = RANGES.find(range => !isKept(range))
+  if (lost !== undefined) return { headline: [believed.owner(lost, ownerOf(self, lost)), was.onNoDisk], weight: 95 }
+
+  const { leaving } = self.disk
+  if (leaving !== null && nodeNamed(truth, leaving.to)?.state === 'crashed')
+    return { headline: [believed.gave(leaving.shard.range, leaving.to), was.down(leaving.to)], weight: 85 }
+
+  const running = truth.nodes.filter(({ state }) => state === 'ok').toSorted((a, b) => waitingAt(b) - waitingAt(a)),
+    [longest, shortest] = [running[0], running.at(-1)],
+    own = lineOf(self).length
+  if (longest !== undefined && shortest !== undefined && waitingAt(longest) >= LONG_LINE) {
+    const weight = 30 + 6 * waitingAt(longest)
+    if (own === 0) return { headline: [believed.calm, was.line(longest.self.id, waitingAt(longest))], weight: Math.min(80, weight) }
+    if (longest.self.id === self.id && waitingAt(shortest) === 0)
+      return { headline: [believed.line(own), was.free(shortest.self.id)], weight: Math.min(80, weight) }
+  }
+  const [stale] = misplaced(self, truth)
+  return stale === undefined
+    ? null
+    : { headline: [believed.owner(stale.range, ownerOf(self, stale.range)), was.heldBy(stale.holder)], weight: 20 }
+}
+
+/** What a node believed and did, beside what was the case. */
+export const hindsightIn = (words: HindsightWords): Hindsight<Sharding> => ({
+  review: (self, action, truth) => review(words, self, action, truth),
+  surprise: (self, truth) => surprise(words, self, truth),
+  peer(self, peer) {
+    const held = peer.disk.held.map(({ range }) => range)
+    return { was: words.was.holds(held, lineOf(peer).length), differs: held.join() !== ownedBy(self, peer.id).join() }
+  },
+})

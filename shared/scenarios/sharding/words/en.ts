@@ -1,0 +1,164 @@
+import type { Words } from '../../../i18n/catalogue.ts'
+import { secondsText } from '../../../i18n/format.ts'
+import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { OwnSentences, Served } from '../../../sim/model/scenario.ts'
+import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import { claims } from '../claims/index.ts'
+import type { ClaimId } from '../claims/index.ts'
+import type { Operation, Refusal, Reply } from '../types.ts'
+import { english as facts } from './facts-en.ts'
+import type { FactWords } from './facts-en.ts'
+import { hindsight } from './hindsight-en.ts'
+import { lesson } from './lesson-en.ts'
+
+/** Everything that somebody who plays this mission reads, in English. */
+
+const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
+
+const screen = {
+  role: (ranges: number): string => (ranges === 1 ? 'owns 1 range' : `owns ${ranges} ranges`),
+  owns: (ranges: readonly number[]): string =>
+    ranges.length === 0 ? 'owns nothing' : ranges.length > 5 ? `owns ${ranges.length} ranges` : `owns ${ranges.join(', ')}`,
+  plate: { ranges: 'Your ranges', line: 'In line' },
+  giveWhom: (range: number): string => `Give range ${range} to whom?`,
+  helpWhom: 'Offer help to whom?',
+  onItsWay: (range: number, to: string): string => `Range ${range} is on its way to ${to}. Its customers wait.`,
+  hot: (range: number, asked: number, all: number): string => `Range ${range} is hot: ${asked} of ${all} customers.`,
+  crowded: 'Your line is long.',
+  offers: (peer: string): string => `${peer} offers help.`,
+  noRange: 'You own no range, so your desk is free.',
+  hasRoom: 'Your desk has room.',
+  keepsUp: 'Your desk keeps up.',
+  sends: (peer: string, range: number, epoch: number): string => `${peer} sends range ${range}, epoch ${epoch}`,
+  had: (epoch: number): string => (epoch === 0 ? 'You never had it.' : `You took it over in epoch ${epoch}.`),
+  has: (peer: string, range: number): string => `${peer} has range ${range}`,
+  map: (peer: string): string => `${peer} sends its map`,
+  hasRoomToo: (peer: string): string => `${peer} has room for a range`,
+  command: (operation: Operation): string =>
+    operation.kind === 'write' ? `write ${operation.key} = ${operation.value}` : `read ${operation.key}`,
+  inLine: (range: number, place: number): string => `Range ${range}. Place ${place} in your line.`,
+  belongsTo: (range: number, owner: string): string => `Your map has range ${range} at ${owner}.`,
+  hasLeft: (range: number, to: string): string => `Range ${range} has left. ${to} may have it, or not yet.`,
+  isComing: (range: number): string => `Range ${range} is on its way to you.`,
+  replied: (reply: Reply): string => (reply.kind === 'stored' ? 'stored' : `is ${reply.value ?? 'empty'}`),
+}
+
+const drawing = {
+  title: 'Keys 00 to 99, ten ranges',
+  legend: (ms: number): string => `stacks: customers in ${secondsText(ms)}`,
+  yours: 'yours',
+  whither: 'to ?',
+  left: 'left',
+  comes: 'comes',
+  sent: (to: string, count: number): string => `sent to ${to} ${times(count)}, no word yet`,
+  desk: (waiting: number, ms: number): string =>
+    waiting === 0 ? 'Nobody waits at your desk' : `Your desk: ${waiting} in line, ${secondsText(ms)}`,
+  summary: (own: readonly { range: number; asked: number }[]): string =>
+    own.length === 0
+      ? 'You own none of the ten ranges.'
+      : `You own ${own.map(({ range, asked }) => `range ${range}, asked ${times(asked)}`).join('; ')}.`,
+}
+
+const keys = {
+  range: 'Range',
+  pick: 'Give a range',
+  give: (range: number): string => `Give ${range}`,
+  asked: (count: number): string => (count === 0 ? 'not asked lately' : `asked ${times(count)}`),
+  handOver: 'Hand it over',
+  to: (peer: string): string => `to ${peer}`,
+  owns: (ranges: number, hasOffered: boolean): string => (hasOffered ? `owns ${ranges}, offers` : `owns ${ranges}`),
+  bears: (ranges: number, sentOn: number): string => `owns ${ranges}, sent ${sentOn}`,
+  silent: 'silent',
+  volunteer: 'Offer help',
+  toOnePeer: 'ask for a range',
+  offer: 'Send the offer',
+  putBack: 'Back',
+  serveOn: (range: number): string => `Serve ${range} meanwhile`,
+  fromOldCopy: 'from your old copy',
+  twoOwners: (to: string): string => `${to} will never see these writes. Press again to serve anyway.`,
+  take: 'Take over',
+  servesIt: 'and serve it',
+  oldCopy: 'You had this epoch already: newer writes would be lost. Press again to take it anyway.',
+  confirm: 'Only say “have”',
+  takesNothing: 'take nothing',
+  lastCopy: 'You do not have it, and the sender will throw its copy away. Press again to say it anyway.',
+  forget: 'Drop your copy',
+  endsMove: 'the move is over',
+  serve: 'Serve',
+  takes: (ms: number): string => `takes ${secondsText(ms)}`,
+  redirect: 'Send on',
+  learn: 'Update your map',
+  higherWins: 'the higher epoch wins',
+  repeat: 'Send it again',
+  tell: 'Send your map',
+  toAll: 'to all',
+  setLine: 'Give a range away when so many wait',
+}
+
+/** Why an action cannot be done. */
+const refusals: OwnSentences<Refusal> = {
+  'desk-busy': () => 'Your desk is still busy.',
+  'not-here': () => 'You do not have this range.',
+  'no-other-owner': () => 'No other node is known to serve this range.',
+  'one-at-a-time': () => 'One range is still on its way.',
+  'nothing-in-hand': () => 'First say what you want to give or offer.',
+  'nothing-leaves': () => 'No such range is on its way.',
+}
+
+const result = ({ right, wrong }: Served): string => `${right} served right, ${wrong === 0 ? 'none' : wrong} wrong`
+
+export const english = {
+  title: 'Split it or copy it?',
+  lesson,
+  screen,
+  drawing,
+  keys,
+  refusals,
+  copying: {
+    question: 'What would a copy have changed?',
+    answer: (round: Served, fork: Served): string =>
+      `As played: ${result(round)}. Played again by bots that copy the hot range instead of moving any: ${result(fork)}. ${
+        fork.wrong > 0
+          ? 'A copy shares the reads, but it lags, and each write is done twice.'
+          : 'A copy shares the reads, but each write is done twice.'
+      }`,
+  },
+  /** The misconceptions, as somebody who holds them would say them. */
+  ideas: {
+    'copy-then-stop': 'I serve the range until the new owner has it. Then nobody has to wait.',
+    'take-again': 'The same range twice? Taking it again can do no harm.',
+    'old-copy-will-do': 'I do not have this range, so any copy of it is better than none.',
+    'send-once': 'I have sent it, so I need my copy no more.',
+    'keeps-all': 'Moving costs time. I keep what I have.',
+  },
+  rules: {
+    learn: 'Of two maps the higher epoch wins, range by range.',
+    take: 'Take a range over if its epoch is higher than any you had.',
+    confirm: 'To an epoch that you had already, only say “have”.',
+    forget: 'Throw your copy away when the new owner has the range.',
+    serve: (time: Time) => `Serve the first in line, one in ${time('deskMs')}.`,
+    redirect: 'Send customers on to the owner of their range.',
+    pick: 'If your line is long, or a peer with much less offers help, give your coolest range away.',
+    give: 'Give it to a peer that offered help, or else to the one that has least to do.',
+    volunteer: (time: Time) => `If nobody had to wait at your desk for ${time('calmMs')}, offer help.`,
+    offer: 'Help the peer that owns most, and to which you send most customers.',
+    repeat: (time: Time) => `Send a range again every ${time('repeatMs')}, until its new owner has it.`,
+    tell: (time: Time) => `Send your map to all every ${time('repeatMs')}.`,
+  },
+  claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
+  facts,
+  hindsight,
+  figures: {
+    p95: '95% wait at most',
+    busiest: 'Busiest desk',
+    hops: 'Hops a customer',
+    recovery: 'Until all ranges answer',
+  },
+}
+
+/** The words of the mission in any language. */
+export type ShardingWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+  readonly lesson: Lesson
+  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly facts: FactWords
+}

@@ -1,0 +1,159 @@
+import { secondsText } from '../../../i18n/format.ts'
+import type { Served } from '../../../sim/model/scenario.ts'
+import { linearizableInSpanish } from '../../linearizable-es.ts'
+import { GRACE_MS } from '../claims/no-lost-range.ts'
+import type { ShardingWords } from './en.ts'
+import { spanish as facts } from './facts-es.ts'
+import { hindsight } from './hindsight-es.ts'
+import { lesson } from './lesson-es.ts'
+
+const times = (count: number): string => (count === 1 ? 'una vez' : `${count} veces`)
+const result = ({ right, wrong }: Served): string => `${right} bien atendidos, ${wrong === 0 ? 'ninguno' : wrong} mal`
+
+export const spanish: ShardingWords = {
+  title: '¿Partir o copiar?',
+  lesson,
+  screen: {
+    role: ranges => (ranges === 1 ? 'tiene 1 rango' : `tiene ${ranges} rangos`),
+    owns: ranges =>
+      ranges.length === 0 ? 'no tiene nada' : ranges.length > 5 ? `tiene ${ranges.length} rangos` : `tiene ${ranges.join(', ')}`,
+    plate: { ranges: 'Tus rangos', line: 'En cola' },
+    giveWhom: range => `¿A quién das el rango ${range}?`,
+    helpWhom: '¿A quién ofreces ayuda?',
+    onItsWay: (range, to) => `El rango ${range} va de camino a ${to}. Sus clientes esperan.`,
+    hot: (range, asked, all) => `El rango ${range} está caliente: ${asked} de ${all} clientes.`,
+    crowded: 'Tu cola es larga.',
+    offers: peer => `${peer} ofrece ayuda.`,
+    noRange: 'No tienes rangos: tu ventanilla está libre.',
+    hasRoom: 'Tu ventanilla tiene sitio.',
+    keepsUp: 'Tu ventanilla da abasto.',
+    sends: (peer, range, epoch) => `${peer} envía el rango ${range}, época ${epoch}`,
+    had: epoch => (epoch === 0 ? 'Nunca lo tuviste.' : `Lo asumiste en la época ${epoch}.`),
+    has: (peer, range) => `${peer} tiene el rango ${range}`,
+    map: peer => `${peer} envía su mapa`,
+    hasRoomToo: peer => `${peer} tiene sitio para un rango`,
+    command: operation =>
+      operation.kind === 'write' ? `escribir ${operation.key} = ${operation.value}` : `leer ${operation.key}`,
+    inLine: (range, place) => `Rango ${range}. Puesto ${place} en tu cola.`,
+    belongsTo: (range, owner) => `Tu mapa pone el rango ${range} en ${owner}.`,
+    hasLeft: (range, to) => `El rango ${range} salió. Puede que ${to} lo tenga, o aún no.`,
+    isComing: range => `El rango ${range} viene hacia ti.`,
+    replied: reply => (reply.kind === 'stored' ? 'guardado' : reply.value === null ? 'vacía' : `vale ${reply.value}`),
+  },
+  drawing: {
+    title: 'Claves 00 a 99, diez rangos',
+    legend: ms => `pilas: clientes en ${secondsText(ms)}`,
+    yours: 'tuyo',
+    whither: 'a ?',
+    left: 'salió',
+    comes: 'viene',
+    sent: (to, count) => `enviado a ${to} ${times(count)}, sin aviso`,
+    desk: (waiting, ms) =>
+      waiting === 0 ? 'Nadie espera en tu ventanilla' : `Tu ventanilla: ${waiting} en cola, ${secondsText(ms)}`,
+    summary: own =>
+      own.length === 0
+        ? 'No tienes ninguno de los diez rangos.'
+        : `Tienes ${own.map(({ range, asked }) => `el rango ${range}, pedido ${times(asked)}`).join('; ')}.`,
+  },
+  keys: {
+    range: 'Rango',
+    pick: 'Dar un rango',
+    give: range => `Dar el ${range}`,
+    asked: count => (count === 0 ? 'nadie lo pide' : `pedido ${times(count)}`),
+    handOver: 'Entregarlo',
+    to: peer => `a ${peer}`,
+    owns: (ranges, hasOffered) => (hasOffered ? `tiene ${ranges}, se ofrece` : `tiene ${ranges}`),
+    bears: (ranges, sentOn) => `tiene ${ranges}, envié ${sentOn}`,
+    silent: 'callado',
+    volunteer: 'Ofrecer ayuda',
+    toOnePeer: 'pedir un rango',
+    offer: 'Enviar la oferta',
+    putBack: 'Atrás',
+    serveOn: range => `Atender el ${range} mientras`,
+    fromOldCopy: 'con tu copia vieja',
+    twoOwners: to => `${to} nunca verá estas escrituras. Pulsa otra vez para atenderlo de todos modos.`,
+    take: 'Asumir',
+    servesIt: 'y atenderlo',
+    oldCopy: 'Ya tuviste esta época: se perderían escrituras más nuevas. Pulsa otra vez para asumirlo de todos modos.',
+    confirm: 'Solo «lo tengo»',
+    takesNothing: 'sin tomar nada',
+    lastCopy: 'No lo tienes, y quien lo envía tirará su copia. Pulsa otra vez para decirlo de todos modos.',
+    forget: 'Tirar tu copia',
+    endsMove: 'el traslado terminó',
+    serve: 'Atender',
+    takes: ms => `tarda ${secondsText(ms)}`,
+    redirect: 'Reenviar',
+    learn: 'Actualizar tu mapa',
+    higherWins: 'gana la época más alta',
+    repeat: 'Enviarlo otra vez',
+    tell: 'Enviar tu mapa',
+    toAll: 'a todos',
+    setLine: 'Dar un rango cuando esperan tantos',
+  },
+  refusals: {
+    'desk-busy': () => 'Tu ventanilla sigue ocupada.',
+    'not-here': () => 'No tienes este rango.',
+    'no-other-owner': () => 'No se sabe de otro nodo que atienda este rango.',
+    'one-at-a-time': () => 'Un rango sigue de camino.',
+    'nothing-in-hand': () => 'Di primero qué quieres dar u ofrecer.',
+    'nothing-leaves': () => 'Ese rango no va de camino.',
+  },
+  copying: {
+    question: '¿Qué habría cambiado una copia?',
+    answer: (round, fork) =>
+      `Tal como se jugó: ${result(round)}. Repetida por bots que copian el rango caliente en vez de mover rangos: ${result(fork)}. ${
+        fork.wrong > 0
+          ? 'Una copia reparte las lecturas, pero va con retraso, y cada escritura se hace dos veces.'
+          : 'Una copia reparte las lecturas, pero cada escritura se hace dos veces.'
+      }`,
+  },
+  ideas: {
+    'copy-then-stop': 'Atiendo el rango hasta que lo tenga el nuevo dueño. Así nadie espera.',
+    'take-again': '¿El mismo rango dos veces? Asumirlo otra vez no hace daño.',
+    'old-copy-will-do': 'No tengo este rango, así que cualquier copia es mejor que ninguna.',
+    'send-once': 'Ya lo envié, así que no necesito mi copia.',
+    'keeps-all': 'Mover cuesta tiempo. Me quedo con lo que tengo.',
+  },
+  rules: {
+    learn: 'De dos mapas gana la época más alta, rango por rango.',
+    take: 'Asume un rango si su época es más alta que todas las que tuviste.',
+    confirm: 'A una época que ya tuviste, di solo «lo tengo».',
+    forget: 'Tira tu copia cuando el nuevo dueño tenga el rango.',
+    serve: time => `Atiende al primero de la cola, uno cada ${time('deskMs')}.`,
+    redirect: 'Reenvía a los clientes al dueño de su rango.',
+    pick: 'Si tu cola es larga, o te ofrece ayuda alguien con mucho menos, da tu rango más frío.',
+    give: 'Dáselo a quien ofreció ayuda o, si no, a quien menos trabajo tenga.',
+    volunteer: time => `Si nadie tuvo que esperar en tu ventanilla durante ${time('calmMs')}, ofrece ayuda.`,
+    offer: 'Ayuda a quien más rangos tiene y a quien más clientes reenvías.',
+    repeat: time => `Reenvía un rango cada ${time('repeatMs')}, hasta que lo tenga su nuevo dueño.`,
+    tell: time => `Envía tu mapa a todos cada ${time('repeatMs')}.`,
+  },
+  claims: {
+    linearizable: linearizableInSpanish,
+    'one-owner': {
+      words: 'Un rango tiene un solo dueño en cada época.',
+      prevention: 'Da solo lo que es tuyo, y asume solo una época que nunca tuviste.',
+      sentence: v => `${v['first']} y ${v['second']} fueron dueños del rango ${v['range']} en la misma época, la ${v['epoch']}.`,
+    },
+    'no-old-owner': {
+      words: 'Cuando el nuevo dueño de un rango ha respondido, ya no responde ninguno anterior.',
+      prevention: 'Deja de atender un rango antes de enviarlo, y no asumas nunca una copia vieja.',
+      sentence: v =>
+        `${v['node']} respondió por el rango ${v['range']} en la época ${v['epoch']}, después de que ${v['newer']} respondiera por él en la época ${v['newerEpoch']}.`,
+    },
+    'no-lost-range': {
+      words: 'Ningún rango se pierde en un traslado: algún disco lo tiene.',
+      prevention: 'Guarda tu copia hasta que el nuevo dueño tenga el rango, y di que lo tienes solo si es verdad.',
+      sentence: v =>
+        `${v['node']} tiró su copia del rango ${v['range']}. ${secondsText(GRACE_MS)} después ningún otro nodo lo había asumido.`,
+    },
+  },
+  facts,
+  hindsight,
+  figures: {
+    p95: 'El 95% espera como mucho',
+    busiest: 'Ventanilla más ocupada',
+    hops: 'Saltos por cliente',
+    recovery: 'Hasta que responden todos los rangos',
+  },
+}

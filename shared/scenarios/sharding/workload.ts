@@ -1,0 +1,32 @@
+import type { Workload } from '../../sim/model/scenario.ts'
+import { RANGES } from './state.ts'
+import type { Sharding } from './types.ts'
+
+/** So many of a hundred requests are for the range that is hot, beside its share of the others. */
+const HOT_PERCENT = 20
+/** After so many requests of each customer, about a minute and a half, the crowd turns to another range. */
+const REQUESTS_A_FASHION = 8
+/** The second digits of the keys in use. They are few, so that operations meet. */
+const KEY_ENDS = [4, 7]
+
+/** More customers than the busiest desk of the first split can serve, and fewer than all desks together. */
+export const workload: Workload<Sharding> = {
+  customers: (nodes, level) => (level === 'L0' ? nodes : 2 * nodes),
+  gapMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
+  deadlineMs: 20_000,
+  redirectMs: 500,
+  stickyPercent: 0,
+  operation(customer, n, dice, _carried, _round, crowd) {
+    const about = String(n),
+      last = RANGES.length - 1,
+      range =
+        dice.between('hot', about, 1, 100) <= HOT_PERCENT
+          ? crowd.between('hot range', String(Math.floor(n / REQUESTS_A_FASHION)), 0, last)
+          : dice.between('range', about, 0, last),
+      key = `${range}${KEY_ENDS[dice.between('key', about, 0, KEY_ENDS.length - 1)]}`
+    // No two writes of a round write the same value.
+    return dice.between('write', about, 0, 2) === 0
+      ? { kind: 'write', key, value: `${n}${String(customer + 1).padStart(2, '0')}` }
+      : { kind: 'read', key }
+  },
+}
