@@ -107,7 +107,7 @@ function choicesOf(
       consequence: does,
       action: { ...action, [name]: word },
       asks: [],
-      inRow: true,
+      inRow: spec.row === undefined,
     }),
   )
 }

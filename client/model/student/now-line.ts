@@ -11,12 +11,12 @@ const ended = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`
  * every second. `verbs`: keys of the dock that the sentences are about. They are yellow too.
  */
 export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken: string; verbs: string[] } {
-  const ticket = desk.tickets.find(each => each.hot),
+  const ticket = desk.tickets.find(each => each.hot && each.choices.length > 0),
     card = desk.cards.find(each => each.state === 'hot')
   const { ring, now, nowAbout, aim = null } = desk.view
-  const parts: { seen: string; spoken: string; verb: string | null }[] = []
-  const add = (seen: string, spoken = seen, verb: string | null = null): void => {
-    parts.push({ seen: ended(seen), spoken: ended(spoken), verb })
+  const parts: { seen: string; spoken: string; verbs: string[] }[] = []
+  const add = (seen: string, spoken = seen, verbs: string[] = []): void => {
+    parts.push({ seen: ended(seen), spoken: ended(spoken), verbs })
   }
   if (card !== undefined) add(card.told.text)
   if (ticket !== undefined)
@@ -25,11 +25,11 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
       texts.waitsSpoken(ticket.command),
     )
   // With B picked on the stage, "Suspect" is not what a sentence about C names.
-  const named = desk.dock.find(
-    ({ id, action }) => id === nowAbout && (aim === null || Object.values(action).includes(aim)),
+  const named = desk.dock.filter(
+    ({ action }) => action.kind === nowAbout && (aim === null || Object.values(action).includes(aim)),
   )
-  if (now !== null) add(now, now, named?.id)
-  for (const { label, id } of desk.due) add(texts.due(label), texts.due(label), id)
+  if (now !== null) add(now, now, named.map(({ id }) => id))
+  for (const { label, id } of desk.due) add(texts.due(label), texts.due(label), [id])
   if (parts.length === 0) {
     const leftMs = ring === null ? 0 : ring.dueMs - clockMs
     add(
@@ -43,6 +43,6 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
   return {
     seen: shown.map(part => part.seen),
     spoken: shown.map(part => part.spoken).join(' '),
-    verbs: shown.flatMap(part => part.verb ?? []),
+    verbs: shown.flatMap(part => part.verbs),
   }
 }

@@ -1,5 +1,5 @@
 import { LEAST } from '../../sim/engine/dice.ts'
-import type { Level, NodeEvent, Self, Shape } from '../../sim/model/types.ts'
+import type { Level, NodeEvent, OpenRequest, Self, Shape } from '../../sim/model/types.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import { dueAlarms } from './waiting.ts'
 import { questionOf } from './offers.ts'
@@ -15,7 +15,13 @@ export interface OpenQuestion {
   isHandWork: boolean
 }
 
-/** What is asked now, from the node's own record: each key that a rule would press, and each customer who waits. */
+/** Whether a student can do anything for a customer: one whom the level serves by itself asks nothing. */
+const hasKeyFor = ({ actions, levels }: Scenario, level: Level, self: Self, request: OpenRequest): boolean =>
+  Object.entries(actions).some(
+    ([kind, spec]) => 'request' in spec.fields && !levels[level].includes(kind) && spec.offered(self, request),
+  )
+
+/** What is asked now, from the node's own record: each key that a rule would press, and each customer with a key. */
 export function openQuestions(scenario: Scenario, level: Level, self: Self): OpenQuestion[] {
   const found = new Map<string, OpenQuestion>()
   const events = [
@@ -23,7 +29,8 @@ export function openQuestions(scenario: Scenario, level: Level, self: Self): Ope
     ...self.inbox.map((letter): NodeEvent => ({ on: 'message', letter })),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]
-  for (const { n } of self.requests) found.set(`request ${n}`, { key: `request ${n}`, action: null, isHandWork: false })
+  for (const { n } of self.requests.filter(request => hasKeyFor(scenario, level, self, request)))
+    found.set(`request ${n}`, { key: `request ${n}`, action: null, isHandWork: false })
   for (const event of events)
     for (const [, rule] of waitingRules(scenario, level, self, event))
       for (const action of rule.act(self, event, LEAST)) {

@@ -60,7 +60,11 @@ function sendReplica(self: Self, range: Range, out: Parameters<Perform<'resend'>
   const follower = self.disk.followers[range],
     shard = heldOf(self, range)
   if (follower === undefined || shard === undefined) return
-  out.send(follower.peer, { kind: 'replica', shard: { ...shard, values: { ...shard.values } }, version: follower.version })
+  out.send(follower.peer, {
+    kind: 'replica',
+    shard: { ...shard, values: { ...shard.values } },
+    version: follower.version,
+  })
 }
 
 const verbs: { [K in Own['kind']]: Perform<K> } = {
@@ -150,7 +154,9 @@ export function withCopies(sharding: Scenario<Sharding>): Scenario {
   const sendOn: Rule<Copying> = {
     ...redirect,
     act: (self, event, dice) =>
-      redirect.act(self, event, dice).filter(one => 'request' in one && !replicaFor(self, requestOf(self, one.request))),
+      redirect
+        .act(self, event, dice)
+        .filter(one => 'request' in one && !replicaFor(self, requestOf(self, one.request))),
   }
   const keyless = Object.entries(verbs).map(([kind, perform]) => [
     kind,

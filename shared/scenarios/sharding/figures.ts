@@ -22,7 +22,7 @@ const p95: Figure = {
     ({ of, count }: Steps) => ({ ...of, count }),
     ({ count, ...of }) => percentileMs({ count, of }, 95),
   ),
-  objective: { atMost: 15_000 },
+  objective: { atMost: 16_000 },
 }
 
 type Answers = { [node: NodeId]: number }
@@ -73,7 +73,12 @@ interface Recovery {
   answered: Range[]
   longestMs: number
 }
-const calmSince = (calmMs: SimMs | null): Omit<Recovery, 'faults'> => ({ calmMs, askedMs: {}, answered: [], longestMs: 0 })
+const calmSince = (calmMs: SimMs | null): Omit<Recovery, 'faults'> => ({
+  calmMs,
+  askedMs: {},
+  answered: [],
+  longestMs: 0,
+})
 
 /** Liveness: after the last heal, the longest that any range went from its first request to its first answer. */
 const recovery: Figure = {

@@ -20,9 +20,7 @@ const DURATIONS_MS = {
 
 /** Durations in ms; by hand they are twice as long. */
 export const timings = (level: Level): Timings =>
-  level === 'L0'
-    ? Object.fromEntries(Object.entries(DURATIONS_MS).map(([name, ms]) => [name, 2 * ms]))
-    : DURATIONS_MS
+  level === 'L0' ? Object.fromEntries(Object.entries(DURATIONS_MS).map(([name, ms]) => [name, 2 * ms])) : DURATIONS_MS
 
 export const timeOf = (self: Node, name: keyof typeof DURATIONS_MS): number =>
   self.timings[name] ?? fail(`no duration ${name}`)
@@ -86,7 +84,9 @@ export const takenOf = ({ disk }: Pick<Node, 'disk'>, range: Range): number => d
 /** The data from which a node would answer for a range; undefined where it would not. */
 export function servedFrom(self: Node, range: Range): Shard | undefined {
   const { leaving } = self.disk
-  return heldOf(self, range) ?? (leaving?.isServed === true && leaving.shard.range === range ? leaving.shard : undefined)
+  return (
+    heldOf(self, range) ?? (leaving?.isServed === true && leaving.shard.range === range ? leaving.shard : undefined)
+  )
 }
 
 /**

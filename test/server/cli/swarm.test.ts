@@ -301,7 +301,7 @@ describe('a seed that cannot be played', () => {
     ...election,
     workload: {
       ...election.workload,
-      operation(customer, n, dice, carried, round) {
+      operation(customer, n, dice, carried, round, crowd) {
         if (dice.between('crack', 'here', 0, 3) === 0) throw new Error('the stamp is broken')
         return election.workload.operation(customer, n, dice, carried, round, crowd)
       },

@@ -16,6 +16,8 @@ import type { Session } from '../state/session.ts'
 import { Setup } from '../setup/setup.tsx'
 import { texts as hostTexts } from '../../../texts/host.ts'
 import { clockText, secondsText } from '../../../../shared/i18n/format.ts'
+import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
@@ -31,10 +33,12 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
   followFacts(session)
   const replayOf = (cluster: number): string | null =>
     session.recordings.value?.recordings.find(one => one.cluster === cluster)?.id ?? null
-  const pars = usePars(
-    (session.recordings.value?.round === lobby.round ? session.recordings.value.recordings : []).map(({ id }) => id),
-  )
-  const questions = session.scenario()?.lesson.questions ?? [],
+  const ids = (session.recordings.value?.round === lobby.round ? session.recordings.value.recordings : []).map(
+      ({ id }) => id,
+    ),
+    pars = usePars(ids),
+    scenario = session.scenario()
+  const questions = scenario?.lesson.questions ?? [],
     question = session.question.value
   return (
     <div class="host-debrief">
@@ -48,6 +52,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
             <>
               <WatchThis session={session} replayOf={replayOf} pars={pars} />
               <Figures session={session} replayOf={replayOf} pars={pars} />
+              {scenario?.counterfactual !== undefined && <OfAllClusters scenario={scenario} ids={ids} />}
               <Broken session={session} replayOf={replayOf} />
             </>
           )}
@@ -110,6 +115,12 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
       </main>
     </div>
   )
+}
+
+/** The mission's own "what if", of the whole class. It needs the simulation, which a cockpit does not load at first. */
+function OfAllClusters(props: { scenario: Scenario; ids: readonly string[] }) {
+  const parts = useLoaded(() => import('../../../components/class/counterfactual.tsx'), [])
+  return parts && <parts.CounterfactualOfRounds {...props} />
 }
 
 interface Kept {

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
 import { replaySteps } from '../../../../shared/recording/replay.ts'
 import { texts } from '../../../texts/reveal.ts'
+import { Counterfactual } from '../../../components/class/counterfactual.tsx'
 import { Course } from './course.tsx'
 import { Details } from './details.tsx'
 import type { FiguresTold } from '../../../../shared/wire/messages.ts'
@@ -85,6 +86,7 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
   }, [])
   const own = useMemo(() => chiefMoments(reveal.moments), [reveal]),
     moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(reveal, par)])), [own, par]),
+    recordings = useMemo(() => [recording], [recording]),
     say = texts.keys,
     doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful),
     forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0),
@@ -125,6 +127,7 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
           ) : (
             <MomentList moments={moments} scenario={scenario} onReplay={onReplay} />
           )}
+          <Counterfactual scenario={scenario} recordings={recordings} />
           <div class="reveal-ways">
             {ways.map(({ label, note }, at) => (
               <KeyButton

@@ -26,7 +26,9 @@ export function answer(
   out.sync()
   out.reply(
     customer,
-    operation.kind === 'write' ? { kind: 'stored', key, epoch } : { kind: 'value', key, epoch, value: values[key] ?? null },
+    operation.kind === 'write'
+      ? { kind: 'stored', key, epoch }
+      : { kind: 'value', key, epoch, value: values[key] ?? null },
   )
   noteCustomer(self, range, null)
   const waiting = lineOf(self).length
@@ -56,7 +58,12 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
         return self.clockMs < self.memory.deskFreeAtMs ? { code: 'desk-busy' } : null
       },
       perform: (self, action, out) =>
-        answer(self, requestOf(self, action.request), shardFor(self, action.request) ?? fail('no such range here'), out),
+        answer(
+          self,
+          requestOf(self, action.request),
+          shardFor(self, action.request) ?? fail('no such range here'),
+          out,
+        ),
     },
     redirect: {
       key: 5,

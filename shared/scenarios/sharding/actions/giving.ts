@@ -43,7 +43,10 @@ export function givingActions(
         const ranges = byHeat(self).map(String)
         return [ranges[0] ?? null, ranges.slice(1).at(-1) ?? null]
       },
-      option: (self, range) => ({ label: say.give(Number(range)), consequence: say.asked(askedOf(self, Number(range))) }),
+      option: (self, range) => ({
+        label: say.give(Number(range)),
+        consequence: say.asked(askedOf(self, Number(range))),
+      }),
       offered: self => isHandFree(self) && self.disk.leaving === null && self.disk.held.length > 0,
       refusal(self, { range }) {
         if (self.disk.leaving !== null) return { code: 'one-at-a-time' }

@@ -33,7 +33,8 @@ export function letterActions(
       label: () => say.take,
       consequence: () => say.servesIt,
       offered: isOpenMove,
-      warning: (self, action) => (isNew(self, letterOf(self, action.letter, 'move').message.shard) ? null : say.oldCopy),
+      warning: (self, action) =>
+        isNew(self, letterOf(self, action.letter, 'move').message.shard) ? null : say.oldCopy,
       perform(self, action, out) {
         const move = letterOf(self, action.letter, 'move'),
           { range, epoch, values } = move.message.shard,
@@ -56,7 +57,8 @@ export function letterActions(
       label: () => say.confirm,
       consequence: () => say.takesNothing,
       offered: isOpenMove,
-      warning: (self, action) => (isNew(self, letterOf(self, action.letter, 'move').message.shard) ? say.lastCopy : null),
+      warning: (self, action) =>
+        isNew(self, letterOf(self, action.letter, 'move').message.shard) ? say.lastCopy : null,
       perform: (self, action, out) => sayHave(letterOf(self, action.letter, 'move'), out),
     },
     forget: {

@@ -41,7 +41,13 @@ function loadMarks(self: Node, range: Range, grid: Grid): Mark[] {
   return [
     ...Array.from({ length: slips }, (_, at) => {
       const y = floor - at * grid.slip - 1
-      return line([[x - width / 2, y], [x + width / 2, y]], { ink: 'strong' })
+      return line(
+        [
+          [x - width / 2, y],
+          [x + width / 2, y],
+        ],
+        { ink: 'strong' },
+      )
     }),
     text([x, floor - slips * grid.slip - 8], String(asked), { ink: 'strong', mono: true }),
   ]
@@ -68,7 +74,13 @@ function leavingMarks(self: Node, grid: Grid, say: Say): Mark[] {
     x = middleOf(grid, range),
     side = x < width / 2 ? 1 : -1
   return [
-    line([[x, row + cell], [x, below - moving / 2]], { dash: 'dotted' }),
+    line(
+      [
+        [x, row + cell],
+        [x, below - moving / 2],
+      ],
+      { dash: 'dotted' },
+    ),
     { kind: 'tie', at: [x - (side * moving) / 2, below], to: leaving.to },
     ...labelled([x - moving / 2, below - moving / 2], moving, moving, 'leaving', String(range), {
       sizePx: 22,

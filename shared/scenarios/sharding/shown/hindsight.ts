@@ -41,7 +41,12 @@ function review({ did, was }: HindsightWords, self: Self, action: Action, truth:
         [theirs, own] = [waitingAt(peer), lineOf(self).length],
         then = isDown ? was.down(action.to) : was.desk(action.to, theirs, peer.self.disk.held.length)
       return action.kind === 'give'
-        ? { did: did.gave(rangeInHand(self) ?? 0, action.to, own), was: then, fitted: !isDown && theirs <= own, weight: 7 }
+        ? {
+            did: did.gave(rangeInHand(self) ?? 0, action.to, own),
+            was: then,
+            fitted: !isDown && theirs <= own,
+            weight: 7,
+          }
         : { did: did.offered(action.to), was: then, fitted: true, weight: Math.min(8, 1 + 2 * theirs) }
     }
     case 'take':
@@ -61,7 +66,12 @@ function review({ did, was }: HindsightWords, self: Self, action: Action, truth:
       if (self.disk.leaving === null) return null
       const { shard, to } = self.disk.leaving,
         isTaken = serversOf(truth, shard.range).includes(to)
-      return { did: did.servedOn(shard.range), was: isTaken ? was.servedToo(to) : was.notYet(to), fitted: false, weight: 9 }
+      return {
+        did: did.servedOn(shard.range),
+        was: isTaken ? was.servedToo(to) : was.notYet(to),
+        fitted: false,
+        weight: 9,
+      }
     }
     default:
       return null
@@ -90,7 +100,8 @@ function surprise({ believed, was }: HindsightWords, self: Self, truth: Above): 
     own = lineOf(self).length
   if (longest !== undefined && shortest !== undefined && waitingAt(longest) >= LONG_LINE) {
     const weight = 30 + 6 * waitingAt(longest)
-    if (own === 0) return { headline: [believed.calm, was.line(longest.self.id, waitingAt(longest))], weight: Math.min(80, weight) }
+    if (own === 0)
+      return { headline: [believed.calm, was.line(longest.self.id, waitingAt(longest))], weight: Math.min(80, weight) }
     if (longest.self.id === self.id && waitingAt(shortest) === 0)
       return { headline: [believed.line(own), was.free(shortest.self.id)], weight: Math.min(80, weight) }
   }

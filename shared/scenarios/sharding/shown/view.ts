@@ -4,7 +4,7 @@ import type { Letter, NodeId, OpenRequest } from '../../../sim/model/types.ts'
 import { heardView } from '../../last-heard.ts'
 import { endsMove } from '../actions/letters.ts'
 import { askedOf, hasOffered, hotRange, isSilent, lineOf } from '../load.ts'
-import { shouldHelp } from '../rules.ts'
+import { shouldGive, shouldHelp } from '../rules.ts'
 import { newsIn, nextHop, ownedBy, rangeOf, takenOf, timeOf } from '../state.ts'
 import type { Message, Operation, Self, Sharding } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
@@ -29,7 +29,7 @@ function nowOf(self: Self, say: Say): Pick<StudentView, 'now' | 'nowAbout'> {
       hot !== null ? say.hot(hot, askedOf(self, hot), asked) : memory.crowdedAtMs === null ? null : say.crowded,
       helper === undefined ? null : say.offers(helper),
     ].filter(one => one !== null)
-  if (facts.length > 0) return { now: facts.join(' ') }
+  if (facts.length > 0) return { now: facts.join(' '), ...(shouldGive(self) ? { nowAbout: 'pick' } : {}) }
   if (shouldHelp(self)) return { now: disk.held.length === 0 ? say.noRange : say.hasRoom, nowAbout: 'volunteer' }
   return { now: disk.held.length === 0 ? say.noRange : say.keepsUp }
 }
@@ -58,7 +58,11 @@ function tellLetter(self: Self, { from, message, atMs }: Letter<Message>, say: S
     case 'map':
       return { text: say.map(from), why: null, stale: newsIn(self, message.map).length === 0 }
     case 'help':
-      return { text: say.hasRoomToo(from), why: null, stale: self.memory.offeredAtMs[from] !== atMs || !hasOffered(self, from) }
+      return {
+        text: say.hasRoomToo(from),
+        why: null,
+        stale: self.memory.offeredAtMs[from] !== atMs || !hasOffered(self, from),
+      }
   }
 }
 

@@ -18,7 +18,11 @@ const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? '
 const screen = {
   role: (ranges: number): string => (ranges === 1 ? 'owns 1 range' : `owns ${ranges} ranges`),
   owns: (ranges: readonly number[]): string =>
-    ranges.length === 0 ? 'owns nothing' : ranges.length > 5 ? `owns ${ranges.length} ranges` : `owns ${ranges.join(', ')}`,
+    ranges.length === 0
+      ? 'owns nothing'
+      : ranges.length > 5
+        ? `owns ${ranges.length} ranges`
+        : `owns ${ranges.join(', ')}`,
   plate: { ranges: 'Your ranges', line: 'In line' },
   giveWhom: (range: number): string => `Give range ${range} to whom?`,
   helpWhom: 'Offer help to whom?',

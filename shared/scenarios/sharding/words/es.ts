@@ -16,7 +16,11 @@ export const spanish: ShardingWords = {
   screen: {
     role: ranges => (ranges === 1 ? 'tiene 1 rango' : `tiene ${ranges} rangos`),
     owns: ranges =>
-      ranges.length === 0 ? 'no tiene nada' : ranges.length > 5 ? `tiene ${ranges.length} rangos` : `tiene ${ranges.join(', ')}`,
+      ranges.length === 0
+        ? 'no tiene nada'
+        : ranges.length > 5
+          ? `tiene ${ranges.length} rangos`
+          : `tiene ${ranges.join(', ')}`,
     plate: { ranges: 'Tus rangos', line: 'En cola' },
     giveWhom: range => `¿A quién das el rango ${range}?`,
     helpWhom: '¿A quién ofreces ayuda?',
@@ -133,7 +137,8 @@ export const spanish: ShardingWords = {
     'one-owner': {
       words: 'Un rango tiene un solo dueño en cada época.',
       prevention: 'Da solo lo que es tuyo, y asume solo una época que nunca tuviste.',
-      sentence: v => `${v['first']} y ${v['second']} fueron dueños del rango ${v['range']} en la misma época, la ${v['epoch']}.`,
+      sentence: v =>
+        `${v['first']} y ${v['second']} fueron dueños del rango ${v['range']} en la misma época, la ${v['epoch']}.`,
     },
     'no-old-owner': {
       words: 'Cuando el nuevo dueño de un rango ha respondido, ya no responde ninguno anterior.',

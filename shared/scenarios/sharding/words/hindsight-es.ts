@@ -18,7 +18,8 @@ export const hindsight: HindsightWords = {
     gave: (range, to, waiting) => `Diste el rango ${range} a ${to} cuando en tu ventanilla ${waited(waiting)}.`,
     offered: to => `Ofreciste ayuda a ${to}.`,
     take: (range, epoch, taken) => `Asumiste el rango ${range} en la época ${epoch}. ${youHad(taken)}.`,
-    confirm: (range, epoch, taken) => `Solo dijiste «lo tengo» al rango ${range} en la época ${epoch}. ${youHad(taken)}.`,
+    confirm: (range, epoch, taken) =>
+      `Solo dijiste «lo tengo» al rango ${range} en la época ${epoch}. ${youHad(taken)}.`,
     servedOn: range => `Seguiste atendiendo el rango ${range} cuando ya había salido.`,
   },
   believed: {

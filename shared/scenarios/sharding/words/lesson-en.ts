@@ -65,7 +65,8 @@ export const lesson: Lesson = {
   glossary: {
     range: 'Keys that lie side by side, and have one owner. Also called a shard or a partition.',
     sharding: 'Splitting: each node has other keys. It gives room, not safety.',
-    replication: 'Copying: several nodes have the same keys. It survives a crash, but each write is done several times.',
+    replication:
+      'Copying: several nodes have the same keys. It survives a crash, but each write is done several times.',
     epoch: 'A number that grows each time a range moves. The higher one is right.',
     hot: 'Asked for far more often than the rest. One hot range can fill a whole node.',
     map: 'Who owns which range, as far as a node has heard.',
