@@ -28,7 +28,12 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
   const named = desk.dock.filter(
     ({ action }) => action.kind === nowAbout && (aim === null || Object.values(action).includes(aim)),
   )
-  if (now !== null) add(now, now, named.map(({ id }) => id))
+  if (now !== null)
+    add(
+      now,
+      now,
+      named.map(({ id }) => id),
+    )
   for (const { label, id } of desk.due) add(texts.due(label), texts.due(label), [id])
   if (parts.length === 0) {
     const leftMs = ring === null ? 0 : ring.dueMs - clockMs

@@ -1,6 +1,6 @@
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { rangeInHand } from './actions/giving.ts'
-import { isHandFree, isLetter } from './actions/in-hand.ts'
+import { isLetter } from './actions/in-hand.ts'
 import { canSpare, hasRoom, hotRange, lineOf, needy, takers } from './load.ts'
 import { canGive, copyAsked, shouldGive, shouldHelp } from './rules.ts'
 import { isNew, ownedBy } from './state.ts'
@@ -19,8 +19,8 @@ const isGoodTaker = (self: Node, to: string): boolean =>
 
 function mayLetPass(self: Self, event: NodeEvent<Sharding>): boolean {
   if (event.on !== 'alarm') return copyAsked(self, event) === null
-  if (event.name === 'picked' || event.name === 'volunteered') return isHandFree(self)
-  if (event.name === 'surplus') return !shouldGive(self) || lineOf(self).length < self.disk.crowdedFrom
+  if (event.name === 'surplus' || event.name === 'picked')
+    return !shouldGive(self) || lineOf(self).length < self.disk.crowdedFrom
   return !shouldHelp(self) || self.disk.held.length > 0
 }
 

@@ -30,6 +30,6 @@ const loss = { do: 'fault', type: 'loss', params: { from: ['all'], to: ['all'], 
 /** Letters are lost while the first ranges move. Then a node crashes: its ranges are away, not lost. Then loss again. */
 export const chaos: readonly MissionStep[] = [
   { ...loss, atMs: 10_000, lateMs: 8_000, durationMs: 80_000 },
-  { do: 'fault', atMs: 140_000, lateMs: 10_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 25_000 },
+  { do: 'fault', atMs: 140_000, lateMs: 10_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
   { ...loss, atMs: 200_000, lateMs: 10_000, durationMs: 60_000 },
 ]

@@ -30,7 +30,7 @@ export function alarms(self: Node): { readonly [name: string]: ClockMs | null } 
     surplus: reasons.length === 0 ? null : Math.max(...reasons),
     calm: memory.busyAtMs + timeOf(self, 'calmMs'),
     repeat: disk.leaving === null ? null : memory.sentAtMs + timeOf(self, 'repeatMs'),
-    tell: memory.toldAtMs + timeOf(self, 'repeatMs'),
+    tell: memory.toldAtMs + timeOf(self, 'tellMs'),
   }
 }
 

@@ -10,12 +10,14 @@ export const rangeOf = ({ key }: { key: string }): Range => Number(key[0])
 const DURATIONS_MS = {
   /** What a desk takes for one customer. */
   deskMs: 3_000,
-  /** Between two maps, and between two copies of a range that leaves. */
+  /** Between two copies of a range that leaves. */
   repeatMs: 8_000,
+  /** Between two maps. */
+  tellMs: 12_000,
   /** A desk at which nobody had to wait for so long has room. */
   calmMs: 20_000,
   /** A peer that sent no map for so long may be down. */
-  silenceMs: 20_000,
+  silenceMs: 26_000,
 }
 
 /** Durations in ms; by hand they are twice as long. */
@@ -32,7 +34,7 @@ export const timeOf = (self: Node, name: keyof typeof DURATIONS_MS): number =>
 const FIRST_SPLIT: { readonly [nodes: number]: readonly number[] } = {
   3: [3, 7],
   4: [2, 6, 2],
-  5: [2, 5, 2, 1],
+  5: [1, 5, 2, 2],
   6: [1, 5, 2, 1, 1],
   7: [1, 4, 2, 1, 1, 1],
 }
@@ -46,7 +48,7 @@ export function state(
   id: NodeId,
   peers: readonly NodeId[],
   clockMs: ClockMs,
-  { calmMs = 0 }: Timings,
+  { calmMs = 0, tellMs = 0 }: Timings,
 ): { disk: Disk; memory: Memory } {
   const nodes = [id, ...peers].toSorted(),
     split = FIRST_SPLIT[nodes.length] ?? fail(`no first split for ${nodes.length} nodes`),
@@ -67,7 +69,7 @@ export function state(
       busyAtMs: clockMs - calmMs + FIRST_CALM_MS,
       offeredAtMs: {},
       hand: null,
-      toldAtMs: clockMs - FIRST_CALM_MS,
+      toldAtMs: clockMs - tellMs,
       sentAtMs: clockMs,
       sends: 0,
     },

@@ -3,7 +3,8 @@ import type { ClockMs, NodeId, Self as AnySelf } from '../../sim/model/types.ts'
 
 /** One of the ten parts of the key space, 0 to 9: the first digit of its keys. */
 export type Range = number
-export type Values = { [key: string]: string }
+/** What was written; every other key is 0. */
+export type Values = { [key: string]: number }
 
 /** The data of a range. Its epoch begins at 1 and grows by one with each move. */
 export interface Shard {
@@ -80,9 +81,9 @@ export type Action =
   | { kind: 'tell' }
   | { kind: 'set-line'; crowdedFrom: number }
 
-export type Operation = { kind: 'read'; key: string } | { kind: 'write'; key: string; value: string }
+export type Operation = { kind: 'read'; key: string } | { kind: 'write'; key: string; value: number }
 /** `epoch`: that under which the node had the key's range. */
-export type Reply = ({ kind: 'value'; value: string | null } | { kind: 'stored' }) & { key: string; epoch: number }
+export type Reply = ({ kind: 'value'; value: number } | { kind: 'stored' }) & { key: string; epoch: number }
 
 /** Why an action cannot be done. */
 export type Refusal = {

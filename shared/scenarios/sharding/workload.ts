@@ -26,7 +26,7 @@ export const workload: Workload<Sharding> = {
       key = `${range}${KEY_ENDS[dice.between('key', about, 0, KEY_ENDS.length - 1)]}`
     // No two writes of a round write the same value.
     return dice.between('write', about, 0, 2) === 0
-      ? { kind: 'write', key, value: `${n}${String(customer + 1).padStart(2, '0')}` }
+      ? { kind: 'write', key, value: 100 * n + customer + 1 }
       : { kind: 'read', key }
   },
 }

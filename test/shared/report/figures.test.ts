@@ -76,7 +76,8 @@ describe.each(rounds)(
     })
 
     test('[REPORT-2] queues and replication lag', () => {
-      const queues = header.nodes.map(node => overTime(facts, endMs, soFar => waitingAt(node, soFar))),
+      const near = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null),
+        queues = header.nodes.map(node => overTime(near(node), endMs, soFar => waitingAt(node, soFar))),
         mean = (all: { mean: number }[]): number => all.reduce((sum, one) => sum + one.mean, 0) / all.length
       for (const [seat, queue] of queues.entries()) {
         expect(seats[seat]?.queue.most).toBe(queue.most)

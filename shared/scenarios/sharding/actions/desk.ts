@@ -28,7 +28,7 @@ export function answer(
     customer,
     operation.kind === 'write'
       ? { kind: 'stored', key, epoch }
-      : { kind: 'value', key, epoch, value: values[key] ?? null },
+      : { kind: 'value', key, epoch, value: values[key] ?? 0 },
   )
   noteCustomer(self, range, null)
   const waiting = lineOf(self).length

@@ -96,7 +96,7 @@ export function givingActions(
       row: self => peerRow(self, needy(self)),
       option: (self, to) => ({
         label: say.to(to),
-        consequence: isSilent(self, to) ? say.silent : say.bears(ownedBy(self, to).length, sentOnTo(self, to)),
+        consequence: isSilent(self, to) ? say.silent : say.sentThere(sentOnTo(self, to)),
       }),
       offered: ({ memory }) => memory.hand?.holds === 'help',
       refusal: ({ memory }) => (memory.hand?.holds === 'help' ? null : { code: 'nothing-in-hand' }),

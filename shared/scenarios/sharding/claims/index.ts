@@ -10,7 +10,7 @@ import { oneOwner } from './one-owner.ts'
 /** Each key is one register. */
 export const history: HistorySpec<Sharding> = {
   model: 'register',
-  init: null,
+  init: 0,
   call: operation =>
     operation.kind === 'write'
       ? { f: 'write', key: operation.key, arg: operation.value }

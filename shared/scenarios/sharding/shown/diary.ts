@@ -1,21 +1,28 @@
 import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
 import { rangeInHand } from '../actions/giving.ts'
 import { isLetter } from '../actions/in-hand.ts'
-import { lineOf } from '../load.ts'
 import { shouldGive } from '../rules.ts'
 import { isNew, takenOf } from '../state.ts'
 import type { Action, Self } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
+
+/** Whether the desk was crowded a moment ago, nothing new was heard since, and still no range was given away. */
+function hasKeptAll(self: Self): boolean {
+  const { crowdedAtMs } = self.memory
+  return (
+    crowdedAtMs !== null &&
+    crowdedAtMs < self.clockMs &&
+    self.inbox.every(({ atMs }) => atMs < crowdedAtMs) &&
+    shouldGive(self)
+  )
+}
 
 /** What a bot notes of its own play. */
 export const diaryIn =
   ({ diary }: HindsightWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     const leaves = self.disk.leaving?.shard.range ?? 0
-    if (action === null)
-      return self.memory.crowdedAtMs !== null && shouldGive(self) && lineOf(self).length > self.disk.crowdedFrom + 1
-        ? { text: diary.keeps(self.disk.held.length), isClue: true }
-        : null
+    if (action === null) return hasKeptAll(self) ? { text: diary.keeps(self.disk.held.length), isClue: true } : null
     switch (action.kind) {
       case 'give':
         return { text: diary.give(rangeInHand(self) ?? 0, action.to), isClue: false }

@@ -1,9 +1,10 @@
 import type { Canvas, Drawing, Mark, Tone } from '../../../sim/model/shown/drawing.ts'
 import { box, inkOn, labelled, line, text } from '../../marks.ts'
 import { rangeInHand } from '../actions/giving.ts'
+import { isLetter } from '../actions/in-hand.ts'
 import { WINDOW_MS, askedOf, isSilent, lineOf } from '../load.ts'
-import { RANGES, heldOf, ownerOf, timeOf } from '../state.ts'
-import type { Node, Range } from '../types.ts'
+import { RANGES, heldOf, isNew, ownerOf, timeOf } from '../state.ts'
+import type { Range, Self } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
 
 type Say = ShardingWords['drawing']
@@ -18,17 +19,20 @@ type Grid = (typeof SIZES)[keyof typeof SIZES] & { width: number; step: number }
 const middleOf = ({ step }: Grid, range: Range): number => (range + 0.5) * step
 
 /** How a range stands in the row: its tone, and the word below its number. */
-function standingOf(self: Node, range: Range, say: Say): [Tone, string] {
+function standingOf(self: Self, range: Range, say: Say): [Tone, string] {
   const owner = ownerOf(self, range)
   if (heldOf(self, range) !== undefined) return ['own', rangeInHand(self) === range ? say.whither : say.yours]
   if (self.disk.leaving?.shard.range === range) return ['leaving', say.left]
-  if (owner === self.id) return ['leaving', say.comes]
+  const isInInbox = self.inbox.some(
+    one => isLetter(one, 'move') && one.message.shard.range === range && isNew(self, one.message.shard),
+  )
+  if (owner === self.id || isInInbox) return ['leaving', say.comes]
   const isDoubted = self.memory.heardAtMs[owner] !== undefined && isSilent(self, owner)
   return isDoubted ? ['quiet', `${owner}?`] : ['empty', owner]
 }
 
 /** A slip for each customer of an own range; dots above the others, whose load a node cannot see. */
-function loadMarks(self: Node, range: Range, grid: Grid): Mark[] {
+function loadMarks(self: Self, range: Range, grid: Grid): Mark[] {
   const width = grid.step - 4 * grid.gap,
     x = middleOf(grid, range),
     floor = grid.row - grid.gap
@@ -53,7 +57,7 @@ function loadMarks(self: Node, range: Range, grid: Grid): Mark[] {
   ]
 }
 
-function rangeMarks(self: Node, range: Range, grid: Grid, say: Say): Mark[] {
+function rangeMarks(self: Self, range: Range, grid: Grid, say: Say): Mark[] {
   const [tone, word] = standingOf(self, range, say),
     { row, cell, gap, step, digit } = grid,
     x = middleOf(grid, range)
@@ -66,7 +70,7 @@ function rangeMarks(self: Node, range: Range, grid: Grid, say: Say): Mark[] {
 }
 
 /** A range that has left the row hangs below it, on a thread to its next owner: nobody is known to serve it. */
-function leavingMarks(self: Node, grid: Grid, say: Say): Mark[] {
+function leavingMarks(self: Self, grid: Grid, say: Say): Mark[] {
   const { leaving } = self.disk
   if (leaving === null) return []
   const { moving, below, row, cell, width } = grid,
@@ -97,7 +101,7 @@ function leavingMarks(self: Node, grid: Grid, say: Say): Mark[] {
 /** The key space as a row of ten ranges, with their owners by the node's own map. */
 export const drawingIn =
   (say: Say) =>
-  (self: Node, { width, isCompact }: Canvas): Drawing => {
+  (self: Self, { width, isCompact }: Canvas): Drawing => {
     const grid: Grid = { ...SIZES[isCompact ? 'compact' : 'full'], width, step: width / RANGES.length },
       waiting = lineOf(self).length,
       desk = say.desk(waiting, waiting * timeOf(self, 'deskMs')),

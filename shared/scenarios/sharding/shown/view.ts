@@ -2,6 +2,7 @@ import type { Scenario } from '../../../sim/model/scenario.ts'
 import type { PeerView, StudentView, Told } from '../../../sim/model/shown/screen.ts'
 import type { Letter, NodeId, OpenRequest } from '../../../sim/model/types.ts'
 import { heardView } from '../../last-heard.ts'
+import { isHandFree } from '../actions/in-hand.ts'
 import { endsMove } from '../actions/letters.ts'
 import { askedOf, hasOffered, hotRange, isSilent, lineOf } from '../load.ts'
 import { shouldGive, shouldHelp } from '../rules.ts'
@@ -51,7 +52,12 @@ function tellLetter(self: Self, { from, message, atMs }: Letter<Message>, say: S
   switch (message.kind) {
     case 'move': {
       const { range, epoch } = message.shard
-      return { text: say.sends(from, range, epoch), why: say.had(takenOf(self, range)), stale: false }
+      const had = say.had(takenOf(self, range))
+      return {
+        text: say.sends(from, range, epoch),
+        why: isHandFree(self) ? had : `${had} ${say.finishFirst}`,
+        stale: false,
+      }
     }
     case 'have':
       return { text: say.has(from, message.range), why: null, stale: !endsMove(self, message) }

@@ -25,7 +25,7 @@ const screen = {
         : `owns ${ranges.join(', ')}`,
   plate: { ranges: 'Your ranges', line: 'In line' },
   giveWhom: (range: number): string => `Give range ${range} to whom?`,
-  helpWhom: 'Offer help to whom?',
+  helpWhom: 'Offer help to whom? Who seems busiest?',
   onItsWay: (range: number, to: string): string => `Range ${range} is on its way to ${to}. Its customers wait.`,
   hot: (range: number, asked: number, all: number): string => `Range ${range} is hot: ${asked} of ${all} customers.`,
   crowded: 'Your line is long.',
@@ -35,6 +35,7 @@ const screen = {
   keepsUp: 'Your desk keeps up.',
   sends: (peer: string, range: number, epoch: number): string => `${peer} sends range ${range}, epoch ${epoch}`,
   had: (epoch: number): string => (epoch === 0 ? 'You never had it.' : `You took it over in epoch ${epoch}.`),
+  finishFirst: 'First choose a peer below, or go back.',
   has: (peer: string, range: number): string => `${peer} has range ${range}`,
   map: (peer: string): string => `${peer} sends its map`,
   hasRoomToo: (peer: string): string => `${peer} has room for a range`,
@@ -44,7 +45,8 @@ const screen = {
   belongsTo: (range: number, owner: string): string => `Your map has range ${range} at ${owner}.`,
   hasLeft: (range: number, to: string): string => `Range ${range} has left. ${to} may have it, or not yet.`,
   isComing: (range: number): string => `Range ${range} is on its way to you.`,
-  replied: (reply: Reply): string => (reply.kind === 'stored' ? 'stored' : `is ${reply.value ?? 'empty'}`),
+  replied: (reply: Reply): string =>
+    reply.kind === 'stored' ? `stored ${reply.key}` : `${reply.key} is ${reply.value}`,
 }
 
 const drawing = {
@@ -70,8 +72,8 @@ const keys = {
   asked: (count: number): string => (count === 0 ? 'not asked lately' : `asked ${times(count)}`),
   handOver: 'Hand it over',
   to: (peer: string): string => `to ${peer}`,
-  owns: (ranges: number, hasOffered: boolean): string => (hasOffered ? `owns ${ranges}, offers` : `owns ${ranges}`),
-  bears: (ranges: number, sentOn: number): string => `owns ${ranges}, sent ${sentOn}`,
+  owns: (ranges: number, hasOffered: boolean): string => (hasOffered ? 'offers help' : `owns ${ranges}`),
+  sentThere: (count: number): string => `${count} sent there`,
   silent: 'silent',
   volunteer: 'Offer help',
   toOnePeer: 'ask for a range',
@@ -96,7 +98,7 @@ const keys = {
   repeat: 'Send it again',
   tell: 'Send your map',
   toAll: 'to all',
-  setLine: 'Give a range away when so many wait',
+  setLine: 'Give at a line of',
 }
 
 /** Why an action cannot be done. */
@@ -147,7 +149,7 @@ export const english = {
     volunteer: (time: Time) => `If nobody had to wait at your desk for ${time('calmMs')}, offer help.`,
     offer: 'Help the peer that owns most, and to which you send most customers.',
     repeat: (time: Time) => `Send a range again every ${time('repeatMs')}, until its new owner has it.`,
-    tell: (time: Time) => `Send your map to all every ${time('repeatMs')}.`,
+    tell: (time: Time) => `Send your map to all every ${time('tellMs')}.`,
   },
   claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
   facts,

@@ -1,0 +1,143 @@
+import { describe, expect, test } from 'vitest'
+import { deskOf } from '../../../../client/model/student/actions.ts'
+import { faults } from '../../../../shared/faults/index.ts'
+import { settingsFor } from '../../../../shared/recording/header.ts'
+import { playRound } from '../../../../shared/recording/play-headless.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { lineOf } from '../../../../shared/scenarios/sharding/load.ts'
+import { rangeOf } from '../../../../shared/scenarios/sharding/state.ts'
+import type { Reply, Self } from '../../../../shared/scenarios/sharding/types.ts'
+import { nodeIds } from '../../../../shared/sim/create.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { RecordedAction } from '../../../../shared/sim/model/inputs.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { start } from '../../../../shared/sim/simulation.ts'
+
+const sharding = scenarios['sharding']!,
+  NOTHING_PICKED = { letter: null, request: null, taken: null, last: null },
+  B = 1,
+  E = 4
+
+/** A cluster of students at L2, twenty seconds into a round in which nobody has pressed a key. */
+function students(nodes = 5) {
+  const facts: Fact[] = [],
+    playedBy = nodeIds(nodes).map(() => 'student' as const),
+    sim = start(
+      { scenario: sharding, faults, sink: fact => facts.push(fact) },
+      3,
+      settingsFor(sharding, 3, nodes, 300_000, 'L2', playedBy),
+    )
+  const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms),
+    act = (seat: number, action: RecordedAction): void =>
+      sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action })
+  wait(20_000)
+  return {
+    facts,
+    wait,
+    act,
+    self: (seat: number) => sim.self(seat) as Self,
+    keys(seat: number): string[] {
+      const { dock, cards } = deskOf(sharding, sim.self(seat), 'L2', NOTHING_PICKED, null)
+      return [...dock, ...cards.flatMap(card => card.choices)].map(({ number, label }) => `${number} ${label}`)
+    },
+    give(range: number): void {
+      act(B, { kind: 'pick', range: String(range) })
+      act(B, { kind: 'give', to: 'E' })
+    },
+    /** E answers the last copy that it got. */
+    answer(kind: 'take' | 'confirm'): void {
+      const copy = facts.findLast(one => one.kind === 'delivered' && one.body.kind === 'move')
+      act(E, { kind, letter: copy?.kind === 'delivered' ? copy.message : '' })
+    },
+    fail(type: 'power-cut' | 'crash', node: string): void {
+      sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: type, type, params: { nodes: [node] }, durationMs: 2_000 })
+    },
+  }
+}
+const broken = (facts: readonly Fact[]): string[] => facts.flatMap(one => (one.kind === 'breached' ? one.claim : []))
+const answersFor = (facts: readonly Fact[], range: number): string[] =>
+  facts.flatMap(one => (one.kind === 'replied' && rangeOf(one.reply as Reply) === range ? one.node : []))
+
+describe('two presses make a sentence', () => {
+  test('[SHARD-10] first a range, then a peer, each under its own number; Back takes it back', () => {
+    const { keys, act } = students(),
+      first = keys(B)
+    expect(first).toEqual([expect.stringMatching(/^1 Give \d$/), expect.stringMatching(/^2 Give \d$/), '3 Offer help'])
+    act(B, { kind: 'pick', range: '3' })
+    expect(keys(B)).toEqual(['3 Back', '4 to A', '5 to C', '6 to D', '7 to E'])
+    act(B, { kind: 'put-back' })
+    expect(keys(B)).toEqual(first)
+  })
+
+  test('[SHARD-11] the node without a range can offer help, and of six peers one gives way to Back', () => {
+    const { keys, act } = students(7)
+    expect(keys(6)).toEqual(['3 Offer help'])
+    act(6, { kind: 'volunteer' })
+    expect(keys(6)).toHaveLength(6)
+    expect(keys(6)).toEqual(expect.arrayContaining(['3 Back', '5 to B']))
+  })
+})
+
+describe('a move', () => {
+  test('[SHARD-12] has a price: nobody serves the range until it is taken over', () => {
+    const { facts, give, wait, answer, self } = students()
+    give(3)
+    wait(100)
+    const from = facts.length
+    wait(60_000)
+    expect(answersFor(facts.slice(from), 3)).toEqual([])
+    expect(facts.slice(from).some(({ kind }) => kind === 'expired')).toBe(true)
+    answer('take')
+    wait(60_000)
+    expect(new Set(answersFor(facts.slice(from), 3))).toEqual(new Set(['E']))
+    expect([self(B).disk.leaving, self(0).disk.map.owners[3], broken(facts)]).toEqual([null, 'E', []])
+  })
+
+  test('[SHARD-13] loses the range where "have" is said of a copy that was not taken', () => {
+    const { facts, give, wait, answer } = students()
+    give(3)
+    wait(7_000)
+    answer('confirm')
+    wait(40_000)
+    expect(broken(facts)).toEqual(['no-lost-range'])
+  })
+
+  test('[SHARD-14] that a power cut undoes was told to nobody; one that a crash interrupts goes on', () => {
+    const outcome = (type: 'power-cut' | 'crash'): boolean[] => {
+      const { give, fail, wait, self } = students()
+      give(3)
+      fail(type, 'B')
+      wait(20_000)
+      return [self(B).disk.leaving !== null, self(E).inbox.some(({ message }) => message.kind === 'move')]
+    }
+    expect([outcome('power-cut'), outcome('crash')]).toEqual([
+      [false, false],
+      [true, true],
+    ])
+  })
+})
+
+describe('a desk', () => {
+  /** The least time between two customers of one desk, in ms. */
+  function quickestMs(mission: Scenario): number {
+    const lastMs = new Map<string, number>()
+    let leastMs = Infinity
+    playRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' }, fact => {
+      if (fact.kind !== 'acted' || fact.action.kind !== 'serve') return
+      leastMs = Math.min(leastMs, fact.atMs - (lastMs.get(fact.node) ?? -Infinity))
+      lastMs.set(fact.node, fact.atMs)
+    })
+    return leastMs
+  }
+  const atOnce = { ...sharding.rules['serve']!, when: (self: unknown) => lineOf(self as Self).length > 0 },
+    hasty = { ...sharding, rules: { ...sharding.rules, serve: atOnce } }
+
+  test('[SHARD-15] serves one customer in 3 s, whatever a rule wants', () => {
+    expect([quickestMs(sharding), quickestMs(hasty)]).toEqual([3_000, 3_000])
+  })
+
+  test('[SHARD-15] one that refuses nothing is found', () => {
+    const serve = { ...sharding.actions['serve']!, refusal: () => null }
+    expect(quickestMs({ ...hasty, actions: { ...sharding.actions, serve } })).toBeLessThan(3_000)
+  })
+})
