@@ -5,7 +5,7 @@ import { useLoaded } from '../hooks/use-loaded.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
 import { useSteps } from '../hooks/use-steps.ts'
 
-/** A mission's own "what if" about some rounds, and its answer once they are played again. Nothing where it has none. */
+/** A mission's own "what if" about some rounds, and its answer once they are played again; nothing without one. */
 export function Counterfactual({ scenario, recordings }: { scenario: Scenario; recordings: readonly Recording[] }) {
   const { counterfactual } = scenario,
     other = useLoaded(() => counterfactual?.load(), [counterfactual]),

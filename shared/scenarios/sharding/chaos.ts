@@ -3,7 +3,7 @@ import type { ChaosLimits } from '../../sim/model/scenario.ts'
 
 const most = (ms: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, ms] })
 
-/** What random plans may do here: everything but lies and bent clocks, by which a desk would work faster than it can. */
+/** What random plans may do here: everything but lies and bent clocks, which would make a desk work faster. */
 export const chaosLimits: ChaosLimits = {
   partition: most(60_000),
   'one-way': most(60_000),
@@ -27,7 +27,7 @@ export const chaosLimits: ChaosLimits = {
 
 const loss = { do: 'fault', type: 'loss', params: { from: ['all'], to: ['all'], share: 20 } } as const
 
-/** Letters are lost while the first ranges move. Then a node crashes: its ranges are away, not lost. Then loss again. */
+/** Letters are lost while the first ranges move. A node crashes: its ranges are away, not lost. Then loss again. */
 export const chaos: readonly MissionStep[] = [
   { ...loss, atMs: 10_000, lateMs: 8_000, durationMs: 80_000 },
   { do: 'fault', atMs: 140_000, lateMs: 10_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },

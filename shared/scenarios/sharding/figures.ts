@@ -107,7 +107,8 @@ const recovery: Figure = {
       : Math.max(longestMs, ...Object.values(askedMs).map(ms => nowMs - ms)),
   objective: { atMost: 60_000 },
   shares: [
-    { percent: 90, atMost: 60_000 },
+    { percent: 90, atMost: 30_000 },
+    { percent: 99, atMost: 60_000 },
     { percent: 100, atMost: 120_000 },
   ],
 }

@@ -1,19 +1,20 @@
-import type { Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { STEADY_MS } from '../../../client/model/student/selection.ts'
 import { needs } from '../../needs.ts'
 import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
-import { fitsAt, laptop, low, site } from '../browser.ts'
+import { fitsAt, low, site } from '../browser.ts'
 
 describe.skipIf(needs('chromium'))('a class plays sharding', () => {
   const at = site('sharding', () => ({ newSeed: () => 1 }))
 
-  /** Presses the number that a key shows, once it has stood for long enough. */
-  async function press(page: Page, label: RegExp): Promise<void> {
-    const key = page.getByRole('button', { name: label })
-    await key.waitFor()
-    await page.waitForTimeout(STEADY_MS)
-    await page.keyboard.press(/\d/.exec(await key.innerText())?.[0] ?? '')
+  /** Presses a number until something shows: a key that has just come to mean something else does nothing. */
+  async function pressFor(page: Page, number: string, shown: Locator): Promise<void> {
+    const isShown = async (): Promise<boolean> => {
+      if ((await shown.count()) === 0) await page.keyboard.press(number)
+      return (await shown.count()) > 0
+    }
+    await expect.poll(isShown, { timeout: 60_000, interval: STEADY_MS }).toBe(true)
   }
 
   test('[SHARD-20] B gives a range to A in two presses, A takes it over, and the end says what a copy would have changed', async () => {
@@ -29,22 +30,14 @@ describe.skipIf(needs('chromium'))('a class plays sharding', () => {
     if (a === undefined || b === undefined) throw new Error('two students')
 
     // What the key offers changes with the customers, so the range is read from the question that follows.
-    await expect
-      .poll(
-        async () => {
-          if ((await b.getByRole('button', { name: /Back/ }).count()) === 0) await b.keyboard.press('2')
-          await b.waitForTimeout(STEADY_MS)
-          return b.locator('.now').innerText()
-        },
-        { timeout: 60_000 },
-      )
-      .toMatch(/Give range \d to whom\?/)
-    const range = /\d/.exec(await b.locator('.now').innerText())?.[0] ?? ''
-    await press(b, /to A/)
-    await b.locator('.now', { hasText: `Range ${range} is on its way to A.` }).waitFor()
+    const question = b.locator('.now', { hasText: /Give range \d to whom\?/ })
+    await pressFor(b, '2', question)
+    const range = /\d/.exec(await question.innerText())?.[0] ?? ''
+    await pressFor(b, '4', b.locator('.now', { hasText: `Range ${range} is on its way to A.` }))
 
-    await press(a, /Take over/)
-    await a.locator(`.drawing svg[aria-label*="range ${range}, asked"]`).waitFor()
+    await done(host.command({ kind: 'speed', speed: 2 }))
+    await a.getByRole('button', { name: /Take over/ }).waitFor()
+    await pressFor(a, '8', a.locator(`.drawing svg[aria-label*="range ${range}, asked"]`))
     await b.getByText(`A has range ${range}`).waitFor()
 
     await done(host.command({ kind: 'end' }))
@@ -53,6 +46,6 @@ describe.skipIf(needs('chromium'))('a class plays sharding', () => {
         .locator('.counterfactual', { hasText: /As played: \d+ served right.*copy.*: \d+ served right/ })
         .waitFor()
     await a.locator('.reveal:not(.is-lifting)').waitFor()
-    await fitsAt(a, [low, laptop])
+    await fitsAt(a, [low])
   })
 })

@@ -9,7 +9,7 @@ import type { ShardingWords } from '../words/en.ts'
 
 type Say = ShardingWords['drawing']
 
-/** In px. `row`: the top of the ranges. `slip`: what one customer adds to a stack. `below`: the middle of what hangs. */
+/** In px. `row`: the top of the ranges. `slip`: one customer in a stack. `below`: the middle of what hangs. */
 const SIZES = {
   full: { row: 124, cell: 72, gap: 6, slip: 5, stackMax: 15, below: 238, moving: 48, digit: 28 },
   compact: { row: 72, cell: 50, gap: 4, slip: 3, stackMax: 11, below: 151, moving: 32, digit: 22 },

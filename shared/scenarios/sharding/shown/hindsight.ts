@@ -117,6 +117,9 @@ export const hindsightIn = (words: HindsightWords): Hindsight<Sharding> => ({
   surprise: (self, truth) => surprise(words, self, truth),
   peer(self, peer) {
     const held = peer.disk.held.map(({ range }) => range)
-    return { was: words.was.holds(held, lineOf(peer).length), differs: held.join() !== ownedBy(self, peer.id).join() }
+    return {
+      was: words.was.holds(held.length, lineOf(peer).length),
+      differs: held.join() !== ownedBy(self, peer.id).join(),
+    }
   },
 })

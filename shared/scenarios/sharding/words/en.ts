@@ -8,7 +8,7 @@ import type { ClaimId } from '../claims/index.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight } from './hindsight-en.ts'
+import { hindsight, rangeCount } from './hindsight-en.ts'
 import { lesson } from './lesson-en.ts'
 
 /** Everything that somebody who plays this mission reads, in English. */
@@ -16,19 +16,15 @@ import { lesson } from './lesson-en.ts'
 const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
 const screen = {
-  role: (ranges: number): string => (ranges === 1 ? 'owns 1 range' : `owns ${ranges} ranges`),
+  role: (ranges: number): string => `owns ${rangeCount(ranges)}`,
   owns: (ranges: readonly number[]): string =>
-    ranges.length === 0
-      ? 'owns nothing'
-      : ranges.length > 5
-        ? `owns ${ranges.length} ranges`
-        : `owns ${ranges.join(', ')}`,
+    ranges.length === 0 ? 'no range' : `${ranges.length === 1 ? 'range' : 'ranges'} ${ranges.join(' ')}`,
   plate: { ranges: 'Your ranges', line: 'In line' },
   giveWhom: (range: number): string => `Give range ${range} to whom?`,
   helpWhom: 'Offer help to whom? Who seems busiest?',
   onItsWay: (range: number, to: string): string => `Range ${range} is on its way to ${to}. Its customers wait.`,
   hot: (range: number, asked: number, all: number): string => `Range ${range} is hot: ${asked} of ${all} customers.`,
-  crowded: 'Your line is long.',
+  crowded: 'Your desk does not keep up.',
   offers: (peer: string): string => `${peer} offers help.`,
   noRange: 'You own no range, so your desk is free.',
   hasRoom: 'Your desk has room.',
@@ -72,15 +68,15 @@ const keys = {
   asked: (count: number): string => (count === 0 ? 'not asked lately' : `asked ${times(count)}`),
   handOver: 'Hand it over',
   to: (peer: string): string => `to ${peer}`,
-  owns: (ranges: number, hasOffered: boolean): string => (hasOffered ? 'offers help' : `owns ${ranges}`),
+  owns: (ranges: number, hasOffered: boolean): string => (hasOffered ? 'offers help' : rangeCount(ranges)),
   sentThere: (count: number): string => `${count} sent there`,
   silent: 'silent',
   volunteer: 'Offer help',
   toOnePeer: 'ask for a range',
   offer: 'Send the offer',
   putBack: 'Back',
-  serveOn: (range: number): string => `Serve ${range} meanwhile`,
-  fromOldCopy: 'from your old copy',
+  serveOn: (range: number): string => `Still serve ${range}`,
+  fromOldCopy: 'from old copy',
   twoOwners: (to: string): string => `${to} will never see these writes. Press again to serve anyway.`,
   take: 'Take over',
   servesIt: 'and serve it',
@@ -155,7 +151,7 @@ export const english = {
   facts,
   hindsight,
   figures: {
-    p95: '95% wait at most',
+    p95: 'Waiting, p95',
     busiest: 'Busiest desk',
     hops: 'Hops a customer',
     recovery: 'Until all ranges answer',

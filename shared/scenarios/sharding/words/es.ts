@@ -4,7 +4,7 @@ import { linearizableInSpanish } from '../../linearizable-es.ts'
 import { GRACE_MS } from '../claims/no-lost-range.ts'
 import type { ShardingWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { hindsight, rangeCount } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 
 const times = (count: number): string => (count === 1 ? 'una vez' : `${count} veces`)
@@ -14,19 +14,15 @@ export const spanish: ShardingWords = {
   title: '¿Partir o copiar?',
   lesson,
   screen: {
-    role: ranges => (ranges === 1 ? 'tiene 1 rango' : `tiene ${ranges} rangos`),
+    role: ranges => `tiene ${rangeCount(ranges)}`,
     owns: ranges =>
-      ranges.length === 0
-        ? 'no tiene nada'
-        : ranges.length > 5
-          ? `tiene ${ranges.length} rangos`
-          : `tiene ${ranges.join(', ')}`,
+      ranges.length === 0 ? 'sin rangos' : `${ranges.length === 1 ? 'rango' : 'rangos'} ${ranges.join(' ')}`,
     plate: { ranges: 'Tus rangos', line: 'En cola' },
     giveWhom: range => `¿A quién das el rango ${range}?`,
     helpWhom: '¿A quién ayudas? ¿Quién parece más ocupado?',
     onItsWay: (range, to) => `El rango ${range} va de camino a ${to}. Sus clientes esperan.`,
     hot: (range, asked, all) => `El rango ${range} está caliente: ${asked} de ${all} clientes.`,
-    crowded: 'Tu cola es larga.',
+    crowded: 'Tu ventanilla no da abasto.',
     offers: peer => `${peer} ofrece ayuda.`,
     noRange: 'No tienes rangos: tu ventanilla está libre.',
     hasRoom: 'Tu ventanilla tiene sitio.',
@@ -67,15 +63,15 @@ export const spanish: ShardingWords = {
     asked: count => (count === 0 ? 'nadie lo pide' : `pedido ${times(count)}`),
     handOver: 'Entregarlo',
     to: peer => `a ${peer}`,
-    owns: (ranges, hasOffered) => (hasOffered ? 'se ofrece' : `tiene ${ranges}`),
+    owns: (ranges, hasOffered) => (hasOffered ? 'se ofrece' : rangeCount(ranges)),
     sentThere: count => `le enviaste ${count}`,
     silent: 'callado',
     volunteer: 'Ofrecer ayuda',
     toOnePeer: 'pedir un rango',
     offer: 'Enviar la oferta',
     putBack: 'Atrás',
-    serveOn: range => `Atender el ${range} mientras`,
-    fromOldCopy: 'con tu copia vieja',
+    serveOn: range => `Atender el ${range}`,
+    fromOldCopy: 'con copia vieja',
     twoOwners: to => `${to} nunca verá estas escrituras. Pulsa otra vez para atenderlo de todos modos.`,
     take: 'Asumir',
     servesIt: 'y atenderlo',
@@ -157,7 +153,7 @@ export const spanish: ShardingWords = {
   facts,
   hindsight,
   figures: {
-    p95: 'El 95% espera como mucho',
+    p95: 'Espera, p95',
     busiest: 'Ventanilla más ocupada',
     hops: 'Saltos por cliente',
     recovery: 'Hasta que responden todos los rangos',

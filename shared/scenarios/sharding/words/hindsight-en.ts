@@ -1,6 +1,6 @@
 import type { Words } from '../../../i18n/catalogue.ts'
-import { and } from '../../../i18n/format.ts'
 
+export const rangeCount = (count: number): string => (count === 1 ? '1 range' : `${count} ranges`)
 const waited = (count: number): string => (count === 0 ? 'nobody waited' : `${count} waited`)
 const had = (taken: number): string => (taken === 0 ? 'never had it' : `had epoch ${taken}`)
 
@@ -33,7 +33,7 @@ export const hindsight = {
   was: {
     down: (node: string): string => `${node} was not running.`,
     desk: (node: string, waiting: number, ranges: number): string =>
-      `${node} owned ${ranges}, and ${waited(waiting)} there.`,
+      `${node} owned ${rangeCount(ranges)}, and ${waited(waiting)} there.`,
     line: (node: string, count: number): string => `At ${node}, ${waited(count)}.`,
     free: (node: string): string => `The desk of ${node} was free.`,
     unserved: 'It was the newest copy.',
@@ -45,8 +45,7 @@ export const hindsight = {
     mapRight: 'No range was with another owner.',
     moved: (range: number, believed: string, holder: string): string =>
       `Range ${range} was at ${holder}, not at ${believed}.`,
-    holds: (ranges: readonly number[], waiting: number): string =>
-      `It had ${ranges.length === 0 ? 'no range' : and(ranges.map(String))}; ${waited(waiting)}.`,
+    holds: (ranges: number, waiting: number): string => `It had ${rangeCount(ranges)}; ${waited(waiting)}.`,
   },
   diary: {
     give: (range: number, to: string): string => `I give range ${range} to ${to}.`,

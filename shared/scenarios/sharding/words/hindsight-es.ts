@@ -1,6 +1,6 @@
-import { and } from '../../../i18n/format.ts'
 import type { HindsightWords } from './hindsight-en.ts'
 
+export const rangeCount = (count: number): string => (count === 1 ? '1 rango' : `${count} rangos`)
 const waited = (count: number): string =>
   count === 0 ? 'no esperaba nadie' : count === 1 ? 'esperaba 1' : `esperaban ${count}`
 const youHad = (taken: number): string => (taken === 0 ? 'Nunca lo tuviste' : `Ya tuviste la época ${taken}`)
@@ -31,7 +31,7 @@ export const hindsight: HindsightWords = {
   },
   was: {
     down: node => `${node} no estaba en marcha.`,
-    desk: (node, waiting, ranges) => `${node} tenía ${ranges}, y allí ${waited(waiting)}.`,
+    desk: (node, waiting, ranges) => `${node} tenía ${rangeCount(ranges)}, y allí ${waited(waiting)}.`,
     line: (node, count) => `En ${node} ${waited(count)}.`,
     free: node => `La ventanilla de ${node} estaba libre.`,
     unserved: 'Era la copia más nueva.',
@@ -42,8 +42,7 @@ export const hindsight: HindsightWords = {
     heldBy: node => `Lo tenía ${node}.`,
     mapRight: 'Ningún rango tenía otro dueño.',
     moved: (range, believed, holder) => `El rango ${range} estaba en ${holder}, no en ${believed}.`,
-    holds: (ranges, waiting) =>
-      `${ranges.length === 0 ? 'No tenía rangos' : `Tenía ${and(ranges.map(String), 'y')}`}; ${waited(waiting)}.`,
+    holds: (ranges, waiting) => `Tenía ${rangeCount(ranges)}; ${waited(waiting)}.`,
   },
   diary: {
     give: (range, to) => `Doy el rango ${range} a ${to}.`,
