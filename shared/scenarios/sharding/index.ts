@@ -55,7 +55,7 @@ export function shardingIn(words: ShardingWords): Scenario<Sharding> {
     history,
     // No other node can stand in for an owner that is down: that is the price of having no copies, and is not excused.
     needs: () => 'itself',
-    pay: { wrongCosts: 10 },
+    pay: { wrongCosts: 30 },
     bentClocks: false,
     chaos,
     chaosLimits,
