@@ -15,7 +15,7 @@ const DURATIONS_MS = {
   /** Between two maps. */
   tellMs: 12_000,
   /** A desk at which nobody had to wait for so long has room. */
-  calmMs: 20_000,
+  calmMs: 30_000,
   /** A peer that sent no map for so long may be down. */
   silenceMs: 26_000,
 }
