@@ -15,7 +15,7 @@ import { diaryIn } from './shown/diary.ts'
 import { drawingIn } from './shown/drawing.ts'
 import { hindsightIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
-import { state, timings } from './state.ts'
+import { arrive, state, timings } from './state.ts'
 import type { Sharding } from './types.ts'
 import { english } from './words/en.ts'
 import type { ShardingWords } from './words/en.ts'
@@ -42,10 +42,7 @@ export function shardingIn(words: ShardingWords): Scenario<Sharding> {
       map: { letter: 'L', family: 'beat', name: 'MAP', about: () => '' },
       help: { letter: 'O', family: 'ask', name: 'OFFER', about: () => '' },
     },
-    arrive({ memory, clockMs }, from, { kind }) {
-      memory.heardAtMs[from] = clockMs
-      if (kind === 'help') memory.offeredAtMs[from] = clockMs
-    },
+    arrive,
     actions: { ...givingActions(words.keys), ...deskActions(words.keys), ...letterActions(words.keys) },
     refusals: words.refusals,
     alarms,

@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import type { ClockMs, Level, NodeId, Timings } from '../../sim/model/types.ts'
-import type { Disk, Memory, Node, Range, RangeMap, Shard } from './types.ts'
+import type { Disk, Memory, Message, Node, Range, RangeMap, Shard } from './types.ts'
 
 /** How a cluster begins, and what a node knows of the ranges. */
 
@@ -114,4 +114,14 @@ export function noteOwner({ disk: { map } }: Node, range: Range, epoch: number, 
   if (epoch < (map.epochs[range] ?? 0)) return
   map.owners[range] = owner
   map.epochs[range] = epoch
+}
+
+/** What a node cannot help noticing. A range that comes makes an offer of help pointless, and frees the keys for it. */
+export function arrive(self: Node, from: NodeId, message: Message): void {
+  const { memory, clockMs } = self
+  memory.heardAtMs[from] = clockMs
+  if (message.kind === 'help') memory.offeredAtMs[from] = clockMs
+  if (message.kind !== 'move' || !isNew(self, message.shard)) return
+  memory.busyAtMs = clockMs
+  if (memory.hand?.holds === 'help') memory.hand = null
 }

@@ -5,7 +5,7 @@ import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
 import { counterfactualSteps } from '../../../../shared/reveal/counterfactual.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
-import { rangeOf } from '../../../../shared/scenarios/sharding/state.ts'
+import { RANGES, rangeOf } from '../../../../shared/scenarios/sharding/state.ts'
 import type { Reply } from '../../../../shared/scenarios/sharding/types.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { Scenario, Served } from '../../../../shared/sim/model/scenario.ts'
@@ -29,9 +29,10 @@ const moved = played(sharding),
 
 test('[COPY-1] with copies nothing moves: one node writes a range, two read it, and some read is old', () => {
   const mostNodes = (kind: Reply['kind']): number => {
-    const answers = copied.facts.flatMap(one => (one.kind === 'replied' && one.reply.kind === kind ? one : [])),
-      ranges = Map.groupBy(answers, ({ reply }) => rangeOf(reply as Reply))
-    return Math.max(...[...ranges.values()].map(all => new Set(all.map(({ node }) => node)).size))
+    const answers = copied.facts.flatMap(one => (one.kind === 'replied' && one.reply.kind === kind ? one : []))
+    const nodesFor = (range: number): Set<string> =>
+      new Set(answers.filter(({ reply }) => rangeOf(reply as Reply) === range).map(({ node }) => node))
+    return Math.max(...RANGES.map(range => nodesFor(range).size))
   }
   expect([mostNodes('stored'), mostNodes('value')]).toEqual([1, 2])
   expect(new Set(copied.facts.flatMap(one => (one.kind === 'breached' ? one.claim : [])))).toEqual(

@@ -76,6 +76,14 @@ describe('two presses make a sentence', () => {
     expect(keys(6)).toHaveLength(6)
     expect(keys(6)).toEqual(expect.arrayContaining(['3 Back', '5 to B']))
   })
+
+  test('[SHARD-16] a range that comes ends an offer that was begun, so that its card has keys', () => {
+    const { keys, act, give, wait } = students()
+    act(E, { kind: 'volunteer' })
+    give(3)
+    wait(7_000)
+    expect(keys(E)).toEqual(['3 Offer help', '8 Take over', '9 Only say “have”'])
+  })
 })
 
 describe('a move', () => {
