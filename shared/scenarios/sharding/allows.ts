@@ -1,7 +1,7 @@
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { rangeInHand } from './actions/giving.ts'
 import { isLetter } from './actions/in-hand.ts'
-import { canSpare, hasRoom, hotRange, lineOf, needy, takers } from './load.ts'
+import { canSpare, hasRoom, hotRange, lineOf } from './load.ts'
 import { canGive, copyAsked, shouldGive, shouldHelp } from './rules.ts'
 import { isNew, ownedBy } from './state.ts'
 import type { Action, Node, Self, Sharding } from './types.ts'
@@ -14,7 +14,7 @@ const hasReason = (self: Node): boolean =>
 
 /** The hot range takes its crowd along: it should go only where nothing else is. */
 const isGoodTaker = (self: Node, to: string): boolean =>
-  to === takers(self)[0] ||
+  to === self.memory.hand?.ranked[0] ||
   (hasRoom(self, to) && (rangeInHand(self) !== hotRange(self) || ownedBy(self, to).length === 0))
 
 function mayLetPass(self: Self, event: NodeEvent<Sharding>): boolean {
@@ -35,7 +35,7 @@ export function allows(self: Self, event: NodeEvent<Sharding>, action: Action | 
     case 'volunteer':
       return shouldHelp(self) || self.memory.crowdedAtMs === null
     case 'offer':
-      return action.to === needy(self)[0] || canSpare(self, action.to)
+      return action.to === self.memory.hand?.ranked[0] || canSpare(self, action.to)
     case 'take':
     case 'confirm': {
       const letter = self.inbox.find(({ n }) => n === action.letter)

@@ -3,7 +3,7 @@ import type { ClockMs, Letter, NodeEvent } from '../../sim/model/types.ts'
 import { rangeInHand } from './actions/giving.ts'
 import { isHandFree, isLetter } from './actions/in-hand.ts'
 import { endsMove } from './actions/letters.ts'
-import { byHeat, canSpare, hasOffered, hasRoom, lineOf, needy, poorHelpers, takers } from './load.ts'
+import { byHeat, canSpare, hasOffered, hasRoom, lineOf, poorHelpers } from './load.ts'
 import { isNew, newsIn, nextHop, rangeOf, timeOf } from './state.ts'
 import type { Message, Node, Self, Shard, Sharding } from './types.ts'
 import { english } from './words/en.ts'
@@ -72,6 +72,10 @@ export function copyRules(takes: (self: Node, shard: Shard) => boolean): { take:
   return { take: rule('take'), confirm: rule('confirm') }
 }
 
+/** A copy that waits is answered before a sentence is begun: its sender can do nothing until then. */
+const mayBegin = (self: Self): boolean =>
+  isHandFree(self) && self.inbox.every(letter => copyAsked(self, { on: 'message', letter }) === null)
+
 const astray = (self: Node): Self['requests'] =>
   self.requests.filter(({ operation }) => nextHop(self, rangeOf(operation)) !== null)
 
@@ -116,7 +120,7 @@ export const rules = {
     on: ['alarm surplus'],
     sort: 'judgement',
     sentence: english.rules.pick,
-    when: self => isHandFree(self) && shouldGive(self),
+    when: self => mayBegin(self) && shouldGive(self),
     act: self => [{ kind: 'pick', range: String(byHeat(self).at(-1)) }],
   },
   give: {
@@ -124,13 +128,13 @@ export const rules = {
     sort: 'judgement',
     sentence: english.rules.give,
     when: self => rangeInHand(self) !== null,
-    act: self => [{ kind: 'give', to: takers(self)[0] ?? '' }],
+    act: ({ memory }) => [{ kind: 'give', to: memory.hand?.ranked[0] ?? '' }],
   },
   volunteer: {
     on: ['alarm calm', 'alarm tell'],
     sort: 'judgement',
     sentence: english.rules.volunteer,
-    when: self => isHandFree(self) && shouldHelp(self),
+    when: self => mayBegin(self) && shouldHelp(self),
     act: () => [{ kind: 'volunteer' }],
   },
   offer: {
@@ -138,7 +142,7 @@ export const rules = {
     sort: 'judgement',
     sentence: english.rules.offer,
     when: ({ memory }) => memory.hand?.holds === 'help',
-    act: self => [{ kind: 'offer', to: needy(self)[0] ?? '' }],
+    act: ({ memory }) => [{ kind: 'offer', to: memory.hand?.ranked[0] ?? '' }],
   },
   repeat: {
     on: ['alarm repeat'],

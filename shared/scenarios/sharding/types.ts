@@ -49,8 +49,11 @@ export interface Memory {
   busyAtMs: ClockMs
   /** When each peer last offered help that was not used yet. */
   offeredAtMs: LastHeard
-  /** The first half of a sentence that waits for its peer: "Give 9" or "Offer help". */
-  hand: { holds: Range | 'help'; sinceMs: ClockMs } | null
+  /**
+   * The first half of a sentence that waits for its peer: "Give 9" or "Offer help". `ranked`: the peers, the most
+   * fitting first, as it looked then; so their keys stand still while the student chooses.
+   */
+  hand: { holds: Range | 'help'; sinceMs: ClockMs; ranked: NodeId[] } | null
   toldAtMs: ClockMs
   /** When the range that leaves was last sent, and how often since the node started. */
   sentAtMs: ClockMs

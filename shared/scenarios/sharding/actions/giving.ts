@@ -12,9 +12,9 @@ import type { Specs } from './in-hand.ts'
 /** Of six keys one takes the sentence back. */
 const PEER_KEYS_MAX = 5
 
-/** Each peer in its own place. Where there are too many, the last of `ranked` has no key. */
-const peerRow = ({ peers }: Node, ranked: readonly NodeId[]): (NodeId | null)[] =>
-  peers.map(one => (ranked.indexOf(one) < PEER_KEYS_MAX ? one : null))
+/** Each peer in its own place. Where there are too many, the least fitting one has no key. */
+const peerRow = ({ peers, memory: { hand } }: Node): (NodeId | null)[] =>
+  peers.map(one => ((hand?.ranked.indexOf(one) ?? 0) < PEER_KEYS_MAX ? one : null))
 
 /** The range that waits in the hand for its peer. */
 export function rangeInHand({ memory: { hand } }: Node): number | null {
@@ -52,15 +52,15 @@ export function givingActions(
         if (self.disk.leaving !== null) return { code: 'one-at-a-time' }
         return heldOf(self, Number(range)) === undefined ? { code: 'not-here' } : null
       },
-      perform({ memory, clockMs }, { range }) {
-        memory.hand = { holds: Number(range), sinceMs: clockMs }
+      perform(self, { range }) {
+        self.memory.hand = { holds: Number(range), sinceMs: self.clockMs, ranked: takers(self) }
       },
     },
     give: {
       key: 4,
       fields: { to: peer() },
       label: () => say.handOver,
-      row: self => peerRow(self, takers(self)),
+      row: peerRow,
       option: (self, to) => ({
         label: say.to(to),
         consequence: isSilent(self, to) ? say.silent : say.owns(ownedBy(self, to).length, hasOffered(self, to)),
@@ -85,15 +85,15 @@ export function givingActions(
       label: () => say.volunteer,
       consequence: () => say.toOnePeer,
       offered: isHandFree,
-      perform({ memory, clockMs }) {
-        memory.hand = { holds: 'help', sinceMs: clockMs }
+      perform(self) {
+        self.memory.hand = { holds: 'help', sinceMs: self.clockMs, ranked: needy(self) }
       },
     },
     offer: {
       key: 4,
       fields: { to: peer() },
       label: () => say.offer,
-      row: self => peerRow(self, needy(self)),
+      row: peerRow,
       option: (self, to) => ({
         label: say.to(to),
         consequence: isSilent(self, to) ? say.silent : say.sentThere(sentOnTo(self, to)),

@@ -14,7 +14,7 @@ import { inSpanish } from '../in-spanish.ts'
 
 const sharding = scenarios['sharding']!,
   copying = await sharding.counterfactual!.load(),
-  plan: RoundPlan = { seed: 2, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }
+  plan: RoundPlan = { seed: 1, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }
 
 function played(mission: Scenario): { facts: Fact[]; served: Served } {
   const facts: Fact[] = [],
