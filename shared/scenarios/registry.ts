@@ -1,16 +1,25 @@
 import type { Scenario } from '../sim/model/scenario.ts'
+import { place as election } from './election/place.ts'
+import { place as heartbeat } from './heartbeat/place.ts'
+import { place as logicalClocks } from './logical-clocks/place.ts'
+import { place as quorumStore } from './quorum-store/place.ts'
+import { place as sharding } from './sharding/place.ts'
+import type { Place, Stop } from './place.ts'
 
-/** A mission in the words of each language, loaded when it is asked for. */
+/** A mission in the words of each language, loaded when it is asked for. Its place in the course is always here. */
 export interface Mission {
   en(): Promise<Scenario>
   es(): Promise<Scenario>
+  place: Place
 }
 
 /** A mission's own types are known inside its folder only. Its Spanish words must be those that it asks for. */
 const mission = <Words>(
   load: () => Promise<{ mission: unknown; missionIn(words: Words): unknown }>,
   words: () => Promise<{ spanish: Words }>,
+  place: Place,
 ): Mission => ({
+  place,
   en: async () => (await load()).mission as Scenario,
   async es() {
     const [{ missionIn }, { spanish }] = await Promise.all([load(), words()])
@@ -19,28 +28,38 @@ const mission = <Words>(
 })
 
 /**
- * All missions, in the order of the lesson, each loaded when it is asked for: a student's page takes the one that it
- * plays, in its own language. A mission is one folder and one line here.
+ * All missions, each loaded when it is asked for: a student's page takes the one that it plays, in its own language.
+ * A mission is one folder and one line here.
  */
 export const missions: { readonly [id: string]: Mission } = {
   heartbeat: mission(
     () => import('./heartbeat/index.ts'),
     () => import('./heartbeat/words/es.ts'),
+    heartbeat,
   ),
   'logical-clocks': mission(
     () => import('./logical-clocks/index.ts'),
     () => import('./logical-clocks/words/es.ts'),
+    logicalClocks,
   ),
   'quorum-store': mission(
     () => import('./quorum-store/index.ts'),
     () => import('./quorum-store/words/es.ts'),
+    quorumStore,
   ),
   election: mission(
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
+    election,
   ),
   sharding: mission(
     () => import('./sharding/index.ts'),
     () => import('./sharding/words/es.ts'),
+    sharding,
   ),
 }
+
+/** All missions as stops of the course, in the order of their classes. */
+export const stops: readonly Stop[] = Object.entries(missions)
+  .map(([id, { place }]) => ({ id, ...place }))
+  .toSorted((one, other) => one.classNumber - other.classNumber)
