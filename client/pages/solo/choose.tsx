@@ -16,6 +16,7 @@ import { texts as courseTexts } from '../../texts/course.ts'
 import { texts } from '../../texts/solo.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { RoleChoice, roleIn } from './role-choice.tsx'
 import { progressHere } from './opening.ts'
 import './choose.css'
 
@@ -84,7 +85,7 @@ export function Choose({
           class="solo-choice"
           onSubmit={event => {
             event.preventDefault()
-            if (isSeed(seed)) onStart({ ...choice, seed })
+            if (isSeed(seed)) onStart({ ...choice, seed, role: roleIn(choice) })
           }}
         >
           <section class="solo-course" aria-label={texts.mission}>
@@ -109,6 +110,7 @@ export function Choose({
             </div>
           </section>
           <section class="solo-dials">
+            <RoleChoice choice={choice} onChange={role => change({ role })} />
             <div>
               <span>{texts.level}</span>
               <Segmented

@@ -16,7 +16,7 @@ export const workload: Workload<Sharding> = {
   deadlineMs: 20_000,
   redirectMs: 500,
   stickyPercent: 0,
-  operation(customer, n, dice, _carried, _round, crowd) {
+  operation(customer, n, dice, _carried, _round, _roles, crowd) {
     const about = String(n),
       last = RANGES.length - 1,
       range =

@@ -41,7 +41,15 @@ export function ask(run: Run, customer: number): void {
     crowd = diceOf(run.world.seed, 'crowd')
   state.open = {
     n,
-    operation: workload.operation(customer, n, dice, state.carried ?? null, nodeAt(run, 0).self.timings, crowd),
+    operation: workload.operation(
+      customer,
+      n,
+      dice,
+      state.carried ?? null,
+      nodeAt(run, 0).self.timings,
+      run.cluster.roles ?? {},
+      crowd,
+    ),
     startedMs: now,
     deadlineMs: now + workload.deadlineMs,
     hop: 0,

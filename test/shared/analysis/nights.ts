@@ -31,6 +31,9 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'quorum-store': { query: turnAway('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
   sharding: { take: { when: () => false }, volunteer: { when: () => false } },
+  'exactly-once': {
+    paid: { on: ['request'], when: () => true, ...turnAway('unpaid') },
+  },
 }
 
 /** Rules with which a whole cluster says yes to everybody at once, and looks at nothing first. */
@@ -80,6 +83,7 @@ const agreeing: typeof refusing = {
     confirm: { when: () => false },
     give: { act: ({ peers }) => [{ kind: 'give', to: peers[0] }, { kind: 'serve-on' }] },
   },
+  'exactly-once': { paid: { on: ['request'], when: () => true, ...turnAway('paid') } },
 }
 
 /** What is changed of a mission's rules by whoever plays in a way; nothing for good rules. */
