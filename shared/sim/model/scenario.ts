@@ -1,6 +1,7 @@
 import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told } from './shown/screen.ts'
 import type { MissionStep, PlanStep } from './plan.ts'
 import type { Canvas, Drawing } from './shown/drawing.ts'
+import type { Counterfactual } from './shown/counterfactual.ts'
 import type { Fields } from './fields.ts'
 import type { Claim, ClusterInfo } from './claim.ts'
 import type {
@@ -274,21 +275,6 @@ export type OwnSentences<R extends { readonly code: string }> = {
   readonly [C in R['code']]: C extends ActionRefusal['code'] ? never : Sentences<R>[C]
 }
 
-/** Of some rounds together: customers who were served right, and answers that were wrong. */
-export interface Served {
-  right: number
-  wrong: number
-}
-
-/** A question that is answered after each round, by playing it again with another design. */
-export interface Counterfactual {
-  question: string
-  /** The mission with the other design. It is loaded only then. */
-  load(): Promise<Scenario>
-  /** Both results side by side, in a sentence or two. */
-  answer(round: Served, fork: Served): string
-}
-
 export interface Scenario<S extends Shape = Shape> {
   id: string
   title: string
@@ -376,7 +362,7 @@ export interface Scenario<S extends Shape = Shape> {
   /** Questions for quiet minutes, the most telling first. One of them can be asked at any time. */
   bets?: { readonly [id: string]: Bet<S> }
   hindsight?: Hindsight<S>
-  counterfactual?: Counterfactual
+  counterfactual?: Counterfactual<Scenario>
   /** For the search for a wrong idea: a bot's note on what it is about to do, or (null) on what it leaves undone. */
   diary?(self: Self<S>, action: S['action'] | null): DiaryLine | null
   view(self: Self<S>): StudentView

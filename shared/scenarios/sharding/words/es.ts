@@ -1,5 +1,5 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { Served } from '../../../sim/model/scenario.ts'
+import type { Served } from '../../../sim/model/shown/counterfactual.ts'
 import { linearizableInSpanish } from '../../linearizable-es.ts'
 import { GRACE_MS } from '../claims/no-lost-range.ts'
 import type { ShardingWords } from './en.ts'
