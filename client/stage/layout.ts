@@ -1,3 +1,5 @@
+import { cornerOf } from '../../shared/sim/model/shown/drawing.ts'
+import type { Corner } from '../../shared/sim/model/shown/drawing.ts'
 import type { Spot, StageCut, StageNode, StageScene } from './scene.ts'
 
 /** How far to the side of a student's own node the labels of others keep. */
@@ -106,13 +108,10 @@ function roundDrawing(
 ): Record<string, Spot> {
   const { r, upperY, lowerY } = frameOf(width, height),
     far = Math.min(width * 0.385, 480),
-    at = (side: number, y: number): Spot => ({ x: width / 2 + side * far, y, r }),
-    upper = [at(-1, upperY), at(1, upperY)],
-    lower = (peers.length > 4 ? [1, 0.52, -0.52, -1] : peers.length > 3 ? [1, -1] : [-1]).map(side => at(side, lowerY)),
-    places = peers.length > 5 ? [...lower.slice(-1), ...upper, ...lower] : [...upper, ...lower]
+    at = ({ side, isAbove }: Corner): Spot => ({ x: width / 2 + side * far, y: isAbove ? upperY : lowerY, r })
   return Object.fromEntries([
     [own.id, { x: width / 2, y: lowerY - r * 0.15, r: r * 1.3 }],
-    ...peers.map(({ id }, index) => [id, places[index] ?? at(0, upperY)]),
+    ...peers.map(({ id }, index) => [id, at(cornerOf(index, peers.length))]),
   ])
 }
 

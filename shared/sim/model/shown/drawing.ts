@@ -18,6 +18,20 @@ export const CANVASES = [
   { width: 470, height: 170, isCompact: true },
 ] as const satisfies readonly Canvas[]
 
+/** Where a peer stands around a drawing. `side`: from -1, the left edge, to 1; the own node is below, at 0. */
+export interface Corner {
+  side: number
+  isAbove: boolean
+}
+
+/** The place of one of `count` peers, by its index: two above, the others below, clockwise. */
+export function cornerOf(index: number, count: number): Corner {
+  const above = [-1, 1].map(side => ({ side, isAbove: true })),
+    below = (count > 4 ? [1, 0.52, -0.52, -1] : count > 3 ? [1, -1] : [-1]).map(side => ({ side, isAbove: false })),
+    corners = count > 5 ? [...below.slice(-1), ...above, ...below] : [...above, ...below]
+  return corners[index] ?? { side: 0, isAbove: true }
+}
+
 export type Point = readonly [x: number, y: number]
 
 /**
