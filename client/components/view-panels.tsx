@@ -28,9 +28,31 @@ function ViewPanel({ panel }: { panel: Panel }) {
       return <LogPanel panel={panel} />
     case 'intervals':
       return <IntervalsPanel panel={panel} />
+    case 'thread':
+      return <ThreadPanel panel={panel} />
     case 'histogram':
       return <HistogramPanel panel={panel} />
   }
+}
+
+function ThreadPanel({ panel: { title, note, posts } }: { panel: Extract<Panel, { kind: 'thread' }> }) {
+  return (
+    <section class="view-panel">
+      <h3>{title}</h3>
+      <ul class="thread">
+        {posts.map(({ key, depth, author, text, isHeld }) => (
+          <li
+            key={key}
+            class={author === null ? 'is-missing' : isHeld ? 'is-held' : undefined}
+            style={{ marginInlineStart: `${depth}em` }}
+          >
+            <b>{author}</b> <span>{text}</span>
+          </li>
+        ))}
+      </ul>
+      {note !== null && <p>{note}</p>}
+    </section>
+  )
 }
 
 function TablePanel({ panel: { title, head, rows, empty } }: { panel: Extract<Panel, { kind: 'table' }> }) {

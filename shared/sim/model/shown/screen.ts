@@ -66,6 +66,13 @@ export type Panel =
       toMs: number
       of: readonly { key: string; label: string; fromMs: number; toMs: number; own: boolean }[]
     }
+  /** Posts, each below the one that it answers. Without `author`: the place of one that has not arrived. */
+  | {
+      kind: 'thread'
+      title: string
+      note: string | null
+      posts: readonly { key: string; depth: number; author: string | null; text: string; isHeld: boolean }[]
+    }
   /** How often a value fell into each step; `mark`: the step in which a percentile lies, with its name. */
   | {
       kind: 'histogram'
