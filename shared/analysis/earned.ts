@@ -4,12 +4,12 @@ import type { Scenario } from '../sim/model/scenario.ts'
 import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
 import { figureFold } from './figures.ts'
 import { serves } from './score.ts'
-import { nodeIds } from '../sim/create.ts'
+import { clusterOf, nodeIds } from '../sim/create.ts'
 import type { EarnedSum } from './public-figures.ts'
 
 /**
  * What a cluster earned: one number that neither silence nor gambling wins. Each customer who was served right in time
- * is worth one, and a wrong answer costs as many as the mission says. Where nobody asks for anything, the mission names
+ * is worth one, and a wrong answer costs as many as the mission says. It may set a price on refusing too. Where nobody asks for anything, the mission names
  * a figure of its own that is paid instead. What bots earn for idle or absent students is not the cluster's: it
  * forfeits the share of its seats' time in which they did.
  */
@@ -18,7 +18,7 @@ import type { EarnedSum } from './public-figures.ts'
 const ANSWERS_KEPT = 64
 
 export interface Earned extends EarnedSum {
-  /** `right`, less what wrong answers cost and what was forfeited. */
+  /** `right`, less what wrong and poorer answers cost and what was forfeited. */
   total: number
   /** The same of each seat. They need not add up: a breach that is about no answer may be nobody's alone. */
   seats: readonly number[]
@@ -37,11 +37,12 @@ export const wrongCostsIn = (mission: Pick<Scenario, 'pay'>, { chosen }: Pick<Se
 interface Seat {
   right: number
   wrong: number
+  degraded: number
   /** How long a bot stood in for its student, of what is over; and since when one does now. */
   idleMs: number
   idleSinceMs: SimMs | null
 }
-const newSeat = (): Seat => ({ right: 0, wrong: 0, idleMs: 0, idleSinceMs: null })
+const newSeat = (): Seat => ({ right: 0, wrong: 0, degraded: 0, idleMs: 0, idleSinceMs: null })
 const idleMsOf = ({ idleMs, idleSinceMs }: Seat, nowMs: SimMs): number => idleMs + nowMs - (idleSinceMs ?? nowMs)
 
 function forfeitedBy(seats: readonly Seat[], right: number, nowMs: SimMs): number {
@@ -56,9 +57,11 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
     figure = id === undefined ? undefined : mission.figures[id],
     own = id === undefined || figure === undefined ? null : figureFold(mission, id, figure, round)
   const answers: { fact: FactNo; node: NodeId; isWrong: boolean }[] = [],
-    cluster = { right: 0, wrong: 0 },
+    cluster = { right: 0, wrong: 0, degraded: 0 },
+    { priceOf } = mission.pay,
+    { timings } = clusterOf(mission, round),
     seats = new Map(nodeIds(round.settings.nodes).map(node => [node, newSeat()]))
-  const count = (what: 'right' | 'wrong', by: number, node: NodeId | undefined): void => {
+  const count = (what: keyof typeof cluster, by: number, node: NodeId | undefined): void => {
     cluster[what] += by
     const seat = node === undefined ? undefined : seats.get(node)
     if (seat !== undefined) seat[what] += by
@@ -71,6 +74,8 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
         seat.idleMs = idleMsOf(seat, fact.atMs)
         seat.idleSinceMs = fact.reason === 'idle' || fact.reason === 'absent' ? fact.atMs : null
       }
+      if (priceOf !== undefined && (fact.kind === 'replied' || fact.kind === 'expired'))
+        count('degraded', priceOf(fact.kind === 'replied' ? fact.reply : null, timings), fact.node ?? undefined)
       if (fact.kind === 'replied' && serves(mission, fact)) {
         count('right', 1, fact.node)
         answers.push({ fact: fact.n, node: fact.node, isWrong: false })
@@ -89,16 +94,17 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
     result(nowMs) {
       const right = own?.figure.value(own.state, nowMs) ?? cluster.right,
         forfeited = forfeitedBy([...seats.values()], right, nowMs),
-        { wrong } = cluster
+        { wrong, degraded } = cluster
       return {
         right,
         wrong,
         wrongCosts,
+        ...(priceOf === undefined ? {} : { degraded }),
         forfeited,
-        total: right - forfeited - wrongCosts * wrong,
+        total: right - degraded - forfeited - wrongCosts * wrong,
         seats: [...seats].map(([node, seat]) => {
           const here = own?.figure.valueAt?.(own.state, nowMs, node) ?? seat.right
-          return here - forfeitedBy([seat], here, nowMs) - wrongCosts * seat.wrong
+          return here - seat.degraded - forfeitedBy([seat], here, nowMs) - wrongCosts * seat.wrong
         }),
       }
     },

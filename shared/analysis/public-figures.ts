@@ -38,6 +38,8 @@ export interface EarnedSum {
   wrong: number
   /** What each wrong one cost. */
   wrongCosts: number
+  /** What refusals and other honest but poorer answers cost; absent in a mission that sets no price on them. */
+  degraded?: number
   /** The part of `right` that goes to the bots that stood in for idle or absent students. */
   forfeited: number
 }

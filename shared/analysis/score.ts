@@ -238,13 +238,15 @@ export function scoreOf(state: ScoreState, isTried: boolean): Score {
 /** What of the score so far all may see, when they may. */
 export function publicScoreOf(
   state: ScoreState,
-  { total, right, wrong, wrongCosts, forfeited }: EarnedSum & { total: number },
+  { total, right, wrong, wrongCosts, degraded, forfeited }: EarnedSum & { total: number },
   isTried: boolean,
 ): PublicScore {
   const { safety, inTime, p99Ms, served } = scoreOf(state, isTried)
   return {
     earned: total,
-    ...(total === right ? {} : { sum: { right, wrong, wrongCosts, forfeited } }),
+    ...(total === right
+      ? {}
+      : { sum: { right, wrong, wrongCosts, forfeited, ...(degraded === undefined ? {} : { degraded }) } }),
     safety,
     inTime,
     p99Ms,

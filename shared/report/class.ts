@@ -23,6 +23,7 @@ export function classOf(reports: readonly Report[]): ClassFigures {
     most: Math.max(0, ...timed.map(({ figures }) => of(figures)?.most ?? 0)),
     mean: mean(figures => of(figures)?.mean ?? 0),
   })
+  const degraded = reports.flatMap(({ figures }) => figures.earned.degraded ?? [])
   const beats = known(reports.map(({ figures }) => figures.missedBeats)),
     behind = reports.find(({ figures }) => figures.behind !== null)?.figures.behind ?? null
   const led = timed.filter(({ figures }) => figures.leaderless !== null),
@@ -34,6 +35,7 @@ export function classOf(reports: readonly Report[]): ClassFigures {
       right: sum(reports.map(({ figures }) => figures.earned.right)),
       wrong: sum(reports.map(({ figures }) => figures.earned.wrong)),
       wrongCosts: reports[0]?.figures.earned.wrongCosts ?? 0,
+      ...(degraded.length === 0 ? {} : { degraded: sum(degraded) }),
       forfeited: sum(reports.map(({ figures }) => figures.earned.forfeited)),
       total: sum(reports.map(({ figures }) => figures.earned.total)),
       seats: reports.length === 1 ? (reports[0]?.figures.earned.seats ?? []) : [],

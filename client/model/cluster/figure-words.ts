@@ -26,9 +26,10 @@ export function offsetText(ms: number): string {
 }
 
 /** A result as its sum: `11 right − 20 for a mistake − 3 by bots`. */
-export const sumText = ({ right, wrong, wrongCosts, forfeited }: EarnedSum): string =>
+export const sumText = ({ right, wrong, wrongCosts, degraded = 0, forfeited }: EarnedSum): string =>
   [
     texts.sum.right(right),
     ...(wrong === 0 ? [] : [texts.sum.wrong(wrong * wrongCosts, wrong)]),
+    ...(degraded === 0 ? [] : [texts.sum.degraded(degraded)]),
     ...(forfeited === 0 ? [] : [texts.sum.idle(forfeited)]),
   ].join(' − ')

@@ -9,8 +9,23 @@ import { Mates } from './mates.tsx'
 import { HowTo, Rules } from './round/rule-card.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked } from '../../model/cluster/has-clients.ts'
+import { ownChoices } from '../../model/cluster/own-choices.ts'
+import { timingsOf } from '../../../shared/sim/create.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '../../../shared/analysis/earned.ts'
+
+/** What the class chose, in a mission that sets prices on its answers. */
+function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Scenario; lobby: LobbyView }) {
+  if (mission.pay.priceOf === undefined) return null
+  const round = timingsOf(mission, level, clusterSize, chosen)
+  return (
+    <p class="quiet">
+      {ownChoices(mission).map(([name, { label }]) => `${label} ${round[name]}. `)}
+      {common.leaving(mission.pay.priceOf(null, round))}
+    </p>
+  )
+}
 
 /** The mission in sixty words, its rules, and how to hold the screen. */
 export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
@@ -37,6 +52,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
           {mission && (
             <p class="quiet">{common.pays(isAsked(mission, lobby.clusterSize), wrongCostsIn(mission, lobby))}</p>
           )}
+          {mission && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
             <div class="briefing-you">
               <NodeGlyph letter={place.node} own sizePx={96} />

@@ -115,13 +115,13 @@ export function Warnings({ report }: { report: Report }) {
 
 /** What the first of them is made of. */
 function HowEarned({ report, scenario, withPar }: { report: Report; scenario: Scenario; withPar: boolean }) {
-  const { right, wrong, wrongCosts, forfeited } = report.figures.earned,
+  const { right, wrong, wrongCosts, degraded = 0, forfeited } = report.figures.earned,
     { figure } = scenario.pay,
     paid = figure === undefined ? texts.paid.customers(right) : texts.paid.figure(scenario.figures[figure]?.title ?? '')
   return (
     <p class="quiet">
-      {texts.paid.how(paid, wrong, wrongCosts)} {forfeited > 0 && common.forfeited(forfeited)}{' '}
-      {withPar && texts.paid.par}
+      {texts.paid.how(paid, wrong, wrongCosts)} {degraded > 0 && common.degraded(degraded)}{' '}
+      {forfeited > 0 && common.forfeited(forfeited)} {withPar && texts.paid.par}
     </p>
   )
 }

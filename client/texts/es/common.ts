@@ -9,10 +9,13 @@ export const texts: Words<typeof english> = {
   sum: {
     right: right => `${right} bien`,
     wrong: (cost, count) => `${cost} por ${count === 1 ? 'un error' : `${count} errores`}`,
+    degraded: cost => `${cost} por respuestas peores`,
     idle: cost => `${cost} de los bots`,
   },
   pays: (isAsked, costs) =>
     `${isAsked ? 'Cada cliente bien atendido gana 1' : 'Las creencias acertadas ganan hasta 100'}. Un error grave cuesta ${costs}. Mientras un bot te sustituye, tu parte no cuenta.`,
+  leaving: cost => `Un cliente que se va sin respuesta cuesta ${cost}.`,
+  degraded: cost => `Rechazar, marcar o no responder costó ${cost}.`,
   forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos o ausentes.`,
   readback: {
     reading: 'Se está leyendo la ronda de su grabación.',

@@ -321,8 +321,14 @@ export interface Scenario<S extends Shape = Shape> {
    * What playing well is paid with: customers served. `wrongCosts`: so many of them for each wrong answer, found by
    * measuring (`npm run bench -- par`). `figure`: what is paid instead where nobody asks for anything.
    * `payer`: the node that pays for a breach that is about no answer; absent: the cluster alone pays.
+   * `priceOf`: what it costs to give a customer less than it came for, or (null) to let it leave; absent: nothing.
    */
-  pay: { wrongCosts: number; figure?: string; payer?(breach: FactOf<'breached'>): NodeId }
+  pay: {
+    wrongCosts: number
+    figure?: string
+    payer?(breach: FactOf<'breached'>): NodeId
+    priceOf?(reply: S['reply'] | null, round: Timings): number
+  }
   /** What a request needs of the cluster; absent where each needs a majority. Who could not be served is excused. */
   needs?(operation: S['operation']): Need
   /** What an answer was worth; absent where every one serves. */

@@ -1,5 +1,6 @@
 import { WRONG_COSTS, WRONG_COSTS_MAX } from '../../../../shared/sim/model/limits.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { ownChoices } from '../../../model/cluster/own-choices.ts'
 import { texts } from '../../../texts/host.ts'
 
 const words = texts.setup
@@ -24,7 +25,7 @@ export function Choices({
     <details class="setup-numbers">
       <summary>{words.numbers}</summary>
       <div class="setup-choices">
-        {Object.entries(mission.choices ?? {}).map(([name, choice]) => (
+        {ownChoices(mission).map(([name, choice]) => (
           <label class="setup-field" key={name}>
             <span>{choice.label}</span>
             <select

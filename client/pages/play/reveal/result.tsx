@@ -1,3 +1,4 @@
+import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/reveal.ts'
 import type { FiguresTold } from '../../../../shared/wire/messages.ts'
 import type { Par } from '../../../../shared/report/par.ts'
@@ -11,7 +12,7 @@ export function Result({
   reveal: {
     node,
     moments,
-    earned: { total, right, wrong, wrongCosts, forfeited },
+    earned: { total, right, wrong, wrongCosts, degraded = 0, forfeited },
   },
   par,
   before,
@@ -40,7 +41,8 @@ export function Result({
       <p>
         {paid === undefined ? say.served(right) : say.figure(paid.title, right)}{' '}
         {wrong * wrongCosts > 0 && `${say.wrong(wrong, wrongCosts)} ${say.own(ownCost / wrongCosts)}`}{' '}
-        {forfeited > 0 && say.forfeited(forfeited)} {say.parIs} {missed.length > 0 && <b>{say.missed(missed)}</b>}
+        {degraded > 0 && common.degraded(degraded)} {forfeited > 0 && say.forfeited(forfeited)} {say.parIs}{' '}
+        {missed.length > 0 && <b>{say.missed(missed)}</b>}
       </p>
     </div>
   )
