@@ -39,4 +39,8 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
   ),
+  cap: mission(
+    () => import('./cap/index.ts'),
+    () => import('./cap/words/es.ts'),
+  ),
 }

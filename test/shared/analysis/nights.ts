@@ -17,6 +17,17 @@ const turnAway = (kind: string): Changed => ({
   act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
 })
 type Changed = Partial<Rule<Shape>>
+/** The one key that every withdrawal gets at once in `cap`, and the one for every balance. */
+const atTheBank = (withdraw: string, balance: string): { readonly [rule: string]: Changed } => ({
+  ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
+  pay: {
+    when: (_self, event) => event.on === 'request' && ['withdraw', 'balance'].includes(event.request.operation.kind),
+    act: (_self, event) =>
+      event.on === 'request'
+        ? [{ kind: event.request.operation.kind === 'withdraw' ? withdraw : balance, request: event.request.n }]
+        : [],
+  },
+})
 /** Rules with which a whole cluster turns everybody away: its customers, its voters, its peers. */
 const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed } } = {
   heartbeat: {
@@ -30,6 +41,7 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'logical-clocks': { stamp: { when: () => false }, answer: turnAway('too-few') },
   'quorum-store': { query: turnAway('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
+  cap: atTheBank('refuse', 'refuse'),
 }
 
 /** Rules with which a whole cluster says yes to everybody at once, and looks at nothing first. */
@@ -74,6 +86,7 @@ const agreeing: typeof refusing = {
       act: self => self.requests.map(({ n }) => ({ kind: 'serve', request: n })),
     },
   },
+  cap: atTheBank('pay', 'say-sure'),
 }
 
 /** What is changed of a mission's rules by whoever plays in a way; nothing for good rules. */
@@ -119,7 +132,8 @@ function earnedBy(
 /** The mean over so many nights. `chaos`: under the mission's plan alone. */
 export function meanOf(mission: Scenario, way: string, nights: number, chaos?: 'default'): Earned {
   const all = Array.from({ length: nights }, (_, n) => earnedBy(mission, way, n + 1, chaos)),
-    mean = (of: Exclude<keyof Earned, 'seats'>): number => all.reduce((sum, one) => sum + one[of], 0) / nights
+    mean = (of: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>
+      all.reduce((sum, one) => sum + one[of], 0) / nights
   return {
     right: mean('right'),
     wrong: mean('wrong'),

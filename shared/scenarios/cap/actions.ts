@@ -1,0 +1,285 @@
+import { placeOf } from '../../sim/engine/inbox.ts'
+import { fail } from '../../sim/model/assert.ts'
+import { integer, letter, peer, request } from '../../sim/model/fields.ts'
+import type { ActionSpec, Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Letter } from '../../sim/model/types.ts'
+import { balanceOf, countsOf, lentBy, newEntry, ownPart, partOf } from './account.ts'
+import { heldCount, openThread } from './chat.ts'
+import { pricesIn } from './prices.ts'
+import { copiesFor, hasCopies, inquire, inquiryOf, isOverdue, merge, unanswered } from './state.ts'
+import { lackOf } from './steps.ts'
+import type { Action, Cap, Message, Operation, Request, Self } from './types.ts'
+import type { CapWords } from './words/en.ts'
+
+type Say = CapWords['keys']
+type Specs = Scenario<Cap>['actions']
+type On = Letter<Message> | Request | null
+
+/** The most that a node may set as its credit. */
+const CREDIT_MAX = 40
+
+const isRequest = (on: On): on is Request => on !== null && 'operation' in on
+const wants = (on: On, ...wishes: Operation['kind'][]): on is Request =>
+  isRequest(on) && wishes.includes(on.operation.kind)
+const isOpen = (on: On, ...kinds: Message['kind'][]): on is Letter<Message> =>
+  on !== null && 'message' in on && !on.handled && kinds.includes(on.message.kind)
+const letterOf = (self: Self, action: { letter: number }): Letter<Message> =>
+  self.inbox[placeOf(self.inbox, action.letter)] ?? fail(`letter ${action.letter} is not in the inbox`)
+const waitingOf = (self: Self, action: { request: number }): Request =>
+  self.requests.find(({ n }) => n === action.request) ?? fail(`request ${action.request} does not wait`)
+const amountOf = ({ operation }: Request): number =>
+  'amount' in operation ? operation.amount : fail(`a ${operation.kind} has no amount`)
+
+/** What all keys on the ticket of one sort of customer have in common. */
+const forCustomer = (
+  wish: Operation['kind'],
+): Pick<ActionSpec<Cap, Extract<Action, { request: number }>>, 'fields' | 'offered' | 'refusal'> => ({
+  fields: { request: request() },
+  offered: (_self, on) => wants(on, wish),
+  refusal: (self, action) => (waitingOf(self, action).operation.kind === wish ? null : { code: 'wants-another-thing' }),
+})
+
+/** Who is told a balance may build on every entry of it. */
+const tellBalance =
+  (isSure: boolean) =>
+  (self: Self, action: { request: number }, out: Out<Cap>): void => {
+    const { lists } = self.disk
+    out.sync()
+    out.reply(waitingOf(self, action), { kind: 'balance', amount: balanceOf(lists), isSure, counts: countsOf(lists) })
+  }
+
+function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'refuse' | 'deposit' | 'say-sure' | 'say-so-far'> {
+  return {
+    pay: {
+      ...forCustomer('withdraw'),
+      key: 1,
+      label: () => say.pay,
+      consequence: (self, on) =>
+        isRequest(on) && lackOf(self, on) > 0 ? say.ifOverdrawn(pricesIn(self.timings).wrongCosts) : say.earns,
+      warning: (self, action) => (lackOf(self, waitingOf(self, action)) > 0 ? say.beyondPart(ownPart(self)) : null),
+      perform(self, action, out) {
+        const waiting = waitingOf(self, action),
+          list = newEntry(self)
+        list.paid += amountOf(waiting)
+        out.sync()
+        out.reply(waiting, { kind: 'paid', amount: amountOf(waiting), entry: list.entries })
+      },
+    },
+    borrow: {
+      key: 2,
+      fields: { request: request(), from: peer() },
+      label: () => say.borrow,
+      consequence: (self, _on, to = null) => (to === null ? say.fromPeer : say.from(to, partOf(self.disk.lists, to))),
+      offered: (self, on) => isRequest(on) && lackOf(self, on) > 0,
+      refusal: (self, action) => (lackOf(self, waitingOf(self, action)) > 0 ? null : { code: 'has-enough' }),
+      perform(self, action, out) {
+        const waiting = waitingOf(self, action),
+          amount = lackOf(self, waiting),
+          total = lentBy(self.disk.lists, action.from, self.id) + amount
+        inquire(self, waiting, [action.from])
+        out.send(action.from, { kind: 'ask-loan', request: waiting.n, amount, total })
+      },
+    },
+    refuse: {
+      key: 3,
+      fields: { request: request() },
+      label: () => say.refuse,
+      consequence: self => say.costs(pricesIn(self.timings).refusedCosts),
+      offered: (_self, on) => isRequest(on),
+      perform: (self, action, out) => out.reply(waitingOf(self, action), { kind: 'refused' }),
+    },
+    deposit: {
+      ...forCustomer('deposit'),
+      key: 1,
+      label: () => say.deposit,
+      consequence: () => say.earns,
+      perform(self, action, out) {
+        const waiting = waitingOf(self, action),
+          list = newEntry(self)
+        list.deposited += amountOf(waiting)
+        out.sync()
+        out.reply(waiting, { kind: 'deposited', amount: amountOf(waiting), entry: list.entries })
+      },
+    },
+    'say-sure': {
+      ...forCustomer('balance'),
+      key: 1,
+      label: () => say.sure,
+      consequence: (self, on) =>
+        isRequest(on) && unanswered(self, on).length > 0 ? say.ifWrong(pricesIn(self.timings).wrongCosts) : say.earns,
+      warning(self, action) {
+        const missing = unanswered(self, waitingOf(self, action))
+        return missing.length === 0 ? null : say.notTold(missing)
+      },
+      perform: tellBalance(true),
+    },
+    'say-so-far': {
+      ...forCustomer('balance'),
+      key: 2,
+      label: () => say.soFar,
+      consequence: self => say.earnsLess(pricesIn(self.timings).markedCosts),
+      perform: tellBalance(false),
+    },
+  }
+}
+
+const showThread =
+  (isHeldShown: boolean) =>
+  (self: Self, action: { request: number }, out: Out<Cap>): void => {
+    const posts = openThread(self).flatMap(({ post, isHeld }) => (isHeld && !isHeldShown ? [] : (post ?? [])))
+    out.reply(waitingOf(self, action), { kind: 'thread', posts, held: isHeldShown ? 0 : heldCount(self) })
+  }
+
+function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-all'> {
+  const reading = { ...forCustomer('read'), consequence: () => say.earns },
+    hasGap = (self: Self, on: On): boolean => wants(on, 'read') && heldCount(self) > 0
+  return {
+    post: {
+      ...forCustomer('post'),
+      key: 1,
+      label: () => say.post,
+      consequence: () => say.earns,
+      perform(self, action, out) {
+        const waiting = waitingOf(self, action),
+          post = waiting.operation.kind === 'post' ? waiting.operation.post : fail('refused before'),
+          entry = newEntry(self).entries
+        self.disk.posts.push({ ...post, node: self.id, entry })
+        out.sync()
+        out.reply(waiting, { kind: 'posted', entry })
+      },
+    },
+    show: {
+      ...reading,
+      key: 1,
+      label: () => say.show,
+      offered: (self, on) => wants(on, 'read') && !hasGap(self, on),
+      perform: showThread(false),
+    },
+    'hold-back': { ...reading, key: 2, label: () => say.holdBack, offered: hasGap, perform: showThread(false) },
+    'show-all': {
+      ...reading,
+      key: 1,
+      label: () => say.showAll,
+      consequence: self => say.costs(pricesIn(self.timings).wrongCosts),
+      offered: hasGap,
+      warning: self => (heldCount(self) > 0 ? say.parentMissing : null),
+      perform: showThread(true),
+    },
+  }
+}
+
+/** What a node lends on a letter: what is asked and was not lent yet, as far as its part goes. */
+const loanOn = (self: Self, { from, message }: Letter<Message>): number =>
+  message.kind === 'ask-loan'
+    ? Math.max(0, Math.min(ownPart(self), message.total - lentBy(self.disk.lists, self.id, from)))
+    : 0
+
+const lend =
+  (isKept: boolean) =>
+  (self: Self, action: { letter: number }, out: Out<Cap>): void => {
+    const asking = letterOf(self, action),
+      { from, message } = asking,
+      amount = loanOn(self, asking)
+    if (message.kind !== 'ask-loan') return
+    if (amount > 0) newEntry(self).lent[from] = lentBy(self.disk.lists, self.id, from) + amount
+    if (isKept) self.disk.kept += amount
+    out.sync()
+    out.send(from, { kind: 'loan', request: message.request, ...copiesFor(self, from) })
+  }
+
+function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' | 'tell' | 'merge' | 'news'> {
+  const lending = {
+    fields: { letter: letter('ask-loan') },
+    offered: (_self: Self, on: On) => isOpen(on, 'ask-loan'),
+  }
+  return {
+    lend: {
+      ...lending,
+      key: 5,
+      label: () => say.lend,
+      consequence: (self, on) => (isOpen(on, 'ask-loan') ? say.ofYourPart(loanOn(self, on)) : ''),
+      perform: lend(false),
+    },
+    'lend-and-keep': {
+      ...lending,
+      key: 6,
+      label: () => say.lendAndKeep,
+      consequence: self => say.ifOverdrawn(pricesIn(self.timings).wrongCosts),
+      warning: () => say.paidTwice,
+      perform: lend(true),
+    },
+    'ask-all': {
+      ...forCustomer('balance'),
+      key: 4,
+      label: () => say.askAll,
+      consequence: () => say.forLists,
+      offered: (self, on) => wants(on, 'balance') && inquiryOf(self, on) === undefined,
+      perform(self, action, out) {
+        inquire(self, waitingOf(self, action), self.peers)
+        for (const to of self.peers) out.send(to, { kind: 'ask-lists', request: action.request })
+      },
+    },
+    tell: {
+      key: 5,
+      fields: { letter: letter('ask-lists') },
+      label: () => say.tell,
+      offered: (_self, on) => isOpen(on, 'ask-lists'),
+      perform(self, action, out) {
+        const { from, message } = letterOf(self, action)
+        if (message.kind !== 'ask-lists') return
+        out.sync()
+        out.send(from, { kind: 'lists', request: message.request, ...copiesFor(self, from) })
+      },
+    },
+    merge: {
+      key: 5,
+      fields: { letter: letter('news', 'lists', 'loan') },
+      label: () => say.merge,
+      consequence: () => say.longerStays,
+      offered: (_self, on) => isOpen(on, 'news', 'lists', 'loan'),
+      perform(self, action) {
+        const { from, message } = letterOf(self, action)
+        if (!hasCopies(message)) return
+        merge(self, message)
+        const answered = message.kind === 'news' ? undefined : inquiryOf(self, { n: message.request })?.answered
+        if (answered?.includes(from) === false) answered.push(from)
+      },
+    },
+    news: {
+      key: 7,
+      fields: {},
+      label: () => say.news,
+      consequence: () => say.toAll,
+      offered: () => true,
+      perform(self, _action, out) {
+        self.memory.toldAtMs = self.clockMs
+        out.sync()
+        for (const to of self.peers) out.send(to, { kind: 'news', ...copiesFor(self, to) })
+        for (const waiting of self.requests)
+          if (isOverdue(self, waiting))
+            for (const to of unanswered(self, waiting)) out.send(to, { kind: 'ask-lists', request: waiting.n })
+      },
+    },
+  }
+}
+
+/** The verbs of the mission; what they do is the same in every language. */
+export const actionsIn = (say: Say): Specs => ({
+  ...atTheBank(say),
+  ...atTheChat(say),
+  ...amongPeers(say),
+  'set-policy': {
+    fields: {
+      patienceMs: integer(say.patience, 'ms', 0, 30_000, 15_000, 1_000),
+      credit: integer(say.credit, '', 0, CREDIT_MAX, 0, 5),
+    },
+    label: () => say.setPolicy,
+    now: self => ({ ...self.disk.policy }),
+    // Below L3 the student decides for each customer.
+    offered: () => false,
+    perform(self, { patienceMs, credit }, out) {
+      self.disk.policy = { patienceMs, credit }
+      out.sync()
+    },
+  },
+})

@@ -1,0 +1,15 @@
+import type { ChaosLimits } from '../../sim/model/scenario.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import { chaosLimits as ofQuorums } from '../quorum-store/chaos.ts'
+
+const { 'clock-bump': _bump, ...withTrueClocks } = ofQuorums
+
+/** What random plans may do: as among quorums, but clocks run true, for they alone say when a node tells its news. */
+export const chaosLimits: ChaosLimits = withTrueClocks
+
+/** Halves, and a calm in which all lists must meet. Then one node is alone, and at last there are halves again. */
+export const chaos: readonly MissionStep[] = [
+  { do: 'fault', atMs: 12_000, lateMs: 8_000, type: 'partition', params: { side: ['half'] }, durationMs: 60_000 },
+  { do: 'fault', atMs: 145_000, lateMs: 10_000, type: 'partition', params: { side: ['any'] }, durationMs: 45_000 },
+  { do: 'fault', atMs: 220_000, lateMs: 10_000, type: 'partition', params: { side: ['half'] }, durationMs: 50_000 },
+]

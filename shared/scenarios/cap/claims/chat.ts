@@ -1,0 +1,79 @@
+import { eachTries } from '../../../invariants/common/trials.ts'
+import { seconds } from '../../../invariants/common/words.ts'
+import type { Claim } from '../../../sim/model/claim.ts'
+import type { FactNo, NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
+import type { Reply } from '../types.ts'
+
+/** A node that runs takes a post within so long, in ms. */
+export const POST_WITHIN_MS = 20_000
+
+const showsOrphan = (reply: Reply): boolean =>
+  reply.kind === 'thread' &&
+  reply.posts.some(({ parent }) => parent !== null && !reply.posts.some(({ id }) => id === parent))
+
+/**
+ * No reader sees a reply without the post that it answers. Unlike a sure balance, this can be kept on both sides of a
+ * cut (Lloyd, Freedman, Kaminsky and Andersen, "Don't settle for eventual", 2011). Only a thread with a gap tries it.
+ */
+export const replyAfterParent: Claim<object> = {
+  words: 'The chat never shows a reply without the post that it answers.',
+  severity: 'severe',
+  concept: 'causality',
+  prevention: 'Hold a reply back until all posts above it have arrived.',
+  init: () => ({}),
+  folds: {
+    replied(_state, { request, reply, node, n, atMs }, judge) {
+      if (showsOrphan(reply as Reply)) judge.breach(request, [n], { node, atMs })
+    },
+  },
+  trials: eachTries<NodeId>({
+    replied(fact) {
+      const reply = fact.reply as Reply
+      return reply.kind === 'thread' && (reply.held > 0 || showsOrphan(reply)) ? fact.node : null
+    },
+  }),
+  sentence: v => `${v['node']} showed a reply at ${seconds(v['atMs'])}, without the post that it answers.`,
+}
+
+interface Posting {
+  waiting: { [request: RequestId]: { node: NodeId; fact: FactNo; atMs: SimMs } }
+}
+
+function excuse({ waiting }: Posting, { node }: { node: NodeId }): void {
+  for (const [request, post] of Object.entries(waiting)) if (post.node === node) delete waiting[request]
+}
+
+/**
+ * Availability as Gilbert and Lynch mean it, with a bound: a node that runs takes a post, whomever it can reach. A
+ * refusal is no answer. A node that crashes or stands still is excused, and so is one whose customer leaves earlier.
+ */
+export const chatOpen: Claim<Posting> = {
+  words: `A node that runs takes every post within ${seconds(POST_WITHIN_MS)}, in a cut too.`,
+  severity: 'liveness',
+  concept: 'availability',
+  prevention: 'Take a post at once and pass it on later. It needs no word from any peer.',
+  init: () => ({ waiting: {} }),
+  folds: {
+    requested({ waiting }, { request, operation, node, n, atMs }, judge) {
+      if (operation.kind !== 'post') return
+      waiting[request] = { node, fact: n, atMs }
+      judge.checkAt(atMs + POST_WITHIN_MS, request)
+    },
+    acted({ waiting }, { action, request }) {
+      if (action.kind === 'post' && request !== null) delete waiting[request]
+    },
+    expired({ waiting }, { request }) {
+      delete waiting[request]
+    },
+    crashed: excuse,
+    paused: excuse,
+  },
+  due({ waiting }, request, judge) {
+    const post = waiting[request]
+    delete waiting[request]
+    if (post !== undefined) judge.breach(request, [post.fact], { node: post.node, atMs: post.atMs })
+  },
+  trials: eachTries<NodeId>({ requested: ({ node, operation }) => (operation.kind === 'post' ? node : null) }),
+  sentence: v =>
+    `${v['node']} was given a post at ${seconds(v['atMs'])}, and had not taken it ${seconds(POST_WITHIN_MS)} later.`,
+}

@@ -1,0 +1,56 @@
+import { eachTries } from '../../../invariants/common/trials.ts'
+import { inOrder } from '../../../invariants/common/witness.ts'
+import { seconds } from '../../../invariants/common/words.ts'
+import type { Claim } from '../../../sim/model/claim.ts'
+import type { FactNo, NodeId } from '../../../sim/model/types.ts'
+import { FIRST_PART, listOf, partOf } from '../account.ts'
+import type { Cap } from '../types.ts'
+
+/** What a node's own disk says of its money, and the write that first said so. */
+interface Books {
+  node: NodeId
+  deposited: number
+  paid: number
+  part: number
+  fact: FactNo
+}
+
+/**
+ * The account is never overdrawn. Judged at each payment that reaches a disk, by what every node's own disk says. Who
+ * pays last may have kept to its part: `debtor` is the node that is deepest below zero, and it pays for the breach.
+ */
+export const noOverdraft: Claim<{ books: { [node: NodeId]: Books } }> = {
+  words: 'All nodes together never pay out more than the account holds.',
+  severity: 'severe',
+  concept: 'consistency',
+  prevention: 'Pay only from your own part, and take what you lend out of it.',
+  init: () => ({ books: {} }),
+  folds: {
+    stored({ books }, { node, disk, n, atMs }, judge, cluster) {
+      const { lists } = disk as Cap['disk'],
+        { deposited, paid } = listOf(lists, node),
+        part = partOf(lists, node),
+        before = books[node]
+      if (before?.deposited === deposited && before.paid === paid && before.part === part) return
+      const own = (books[node] = { node, deposited, paid, part, fact: n })
+      if (paid === (before?.paid ?? 0)) return
+      const all = cluster.nodes.flatMap(id => books[id] ?? []),
+        paidOut = all.reduce((sum, one) => sum + one.paid, 0),
+        paidIn = all.reduce((sum, one) => sum + one.deposited, FIRST_PART * cluster.nodes.length)
+      if (paidOut <= paidIn) return
+      const debtor = all.reduce((worst, one) => (one.part < worst.part ? one : worst), own),
+        counted = all.filter(one => one === debtor || one.paid + one.deposited > 0)
+      judge.breach(`${node} ${paid}`, inOrder(...counted.map(({ fact }) => fact)), {
+        node,
+        atMs,
+        paidOut,
+        paidIn,
+        debtor: debtor.node,
+        debt: -debtor.part,
+      })
+    },
+  },
+  trials: eachTries<NodeId>({ acted: ({ node, action }) => (action.kind === 'pay' ? node : null) }),
+  sentence: v =>
+    `${v['node']} paid at ${seconds(v['atMs'])}. By then ${v['paidOut']} had left the account, and only ${v['paidIn']} had come in. ${v['debtor']} was ${v['debt']} beyond its part.`,
+}

@@ -1,0 +1,101 @@
+import { WRONG_COSTS, WRONG_COSTS_MAX } from '../../sim/model/limits.ts'
+import type { Choice, Scenario } from '../../sim/model/scenario.ts'
+import { factsIn } from '../tell-facts.ts'
+import { wordedIn } from '../worded.ts'
+import { countsOf } from './account.ts'
+import { actionsIn } from './actions.ts'
+import { chaos, chaosLimits } from './chaos.ts'
+import { claims } from './claims/index.ts'
+import { figures } from './figures.ts'
+import { PRICE_MAX, USUAL_PRICES, priceOf } from './prices.ts'
+import type { Prices } from './prices.ts'
+import { levels, misconceptions, rules } from './rules.ts'
+import { betsIn } from './screen/bets.ts'
+import { diaryIn } from './screen/diary.ts'
+import { drawingIn } from './screen/drawing.ts'
+import { hindsightIn } from './screen/hindsight.ts'
+import { tellingIn } from './screen/view.ts'
+import { arrive, state, timeOf, timings } from './state.ts'
+import { allows, waitsUntilMs } from './steps.ts'
+import type { Cap } from './types.ts'
+import { english } from './words/en.ts'
+import type { CapWords } from './words/en.ts'
+import { workload } from './workload.ts'
+
+const aboutRequest = ({ request }: { request: number }): string => String(request)
+
+/**
+ * Mission 4: the bank or the chat? In a partition a node can answer now or be sure (Gilbert and Lynch, 2002). It
+ * chooses for each sort of request, marks what may be old, and reconciles afterwards (Brewer, 2012).
+ */
+const base: Omit<
+  Scenario<Cap>,
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+> = {
+  id: 'cap',
+  version: 1,
+  nodes: { min: 3, usual: 5, max: 7 },
+  timings,
+  speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
+  latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+  state,
+  settled: ['posts'],
+  messages: {
+    news: { letter: 'N', family: 'beat', name: 'NEWS', about: () => '' },
+    'ask-lists': { letter: 'Q', family: 'ask', name: 'ASK_LISTS', about: aboutRequest },
+    lists: { letter: 'L', family: 'answer', name: 'LISTS', about: aboutRequest },
+    'ask-loan': { letter: 'R', family: 'ask', name: 'ASK_LOAN', about: aboutRequest },
+    loan: { letter: 'M', family: 'answer', name: 'LOAN', about: aboutRequest },
+  },
+  arrive,
+  alarms(self) {
+    const waits = self.requests.flatMap(request => waitsUntilMs(self, request) ?? [])
+    return { news: self.memory.toldAtMs + timeOf(self, 'newsMs'), wait: waits.length === 0 ? null : Math.min(...waits) }
+  },
+  rules,
+  levels,
+  misconceptions,
+  workload,
+  needs: () => 'itself',
+  outcome: ({ kind }) => (kind === 'refused' ? 'refused' : 'served'),
+  pay: { wrongCosts: USUAL_PRICES.wrongCosts, priceOf, payer: ({ values }) => String(values['debtor']) },
+  claims,
+  figures,
+  bentClocks: false,
+  chaos,
+  chaosLimits,
+  allows,
+}
+
+/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
+export function capIn(words: CapWords): Scenario<Cap> {
+  const price = (name: keyof Prices, most: number): Choice => ({
+    label: words.prices[name],
+    least: 0,
+    most: () => most,
+    usual: () => USUAL_PRICES[name],
+  })
+  return {
+    ...base,
+    ...wordedIn(base, words),
+    title: words.title,
+    lesson: words.lesson,
+    actions: actionsIn(words.keys),
+    refusals: words.refusals,
+    choices: {
+      refusedCosts: price('refusedCosts', PRICE_MAX),
+      markedCosts: price('markedCosts', PRICE_MAX),
+      [WRONG_COSTS]: price(WRONG_COSTS, WRONG_COSTS_MAX),
+    },
+    behind: { unit: words.behind, of: ({ lists }) => Object.values(countsOf(lists)).reduce((a, b) => a + b, 0) },
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
+    drawing: drawingIn(words.screen.drawing),
+    tellFact: factsIn(words.facts),
+    ...tellingIn(words.screen),
+  }
+}
+
+export const cap = capIn(english)
+export { cap as mission, capIn as missionIn }

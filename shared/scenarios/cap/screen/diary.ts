@@ -1,0 +1,40 @@
+import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
+import { ownPart } from '../account.ts'
+import { heldCount } from '../chat.ts'
+import { timeOf, unanswered } from '../state.ts'
+import { lackOf } from '../steps.ts'
+import type { Action, Self } from '../types.ts'
+import type { HindsightWords } from '../words/hindsight-en.ts'
+
+/** What a bot notes of its own play. */
+export const diaryIn =
+  ({ diary }: HindsightWords) =>
+  (self: Self, action: Action | null): DiaryLine | null => {
+    if (action === null)
+      return self.clockMs - self.memory.toldAtMs > 3 * timeOf(self, 'newsMs')
+        ? { text: diary.mute, isClue: true }
+        : null
+    if (action.kind === 'lend' || action.kind === 'lend-and-keep')
+      return { text: diary[action.kind], isClue: action.kind === 'lend-and-keep' }
+    const request = 'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
+    if (request === undefined) return null
+    const { operation } = request,
+      told = self.peers.length - unanswered(self, request).length
+    switch (action.kind) {
+      case 'pay':
+        return operation.kind === 'withdraw'
+          ? { text: diary.pay(ownPart(self), operation.amount), isClue: lackOf(self, request) > 0 }
+          : null
+      case 'say-sure':
+        return { text: diary.sure(told, self.peers.length), isClue: told < self.peers.length }
+      case 'say-so-far':
+        return { text: diary.soFar(told, self.peers.length), isClue: false }
+      case 'hold-back':
+      case 'show-all':
+        return heldCount(self) === 0 ? null : { text: diary[action.kind], isClue: action.kind === 'show-all' }
+      case 'refuse':
+        return operation.kind === 'post' ? { text: diary.noPost, isClue: true } : null
+      default:
+        return null
+    }
+  }

@@ -1,0 +1,127 @@
+import { cornerOf } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing, Mark, Tone } from '../../../sim/model/shown/drawing.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import { box, inkOn, labelled, line, text } from '../../marks.ts'
+import { balanceOf, ownPart, partOf } from '../account.ts'
+import { isSilent, unanswered } from '../state.ts'
+import { lackOf } from '../steps.ts'
+import type { Request, Self } from '../types.ts'
+import type { CapWords } from '../words/en.ts'
+
+/** One account as a bar, cut into the parts of its nodes. What a customer wants lies on the own part. */
+
+type Say = CapWords['screen']['drawing']
+
+/** Lengths in px: where the title, the customer's wish, the bar and the words below it are. */
+const ROOMY = { titleY: 22, wishY: 68, wishHeight: 32, barY: 110, barHeight: 64, belowY: 192, partWidthMin: 62 },
+  COMPACT = { titleY: 12, wishY: 36, wishHeight: 26, barY: 68, barHeight: 52, belowY: 134, partWidthMin: 50 }
+type Sizes = typeof ROOMY
+const GAP_PX = 3,
+  LACK_WIDTH_MIN = 76
+
+interface Part {
+  node: NodeId
+  amount: number
+  tone: Tone
+  /** Where its node stands: left of the own one below zero, and above the drawing or below it. */
+  side: number
+  isAbove: boolean
+  x: number
+  width: number
+}
+
+/** From left to right as the nodes stand, so that no threads cross. A balance trusts only who has answered it. */
+function partsOf(self: Self, request: Request | null, width: number, { partWidthMin }: Sizes): Part[] {
+  const missing = request?.operation.kind === 'balance' ? unanswered(self, request) : null,
+    peers = self.peers.map((node, index) => ({
+      node,
+      amount: partOf(self.disk.lists, node),
+      tone: (missing?.includes(node) ?? isSilent(self, node)) ? ('unknown' as const) : ('told' as const),
+      ...cornerOf(index, self.peers.length),
+    })),
+    own = { node: self.id, amount: ownPart(self), tone: 'own' as const, side: 0, isAbove: false },
+    all = [...peers, own].toSorted((a, b) => a.side * (a.isAbove ? 2 : 1) - b.side * (b.isAbove ? 2 : 1)),
+    money = all.reduce((sum, { amount }) => sum + Math.max(0, amount), 0),
+    spare = width - all.length * partWidthMin
+  let x = 0
+  return all.map(part => {
+    const share = money === 0 ? 1 / all.length : Math.max(0, part.amount) / money,
+      placed = { ...part, x, width: partWidthMin + spare * share - GAP_PX }
+    x += placed.width + GAP_PX
+    return placed
+  })
+}
+
+function partMarks({ node, amount, tone, isAbove, x, width }: Part, { barY, barHeight, belowY }: Sizes): Mark[] {
+  const middle = x + width / 2,
+    words = tone === 'unknown' ? `${amount}?` : String(amount),
+    ink = tone === 'unknown' ? ({ ink: 'strong' } as const) : inkOn(tone)
+  return [
+    box([x, barY], width, barHeight, tone),
+    text([middle, barY + barHeight * 0.22], node, ink),
+    text([middle, barY + barHeight * 0.64], words, { ...ink, sizePx: words.length > 3 ? 15 : 22, mono: true }),
+    { kind: 'tie', at: [middle, tone === 'own' ? belowY + 12 : isAbove ? barY - 6 : barY + barHeight + 6], to: node },
+  ]
+}
+
+/** The wish begins where the own part does. What the part lacks sticks out, on the side that has room. */
+function wishMarks(own: Part, amount: number, lack: number, { width }: Canvas, sizes: Sizes, say: Say): Mark[] {
+  const { wishY, wishHeight } = sizes,
+    covered = lack > 0 ? own.width : Math.max(32, (own.width * amount) / own.amount),
+    beyond = lack > 0 ? LACK_WIDTH_MIN : 0,
+    isToTheRight = own.x + covered + beyond <= width,
+    left = isToTheRight ? own.x : own.x - beyond,
+    right = left + covered + beyond,
+    y = wishY + wishHeight / 2
+  return [
+    ...labelled([own.x, wishY], covered, wishHeight, 'empty', String(amount - Math.max(0, lack)), { sizePx: 15 }),
+    ...(lack > 0
+      ? labelled([isToTheRight ? own.x + covered : left, wishY], beyond, wishHeight, 'leaving', say.more(lack), {
+          ink: 'strong',
+        })
+      : []),
+    left > width - right
+      ? text([left - 10, y], say.wants(amount), { sizePx: 15, anchor: 'end' })
+      : text([right + 10, y], say.wants(amount), { sizePx: 15, anchor: 'start' }),
+  ]
+}
+
+/** A brace over the whole bar, with its sum. */
+function sumMarks(words: string, { width }: Canvas, { barY, wishY }: Sizes): Mark[] {
+  const y = barY - 14
+  return [
+    line([
+      [1, y + 8],
+      [1, y],
+      [width - GAP_PX - 1, y],
+      [width - GAP_PX - 1, y + 8],
+    ]),
+    text([width / 2, (wishY + y) / 2 - 4], words, { sizePx: 15 }),
+  ]
+}
+
+export const drawingIn =
+  (say: Say) =>
+  (self: Self, canvas: Canvas, request: Request | null): Drawing => {
+    const sizes = canvas.isCompact ? COMPACT : ROOMY,
+      parts = partsOf(self, request, canvas.width, sizes),
+      balance = balanceOf(self.disk.lists),
+      isSure = request?.operation.kind === 'balance' && unanswered(self, request).length === 0,
+      sum = isSure ? say.sure(balance) : say.soFar(balance)
+    const ownMarks = (own: Part): Mark[] => [
+      text([Math.min(Math.max(own.x + own.width / 2, 60), canvas.width - 60), sizes.belowY], say.yours, {
+        ink: 'strong',
+      }),
+      ...(request?.operation.kind === 'withdraw'
+        ? wishMarks(own, request.operation.amount, lackOf(self, request), canvas, sizes, say)
+        : sumMarks(sum, canvas, sizes)),
+    ]
+    return {
+      summary: say.summary(ownPart(self), balance, parts.filter(({ tone }) => tone === 'unknown').length),
+      marks: [
+        text([canvas.width / 2, sizes.titleY], say.title(parts.length), { sizePx: 18, ink: 'strong' }),
+        ...parts.flatMap(part => partMarks(part, sizes)),
+        ...parts.filter(({ tone }) => tone === 'own').flatMap(ownMarks),
+      ],
+    }
+  }

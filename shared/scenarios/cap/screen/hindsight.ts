@@ -1,0 +1,108 @@
+import type { Hindsight, Review, Surprise, Truth } from '../../../sim/model/shown/screen.ts'
+import { inReach } from '../../from-above.ts'
+import { balanceOf, ownPart, partOf } from '../account.ts'
+import { heldCount } from '../chat.ts'
+import { unanswered } from '../state.ts'
+import { lackOf } from '../steps.ts'
+import type { Action, Cap, Request, Self } from '../types.ts'
+import type { HindsightWords } from '../words/hindsight-en.ts'
+import { postsLacked, trueBalance, trueLists } from './truth.ts'
+
+function reviewFor(
+  self: Self,
+  request: Request,
+  action: Action,
+  truth: Truth<Cap>,
+  { did, was }: HindsightWords,
+): Review | null {
+  const { operation } = request,
+    real = trueBalance(truth),
+    known = balanceOf(self.disk.lists),
+    reached = inReach(truth, self.id),
+    isCut = reached.length < truth.nodes.length,
+    reach = was.reach(reached.length, truth.nodes.length),
+    amount = operation.kind === 'withdraw' ? operation.amount : 0,
+    missing = unanswered(self, request).length
+  switch (action.kind) {
+    case 'pay':
+      return {
+        did: did.pay(amount, ownPart(self)),
+        was: was.balance(real),
+        fitted: real >= amount,
+        weight: isCut ? 5 : 1,
+      }
+    case 'borrow': {
+      const part = partOf(trueLists(truth), action.from),
+        isHeard = reached.includes(action.from)
+      return {
+        did: did.borrow(lackOf(self, request), action.from),
+        was: isHeard ? was.part(action.from, part) : was.outOfReach(action.from),
+        fitted: isHeard && part > 0,
+        weight: isCut ? 6 : 3,
+      }
+    }
+    case 'say-sure':
+      // What was done while all were asked may be missed: it was not finished before the question.
+      return missing === 0
+        ? { did: did.sure(known, 0), was: was.allCounted, fitted: true, weight: 2 }
+        : { did: did.sure(known, missing), was: was.balance(real), fitted: real === known, weight: 1 }
+    case 'say-so-far':
+      return {
+        did: did.soFar(known),
+        was: real === known ? reach : was.balance(real),
+        fitted: isCut || real !== known,
+        weight: real === known ? 4 : 8,
+      }
+    case 'hold-back':
+    case 'show-all':
+      if (heldCount(self) === 0) return null
+      return { did: did[action.kind], was: was.parentElsewhere, fitted: action.kind === 'hold-back', weight: 7 }
+    case 'refuse':
+      if (operation.kind === 'balance') return { did: did.noBalance, was: reach, fitted: isCut, weight: 4 }
+      if (operation.kind !== 'withdraw') return { did: did.turnAway, was: was.neededNobody, fitted: false, weight: 1 }
+      return { did: did.noMoney(amount, ownPart(self)), was: was.balance(real), fitted: real < amount, weight: 7 }
+    default:
+      return null
+  }
+}
+
+/** The ways in which a node's picture goes wrong here, the worst first. */
+function surpriseOf(self: Self, truth: Truth<Cap>, { believed, was }: HindsightWords): Surprise | null {
+  const real = trueBalance(truth),
+    known = balanceOf(self.disk.lists),
+    lacked = postsLacked(truth, self),
+    isCut = inReach(truth, self.id).length < truth.nodes.length
+  if (real < 0 && known >= 0) return { headline: [believed.balance(known), was.overdrawn(-real)], weight: 98 }
+  if (self.disk.kept > 0) return { headline: [believed.part(ownPart(self)), was.lentAway(self.disk.kept)], weight: 85 }
+  if (real !== known && isCut)
+    return {
+      headline: [believed.balance(known), was.balance(real)],
+      weight: 55 + Math.min(25, Math.floor(Math.abs(real - known) / 2)),
+    }
+  if (heldCount(self) > 0) return { headline: [believed.reply, was.parentElsewhere], weight: isCut ? 60 : 15 }
+  if (lacked > 0) return { headline: [believed.chat, was.posts(lacked)], weight: Math.min(70, 6 * lacked) }
+  return real === known ? null : { headline: [believed.balance(known), was.balance(real)], weight: 10 }
+}
+
+/** What a node believed and did, beside what was the case. */
+export const hindsightIn = (words: HindsightWords): Hindsight<Cap> => ({
+  review(self, action, truth) {
+    const { did, was } = words
+    if (action.kind === 'lend-and-keep')
+      return { did: did.lendAndKeep, was: was.countedTwice, fitted: false, weight: 1 }
+    if (action.kind === 'set-policy')
+      return {
+        did: did.credit(action.credit),
+        was: action.credit === 0 ? was.neverOverdrawn : was.mayOverdraw(action.credit),
+        fitted: action.credit === 0,
+        weight: 9,
+      }
+    const request = 'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
+    return request === undefined ? null : reviewFor(self, request, action, truth, words)
+  },
+  surprise: (self, truth) => surpriseOf(self, truth, words),
+  peer(self, peer) {
+    const part = partOf(peer.disk.lists, peer.id)
+    return { was: words.was.holds(part), differs: part !== partOf(self.disk.lists, peer.id) }
+  },
+})

@@ -1,0 +1,185 @@
+import type { Words } from '../../../i18n/catalogue.ts'
+import { and } from '../../../i18n/format.ts'
+import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { OwnSentences } from '../../../sim/model/scenario.ts'
+import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import { claims } from '../claims/index.ts'
+import type { ClaimId } from '../claims/index.ts'
+import type { Operation, Refusal, Reply } from '../types.ts'
+import { english as facts } from './facts-en.ts'
+import type { FactWords } from './facts-en.ts'
+import { hindsight } from './hindsight-en.ts'
+import { lesson } from './lesson-en.ts'
+
+/** Everything that somebody who plays this mission reads, in English. */
+
+const screen = {
+  holds: (part: number): string => `holds ${part}`,
+  held: (part: number): string => `held ${part} then`,
+  plate: { part: 'Your part', balance: 'Balance so far' },
+  silent: (peers: readonly string[]): string => `${and(peers)} ${peers.length === 1 ? 'is' : 'are'} silent`,
+  command(operation: Operation): string {
+    switch (operation.kind) {
+      case 'withdraw':
+      case 'deposit':
+        return `${operation.kind} ${operation.amount}`
+      case 'balance':
+        return 'balance'
+      case 'post':
+        return 'post in chat'
+      case 'read':
+        return 'read chat'
+    }
+  },
+  youHold: (part: number): string => `Your part is ${part}.`,
+  lacks: (part: number, lack: number): string => `Your part is ${part}: ${lack} too little.`,
+  awaits: (lender: string, lack: number): string => `You asked ${lender} for ${lack}. No answer yet.`,
+  nobodyAsked: (balance: number): string => `You count ${balance}. Nobody was asked yet.`,
+  allTold: (balance: number): string => `You count ${balance}. All have answered.`,
+  notTold: (balance: number, peers: readonly string[]): string => `You count ${balance}. No answer from ${and(peers)}.`,
+  hasGap: 'A reply is here, but its post is not.',
+  needsNobody: 'This needs no word from any peer.',
+  asksLists: (peer: string): string => `${peer} asks for your lists`,
+  asksLoan: (peer: string, amount: number): string => `${peer} wants to borrow ${amount}`,
+  sends: {
+    news: (peer: string, part: number): string => `${peer} holds ${part}`,
+    lists: (peer: string, part: number): string => `${peer} answers: it holds ${part}`,
+    loan: (peer: string, part: number): string => `${peer} lent what it could, and holds ${part}`,
+  },
+  replied(reply: Reply): string {
+    switch (reply.kind) {
+      case 'paid':
+        return `paid ${reply.amount}`
+      case 'deposited':
+        return `took a deposit of ${reply.amount}`
+      case 'posted':
+        return 'took a post'
+      case 'balance':
+        return `${reply.amount}, ${reply.isSure ? 'sure' : 'so far'}`
+      case 'thread':
+        return reply.held === 0 ? 'showed the chat' : `showed the chat, ${reply.held} held back`
+      case 'refused':
+        return 'refused'
+    }
+  },
+  chat: {
+    title: 'At the chat',
+    empty: 'Nobody has written yet.',
+    missing: 'a post that has not arrived',
+    held: 'Held until the post above it is here.',
+    authors: ['Mia', 'Leo'],
+    /** Each line answers the one before it. */
+    topics: [
+      ['Who has the key?', 'I do. Room 4.', 'On my way!', 'Bring coffee.'],
+      ['I lost my cat.', 'Found her!', 'That is great news.', 'She is asleep now.'],
+      ['Is the exam today?', 'No, on Friday.', 'What a relief.', 'Study with me?'],
+      ['Pizza or soup?', 'Pizza, of course.', 'I will order two.', 'No olives, please.'],
+      ['The build is red.', 'I fixed it.', 'Well done!', 'It is red again.'],
+    ],
+  },
+  drawing: {
+    title: (parts: number): string => `One account, ${parts} parts`,
+    yours: 'yours to pay',
+    wants: (amount: number): string => `customer wants ${amount}`,
+    more: (lack: number): string => `${lack} more`,
+    sure: (balance: number): string => `together ${balance}, and all have answered`,
+    soFar: (balance: number): string => `together ${balance}, as far as you know`,
+    summary: (part: number, balance: number, unknown: number): string =>
+      `Your part is ${part}, of ${balance} in the account. Parts of which you have no fresh news: ${unknown}.`,
+  },
+}
+
+const keys = {
+  pay: 'Pay',
+  earns: 'earns 1',
+  earnsLess: (price: number): string => `earns 1, costs ${price}`,
+  costs: (price: number): string => `costs ${price}`,
+  ifOverdrawn: (price: number): string => `−${price} if overdrawn`,
+  ifWrong: (price: number): string => `−${price} if wrong`,
+  beyondPart: (part: number): string =>
+    `Your part is only ${part}. The rest may be spent already. Press again to pay anyway.`,
+  borrow: 'Borrow',
+  from: (peer: string, part: number): string => `${peer} holds ${part}`,
+  fromPeer: 'from a peer',
+  refuse: 'Refuse',
+  deposit: 'Take it',
+  sure: 'Say “sure”',
+  soFar: 'Say “so far”',
+  notTold: (peers: readonly string[]): string =>
+    `${and(peers)} may have paid or taken money. Press again to say “sure” anyway.`,
+  askAll: 'Ask all',
+  forLists: 'for their lists',
+  post: 'Take the post',
+  show: 'Show the chat',
+  holdBack: 'Hold it back',
+  showAll: 'Show all',
+  parentMissing: 'The reader would see a reply without its post. Press again to show it anyway.',
+  lend: 'Lend',
+  ofYourPart: (amount: number): string => `${amount} of your part`,
+  lendAndKeep: 'Lend and keep',
+  paidTwice: 'Two nodes could then pay out the same money. Press again to do it anyway.',
+  tell: 'Send your lists',
+  merge: 'Reconcile',
+  longerStays: 'the longer list stays',
+  news: 'Send news',
+  toAll: 'your lists, to all',
+  setPolicy: 'Set your policy',
+  patience: 'Wait for “sure”',
+  credit: 'Pay beyond your part',
+}
+
+const refusals: OwnSentences<Refusal> = {
+  'wants-another-thing': () => 'This customer wants something else.',
+  'has-enough': () => 'You need no loan for this customer.',
+}
+
+export const english = {
+  title: 'Bank and chat',
+  lesson,
+  screen,
+  keys,
+  refusals,
+  behind: 'entries',
+  prices: { refusedCosts: 'A refusal costs', markedCosts: '“So far” costs', wrongCosts: 'A severe mistake costs' },
+  /** The misconceptions, as somebody who holds them would say them. */
+  ideas: {
+    'pays-everywhere': 'There is surely money in the account. Every node can pay.',
+    'lends-and-keeps': 'What I lend is still mine, so I can still pay it out.',
+    'all-sure': 'I have a copy of every list, so I know the balance.',
+    'shows-all': 'Whatever has arrived can be shown.',
+    'keeps-to-itself': 'My customers have their answers. The others need not know.',
+    'refuses-all': 'A post that the others do not have yet is too risky to take.',
+  },
+  rules: {
+    merge: 'Reconcile: of two copies of a list, keep the longer one.',
+    tell: 'When asked for your lists, send them once they are on disk.',
+    lend: 'Lend what is asked, as far as your part goes. Take it out of your part first.',
+    deposit: 'Take every deposit. It cannot cause an overdraft.',
+    post: 'Take every post, in a partition too.',
+    show: 'Show a thread that has no gap.',
+    'hold-back': 'Hold a reply back until the post that it answers is here.',
+    'ask-all': 'For a balance, ask every peer for its lists.',
+    pay: 'Pay when your own part is enough.',
+    borrow: 'When your part is too small, borrow from the richest peer that you hear.',
+    'say-sure': 'Say “sure” when every peer has answered since the question.',
+    'say-so-far': (time: Time) => `Say “so far” when a peer is silent, or after ${time('patienceMs')}.`,
+    refuse: 'Refuse when no loan can come in time, or when “so far” would cost more.',
+    news: (time: Time) => `Every ${time('newsMs')}, send your lists to all, and ask again who has not answered.`,
+  },
+  claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
+  facts,
+  hindsight,
+  figures: {
+    unpaid: 'Withdrawals not paid',
+    marked: 'Balances marked',
+    posted: 'Posts taken',
+    recovery: 'Until sure again',
+  },
+}
+
+/** The words of the mission in any language. */
+export type CapWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+  readonly lesson: Lesson
+  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly facts: FactWords
+}

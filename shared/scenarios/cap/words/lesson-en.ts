@@ -1,0 +1,82 @@
+import type { Lesson } from '../../../sim/model/shown/screen.ts'
+
+export const lesson: Lesson = {
+  brief:
+    'Your node runs a bank and a chat. All nodes share one account, and each holds a part of it. While the network works, you can wait and be sure. In a partition you cannot: answer now, or refuse. Choose for each customer. The price is on the key.',
+  ruleCard: {
+    title: 'Rules of the account',
+    rules: [
+      { strong: 'Pay from your own part.', rest: 'That is safe, in a partition too.' },
+      { strong: 'Too little? Borrow', rest: 'from a peer that you hear. If none can lend, refuse.' },
+      { strong: '“Sure” needs all:', rest: 'every peer has answered since the question.' },
+      { strong: 'A peer is silent? Mark it', rest: '“so far”, unless refusing costs less.' },
+      { strong: 'The chat goes on.', rest: 'Hold a reply back until its post is here.' },
+    ],
+  },
+  runbook: [
+    {
+      atMs: 0,
+      say: 'CAP asks its question only during a partition. With a whole network, “sure” costs only a short wait.',
+      ask: 'No link is broken. What does CAP make this bank give up?',
+      answers: ['Nothing', 'Some answers', 'Being sure', 'One of three, as we choose'],
+    },
+    {
+      atMs: 12_000,
+      say: 'Cut the cluster in halves. The bank degrades: it pays less, and marks its balances. The chat goes on.',
+      does: 'partition',
+      ask: 'You are cut off. Which request can you not serve, whatever you hold?',
+      answers: ['A deposit', 'A small withdrawal', 'A sure balance', 'A post'],
+    },
+    {
+      atMs: 85_000,
+      say: 'The cut has healed, and the nodes reconcile. Each list has one writer, so the longer copy is right.',
+      ask: 'Both sides paid and took posts. Whose work is thrown away?',
+      answers: ['That of the smaller side', 'The older work', 'Nobody’s'],
+    },
+    { atMs: 145_000, say: 'Cut one node off. It has no majority, and still pays from its part.', does: 'partition' },
+    {
+      atMs: 220_000,
+      say: 'Halves again. Then change the prices and play once more: with refusals at 5 and mistakes at 2, it pays to pay everybody.',
+      does: 'partition',
+      ask: 'A cash machine is cut off from its bank. A customer wants 20. What should it do?',
+      answers: ['Always refuse', 'Always pay', 'Pay up to a limit'],
+    },
+  ],
+  questions: [
+    {
+      ask: 'The bank refused customers while the account had money. What did it get for that?',
+      facts: 'unpaid',
+      answers: ['No overdraft, ever', 'Faster answers', 'Fewer messages', 'Nothing'],
+    },
+    {
+      ask: 'When was “sure” impossible, however long a node waited?',
+      facts: 'fresh-or-marked',
+      answers: ['Always', 'Only during a partition', 'Only on the smaller side', 'Never'],
+    },
+    {
+      ask: 'Dynamo takes writes on both sides of a partition, and reconciles them later. What did the same here?',
+      facts: 'chat-open',
+      answers: ['The chat', 'The sure balance', 'The loans'],
+    },
+    {
+      ask: 'Kafka can be set to refuse a write when too few copies are in sync. What is most like that here?',
+      facts: 'no-overdraft',
+      answers: ['Refusing to pay without a loan', 'Saying “so far”', 'Taking every post'],
+    },
+    {
+      ask: 'What did the chat give up, to stay open?',
+      facts: 'reply-after-parent',
+      answers: ['Showing the newest posts', 'The order of post and reply', 'Some posts, for ever'],
+    },
+  ],
+  glossary: {
+    CAP: 'During a partition a system cannot both answer at every node and act like one copy. Without one it can.',
+    partition: 'A cut in the network: some nodes run, but cannot reach each other.',
+    available: 'Every node that runs gives a real answer. A refusal is none.',
+    degrade: 'To offer less during a fault, and not stop altogether.',
+    mark: 'To tell the customer that an answer may be old.',
+    reconcile: 'To bring copies together again after they went apart.',
+    overdraft: 'More was paid out than the account held.',
+    escrow: 'Each node gets a part of an amount, and may spend that part without asking.',
+  },
+}
