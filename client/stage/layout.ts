@@ -85,18 +85,27 @@ function inRows(ids: readonly string[], r: number, width: number, height: number
   )
 }
 
-/** A stage with a drawing that is lower or narrower has smaller nodes, with one line of words: see `drawing.css`. */
-const framedPx = { height: 540, width: 680 }
+/**
+ * A stage with a drawing that is lower or narrower has smaller nodes, with one line of words. Below `wordless` they
+ * have none, or the drawing would shrink until nobody could read it. See `drawing.css`.
+ */
+const framedPx = { height: 540, width: 680, wordless: 350 }
 
 /** On a stage with a drawing: the size of a peer, the heights of the two rows of nodes, and the room between them. */
 export function frameOf(width: number, height: number) {
   const isSmall = height < framedPx.height || width < framedPx.width,
     r = isSmall ? 17 : 25,
-    belowPx = r + ringPx + linePx * (isSmall ? 1 : 2) + 12,
+    isWordless = height < framedPx.wordless,
+    belowPx = r + ringPx + (isWordless ? 0 : linePx * (isSmall ? 1 : 2) + 12),
     upperY = r + ringPx + 2,
     lowerY = height - belowPx - (isSmall ? 0 : 8),
     top = upperY + belowPx
-  return { r, upperY, lowerY, drawing: { top, width: width - 20, height: lowerY - r - ringPx * 2 - top } }
+  return {
+    r,
+    upperY,
+    lowerY,
+    drawing: { top, width: width - 20, height: lowerY - r - ringPx * (isWordless ? 1 : 2) - top },
+  }
 }
 
 /** Two peers stand in the upper corners, the others below, beside the own node: clockwise, as on the ellipse. */

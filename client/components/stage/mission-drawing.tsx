@@ -11,8 +11,8 @@ import type { Spot } from '../../stage/scene.ts'
 
 /** On a large screen a drawing grows no more than the words around it can bear. */
 const SCALE_MAX = 1.5
-/** A thread ends so far from its node, in px: below a node stand its words. */
-const TIE_GAP_PX = { fromBelow: 58, fromAbove: 14 }
+/** A thread ends so far above its node, in px. One to a node above ends where the words of that node do. */
+const TIE_GAP_PX = 14
 
 interface Props {
   scenario: Scenario
@@ -35,12 +35,19 @@ export function MissionDrawing({ scenario, self, request }: Props) {
     spots = layoutNodes({ viewport: 'student', framed: true, nodes }, width, height)
   const endAt = ({ x, y, r }: Spot): Point => [
     (x - left) / scale,
-    (y - top + (y < top ? r + TIE_GAP_PX.fromBelow : -r - TIE_GAP_PX.fromAbove)) / scale,
+    ((y < room.top ? room.top : y - r - TIE_GAP_PX) - top) / scale,
   ]
   const drawn = (mark: Mark) => {
     if (mark.kind !== 'tie') return <Marked mark={mark} scenario={scenario} />
     const spot = spots[mark.to]
-    return spot && <polyline class="mark-line is-dotted" points={[mark.at, endAt(spot)].join(' ')} />
+    return (
+      spot && (
+        <polyline
+          class={classes('mark-line', 'dotted', mark.to === self.id && 'own')}
+          points={[mark.at, endAt(spot)].join(' ')}
+        />
+      )
+    )
   }
   return (
     <div class="drawing" ref={place}>
