@@ -7,7 +7,7 @@ import { balanceOf, countsOf, lentBy, newEntry, ownPart, partOf } from './accoun
 import { heldCount, openThread } from './chat.ts'
 import { pricesIn } from './prices.ts'
 import { copiesFor, hasCopies, inquire, inquiryOf, isOverdue, merge, unanswered } from './state.ts'
-import { lackOf } from './steps.ts'
+import { lackOf, loanOn } from './steps.ts'
 import type { Action, Cap, Message, Operation, Request, Self } from './types.ts'
 import type { CapWords } from './words/en.ts'
 
@@ -167,12 +167,6 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
     },
   }
 }
-
-/** What a node lends on a letter: what is asked and was not lent yet, as far as its part goes. */
-const loanOn = (self: Self, { from, message }: Letter<Message>): number =>
-  message.kind === 'ask-loan'
-    ? Math.max(0, Math.min(ownPart(self), message.total - lentBy(self.disk.lists, self.id, from)))
-    : 0
 
 const lend =
   (isKept: boolean) =>

@@ -1,7 +1,7 @@
-import type { Fact } from '../../sim/model/facts.ts'
 import type { Figure } from '../../sim/model/scenario.ts'
-import type { SimMs } from '../../sim/model/types.ts'
+import { recovery } from '../recovery.ts'
 import { summed } from '../summed.ts'
+import { isSure } from './claims/fresh-or-marked.ts'
 import type { Operation, Reply } from './types.ts'
 import { english } from './words/en.ts'
 
@@ -39,47 +39,13 @@ const shareOf = (
   objective,
 })
 
-interface Recovery {
-  faults: string[]
-  calmMs: SimMs | null
-  sureMs: SimMs | null
-}
-
-function foldRecovery(state: Recovery, fact: Fact): void {
-  if (fact.kind === 'fault-started' || fact.kind === 'fault-ended') {
-    const others = state.faults.filter(one => one !== fact.fault)
-    state.faults = fact.kind === 'fault-started' ? [...others, fact.fault] : others
-    state.calmMs = state.faults.length === 0 ? fact.atMs : null
-    state.sureMs = null
-  }
-  const reply = fact.kind === 'replied' ? (fact.reply as Reply) : null
-  if (reply?.kind === 'balance' && reply.isSure) state.sureMs ??= fact.atMs
-}
-
-const RECOVERY_MS_MAX = 120_000
-
-/** Liveness: from the last heal until a balance is sure again. Without a cut there is nothing to choose. */
-const recovery: Figure = {
-  title: english.figures.recovery,
-  unit: 'ms',
-  init: (): Recovery => ({ faults: [], calmMs: 0, sureMs: null }),
-  fold: (raw, fact) => foldRecovery(raw as Recovery, fact),
-  value(raw, nowMs) {
-    const { calmMs, sureMs } = raw as Recovery
-    if (calmMs === null) return null
-    if (sureMs !== null) return sureMs - calmMs
-    return nowMs - calmMs > RECOVERY_MS_MAX ? nowMs - calmMs : null
-  },
-  objective: { atMost: 60_000 },
-  shares: [
-    { percent: 90, atMost: 60_000 },
-    { percent: 100, atMost: RECOVERY_MS_MAX },
-  ],
-}
-
 export const figures = {
   unpaid: shareOf(english.figures.unpaid, 'withdraw', reply => reply?.kind !== 'paid', { atMost: 60 }),
   marked: shareOf(english.figures.marked, 'balance', reply => reply?.kind === 'balance' && !reply.isSure, null),
   posted: shareOf(english.figures.posted, 'post', reply => reply?.kind === 'posted', { atLeast: 90 }),
-  recovery,
+  // Without a cut there is nothing to choose: a balance is answered, and it is sure.
+  recovery: recovery(english.figures.recovery, reply => isSure(reply as Reply), [
+    { percent: 90, atMost: 60_000 },
+    { percent: 100, atMost: 120_000 },
+  ]),
 } as const satisfies { [id: string]: Figure }

@@ -1,14 +1,13 @@
-import type { Misconception, Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/scenario.ts'
 import type { NodeEvent, Trigger } from '../../sim/model/types.ts'
 import { timeOf } from './state.ts'
 import { concernedBy, lendersFor, stepOf } from './steps.ts'
 import type { Step } from './steps.ts'
-import type { Action, Cap, Operation, Request, Self } from './types.ts'
+import type { Action, Cap, Request, Self } from './types.ts'
 import { english } from './words/en.ts'
 
-type CapRule = Rule<Cap>
+export type CapRule = Rule<Cap>
 type ForLetter = Extract<Action, { letter: number }>['kind']
-type ForRequest = Exclude<Extract<Action, { request: number }>['kind'], 'borrow'>
 
 /** What may change the next step at the bank: money and lists that come, and time that runs out. */
 const AT_THE_BANK: readonly Trigger[] = [
@@ -40,7 +39,8 @@ function onStep(step: Step, sort: CapRule['sort'], on: readonly Trigger[]): CapR
   }
 }
 
-const withLetter =
+/** Does one thing with the letter that has come. */
+export const withLetter =
   (kind: ForLetter): CapRule['act'] =>
   (_self, event) =>
     event.on === 'message' ? [{ kind, letter: event.letter.n }] : []
@@ -81,51 +81,3 @@ const chores = ['merge', 'tell', 'deposit', 'post', 'show', 'ask-all', 'news'] a
 
 /** What runs by itself at each level; a bot runs all. */
 export const levels = { L0: [], L1: chores, L2: [...chores, 'lend'], L3: Object.keys(rules) } as const
-
-/** Answers each customer of one sort as soon as it comes, and looks at nothing. */
-const atOnce = (wish: Operation['kind'], kind: ForRequest, sentence: string): CapRule => ({
-  on: ['request'],
-  sort: 'judgement',
-  sentence,
-  when: (self, event) => concernedBy(self, event).some(({ operation }) => operation.kind === wish),
-  act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
-})
-
-export const misconceptions: { readonly [id: string]: Misconception<Cap> } = {
-  'pays-everywhere': {
-    idea: english.ideas['pays-everywhere'],
-    replaces: { pay: atOnce('withdraw', 'pay', 'Pay every withdrawal at once.') },
-    breaks: ['no-overdraft'],
-    heldBy: 'all',
-  },
-  'lends-and-keeps': {
-    idea: english.ideas['lends-and-keeps'],
-    replaces: { lend: { ...rules.lend, act: withLetter('lend-and-keep') } },
-    breaks: ['no-overdraft'],
-    heldBy: 'one',
-  },
-  'all-sure': {
-    idea: english.ideas['all-sure'],
-    replaces: { 'ask-all': atOnce('balance', 'say-sure', 'Tell the balance at once, as sure.') },
-    breaks: ['fresh-or-marked'],
-    heldBy: 'one',
-  },
-  'shows-all': {
-    idea: english.ideas['shows-all'],
-    replaces: { 'hold-back': atOnce('read', 'show-all', 'Show every post that is here.') },
-    breaks: ['reply-after-parent'],
-    heldBy: 'one',
-  },
-  'keeps-to-itself': {
-    idea: english.ideas['keeps-to-itself'],
-    replaces: { news: null, tell: null, lend: null },
-    breaks: ['same-lists'],
-    heldBy: 'one',
-  },
-  'refuses-all': {
-    idea: english.ideas['refuses-all'],
-    replaces: { post: atOnce('post', 'refuse', 'Take no post that the others do not have.') },
-    breaks: ['chat-open'],
-    heldBy: 'one',
-  },
-}

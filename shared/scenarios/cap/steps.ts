@@ -1,9 +1,9 @@
-import type { ClockMs, NodeEvent, NodeId } from '../../sim/model/types.ts'
-import { ownPart, partOf } from './account.ts'
+import type { ClockMs, Letter, NodeEvent, NodeId } from '../../sim/model/types.ts'
+import { lentBy, ownPart, partOf } from './account.ts'
 import { heldCount } from './chat.ts'
 import { markingGains } from './prices.ts'
 import { inquiryOf, isSilent, timeOf, unanswered } from './state.ts'
-import type { Action, Cap, Request, Self } from './types.ts'
+import type { Action, Cap, Message, Request, Self } from './types.ts'
 
 /** What a node that plays well does next for a customer, and what else it could do with a good conscience. */
 
@@ -25,6 +25,20 @@ export function lendersFor(self: Self, request: Request): NodeId[] {
   return self.peers
     .filter(peer => !isSilent(self, peer) && !asked.includes(peer) && partOf(lists, peer) > 0)
     .toSorted((a, b) => partOf(lists, b) - partOf(lists, a))
+}
+
+/**
+ * What a node lends on a letter: what is asked and was not lent yet, as far as its part goes. It keeps what it can pay
+ * to a customer of its own, or a loan would be lent on before it was paid out.
+ */
+export function loanOn(self: Self, { from, message }: Letter<Message>): number {
+  if (message.kind !== 'ask-loan') return 0
+  const spare = self.requests.reduce(
+    (left, { operation }) =>
+      operation.kind === 'withdraw' && operation.amount <= left ? left - operation.amount : left,
+    ownPart(self),
+  )
+  return Math.max(0, Math.min(spare, message.total - lentBy(self.disk.lists, self.id, from)))
 }
 
 /** The peer whose loan for a customer has not come yet, however long ago it was asked. */

@@ -1,5 +1,4 @@
 import type { Dice, Workload } from '../../sim/model/scenario.ts'
-import { isByHand } from '../by-hand.ts'
 import { DEPTHS, TOPICS } from './chat.ts'
 import type { Cap, Operation, Post } from './types.ts'
 
@@ -35,7 +34,7 @@ function atTheBank(customer: number, n: number, dice: Dice, { cash = 0 }: Carrie
 
 export const workload: Workload<Cap> = {
   customers: nodes => CHATTERS + nodes,
-  gapMs: level => (isByHand(level) ? [10_000, 16_000] : [8_000, 14_000]),
+  gapMs: level => (level === 'L0' ? [14_000, 22_000] : [10_000, 16_000]),
   deadlineMs: 30_000,
   redirectMs: 500,
   stickyPercent: 0,

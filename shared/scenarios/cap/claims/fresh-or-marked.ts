@@ -19,7 +19,9 @@ function noteQuestion(state: State, { customer, request, operation, n, atMs }: F
     state.questions[customer] = { request, fact: n, atMs, answered: { ...state.answered } }
 }
 
-const isSure = (reply: Reply): reply is Extract<Reply, { kind: 'balance' }> => reply.kind === 'balance' && reply.isSure
+/** Whether an answer is a balance without a mark. */
+export const isSure = (reply: Reply): reply is Extract<Reply, { kind: 'balance' }> =>
+  reply.kind === 'balance' && reply.isSure
 
 /**
  * A balance that is called sure counts every payment and deposit that was answered, anywhere, before it was asked for.

@@ -153,7 +153,7 @@ export const english = {
   rules: {
     merge: 'Reconcile: of two copies of a list, keep the longer one.',
     tell: 'When asked for your lists, send them once they are on disk.',
-    lend: 'Lend what is asked, as far as your part goes. Take it out of your part first.',
+    lend: 'Lend what is asked, as far as you can spare it. Take it out of your part first.',
     deposit: 'Take every deposit. It cannot cause an overdraft.',
     post: 'Take every post, in a partition too.',
     show: 'Show a thread that has no gap.',

@@ -140,7 +140,7 @@ export const spanish: CapWords = {
   rules: {
     merge: 'Reconcilia: de dos copias de una lista, quédate con la más larga.',
     tell: 'Si te piden tus listas, envíalas cuando estén en disco.',
-    lend: 'Presta lo que te pidan, hasta donde llegue tu parte. Réstalo antes de ella.',
+    lend: 'Presta lo que te pidan, si te sobra. Réstalo antes de tu parte.',
     deposit: 'Acepta todo ingreso. No puede causar un descubierto.',
     post: 'Acepta todo mensaje, también en una partición.',
     show: 'Muestra un hilo que no tenga huecos.',

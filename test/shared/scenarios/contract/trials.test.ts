@@ -49,6 +49,14 @@ const brokeUntried = (scenario: Scenario): string[] =>
     }),
   )
 
+/**
+ * Liveness that a help level keeps by itself, on purpose: the chat of `cap` goes on and its lists meet while nobody
+ * decides anything. At L0 they need keys like all else, and safety always does.
+ */
+const KEPT_BY_CHORES: { readonly [mission: string]: readonly string[] } = { cap: ['chat-open', 'same-lists'] }
+const needsKeys = ({ id }: Scenario, claim: string, level: 'L0' | 'L2'): boolean =>
+  level === 'L0' || KEPT_BY_CHORES[id]?.includes(claim) !== true
+
 /** Claims that a class of students who touch no key is said to have kept. */
 const keptAsleep = (scenario: Scenario): string[] =>
   (['L0', 'L2'] as const).flatMap(level =>
@@ -61,7 +69,9 @@ const keptAsleep = (scenario: Scenario): string[] =>
           ({ claim, state }) => state === 'broken' && scenario.claims[claim]?.severity !== 'liveness',
         )
       return [
-        ...states.flatMap(({ claim, state }) => (state === 'kept' ? [`${claim}: ${level}, seed ${seed}`] : [])),
+        ...states.flatMap(({ claim, state }) =>
+          state === 'kept' && needsKeys(scenario, claim, level) ? [`${claim}: ${level}, seed ${seed}`] : [],
+        ),
         ...(trials.isSafetyTried() === isUnsafe ? [] : [`safety: ${level}, seed ${seed}`]),
       ]
     }),

@@ -1,0 +1,56 @@
+import type { Misconception } from '../../sim/model/scenario.ts'
+import { rules, withLetter } from './rules.ts'
+import type { CapRule } from './rules.ts'
+import { concernedBy } from './steps.ts'
+import type { Action, Cap, Operation } from './types.ts'
+import { english } from './words/en.ts'
+
+type ForRequest = Exclude<Extract<Action, { request: number }>['kind'], 'borrow'>
+
+/** Answers each customer of one sort as soon as it comes, and looks at nothing. */
+const atOnce = (wish: Operation['kind'], kind: ForRequest, sentence: string): CapRule => ({
+  on: ['request'],
+  sort: 'judgement',
+  sentence,
+  when: (self, event) => concernedBy(self, event).some(({ operation }) => operation.kind === wish),
+  act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
+})
+
+export const misconceptions: { readonly [id: string]: Misconception<Cap> } = {
+  'pays-everywhere': {
+    idea: english.ideas['pays-everywhere'],
+    replaces: { pay: atOnce('withdraw', 'pay', 'Pay every withdrawal at once.') },
+    breaks: ['no-overdraft'],
+    heldBy: 'all',
+  },
+  'lends-and-keeps': {
+    idea: english.ideas['lends-and-keeps'],
+    replaces: { lend: { ...rules.lend, act: withLetter('lend-and-keep') } },
+    breaks: ['no-overdraft'],
+    heldBy: 'one',
+  },
+  'all-sure': {
+    idea: english.ideas['all-sure'],
+    replaces: { 'ask-all': atOnce('balance', 'say-sure', 'Tell the balance at once, as sure.') },
+    breaks: ['fresh-or-marked'],
+    heldBy: 'one',
+  },
+  'shows-all': {
+    idea: english.ideas['shows-all'],
+    replaces: { 'hold-back': atOnce('read', 'show-all', 'Show every post that is here.') },
+    breaks: ['reply-after-parent'],
+    heldBy: 'one',
+  },
+  'keeps-to-itself': {
+    idea: english.ideas['keeps-to-itself'],
+    replaces: { news: null, tell: null, lend: null },
+    breaks: ['same-lists'],
+    heldBy: 'one',
+  },
+  'refuses-all': {
+    idea: english.ideas['refuses-all'],
+    replaces: { post: atOnce('post', 'refuse', 'Take no post that the others do not have.') },
+    breaks: ['chat-open'],
+    heldBy: 'one',
+  },
+}

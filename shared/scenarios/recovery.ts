@@ -1,0 +1,38 @@
+import type { Figure } from '../sim/model/scenario.ts'
+import type { Shape, SimMs } from '../sim/model/types.ts'
+
+interface State {
+  faults: string[]
+  /** Since when no fault acts; null while one does. */
+  calmMs: SimMs | null
+  answeredMs: SimMs | null
+}
+
+/** A calm in which nobody is served has no value until it has lasted so long, in ms. */
+const PATIENCE_MS = 120_000
+
+/** Liveness as a figure: from the last heal until a customer is served. Nothing to say while something is broken. */
+export const recovery = (
+  title: string,
+  serves: (reply: Shape['reply']) => boolean,
+  shares: NonNullable<Figure['shares']>,
+): Figure => ({
+  title,
+  unit: 'ms',
+  init: (): State => ({ faults: [], calmMs: 0, answeredMs: null }),
+  fold(state: State, fact) {
+    if (fact.kind === 'replied' && state.calmMs !== null && serves(fact.reply)) state.answeredMs ??= fact.atMs
+    if (fact.kind !== 'fault-started' && fact.kind !== 'fault-ended') return
+    const others = state.faults.filter(one => one !== fact.fault)
+    state.faults = fact.kind === 'fault-started' ? [...others, fact.fault] : others
+    state.calmMs = state.faults.length === 0 ? fact.atMs : null
+    state.answeredMs = null
+  },
+  value({ calmMs, answeredMs }: State, nowMs) {
+    if (calmMs === null) return null
+    if (answeredMs !== null) return answeredMs - calmMs
+    return nowMs - calmMs > PATIENCE_MS ? nowMs - calmMs : null
+  },
+  objective: { atMost: 60_000 },
+  shares,
+})
