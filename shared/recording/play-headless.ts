@@ -33,17 +33,24 @@ export interface RoundPlan {
   level?: Level
   /** A start position of the mission; its plan is the `default` then. */
   position?: string
+  /** Numbers that the cluster chose, where not as usual. */
+  chosen?: Settings['chosen']
 }
 
 /** How the round of a plan begins, for folds that watch it. */
-export const startOf = ({ seed, nodes, level = 'L2' }: Pick<RoundPlan, 'seed' | 'nodes' | 'level'>): RoundStart => ({
+export const startOf = ({
   seed,
-  settings: { nodes, level },
+  nodes,
+  level = 'L2',
+  chosen,
+}: Pick<RoundPlan, 'seed' | 'nodes' | 'level' | 'chosen'>): RoundStart => ({
+  seed,
+  settings: { nodes, level, ...(chosen === undefined ? {} : { chosen }) },
 })
 
 /** Settings of a round that bots play. A misconception is held by one seat, drawn from the seed, or by all. */
 export function botSettings(scenario: Scenario, plan: RoundPlan): Settings {
-  const { seed, nodes, position } = plan
+  const { seed, nodes, position, chosen } = plan
   const belief = scenario.misconceptions[plan.rules]
   const holder = drawBetween(seed, 'who believes it', 0, 0, 0, nodes - 1)
   const seats =
@@ -57,7 +64,7 @@ export function botSettings(scenario: Scenario, plan: RoundPlan): Settings {
     Array.from({ length: nodes }, () => 'bot' as const),
     Object.fromEntries(seats.map(seat => [String(seat), plan.rules])),
   )
-  return position === undefined ? settings : { ...settings, position }
+  return { ...settings, ...(position === undefined ? {} : { position }), ...(chosen === undefined ? {} : { chosen }) }
 }
 
 /** The steps that a round's plan stands for. */

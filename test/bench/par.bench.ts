@@ -12,14 +12,16 @@ const { json, missions, rounds: NIGHTS } = missionsAsked(300)
 const results = missions.flatMap(mission => {
   const good = meanOf(mission, 'good', NIGHTS)
   return ['good', 'idle', 'refusing', ...Object.keys(mission.misconceptions)].map(way => {
-    const { right, wrong, total } = way === 'good' ? good : meanOf(mission, way, NIGHTS)
+    const { right, wrong, wrongCosts, total } = way === 'good' ? good : meanOf(mission, way, NIGHTS)
+    // What it earns more than good play, before its wrong answers are paid for.
+    const gain = total + wrong * wrongCosts - good.total
     return {
       mission: mission.id,
       way,
       right,
       wrong,
       total,
-      breakEven: right > good.right && wrong > 0 ? (right - good.right) / wrong : null,
+      breakEven: gain > 0 && wrong > 0 ? gain / wrong : null,
       pays: way !== 'good' && total > good.total,
     }
   })
