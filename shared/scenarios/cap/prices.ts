@@ -4,9 +4,9 @@ import type { Reply } from './types.ts'
 
 /**
  * What each way of answering in a cut costs, in customers served. Which way is best is no theorem: it follows from these
- * prices, and the class may change them.
+ * prices, and the class may change them. A wrong answer costs so much that even the smallest credit does not pay.
  */
-export const USUAL_PRICES = { refusedCosts: 2, markedCosts: 1, [WRONG_COSTS]: 20 } as const
+export const USUAL_PRICES = { refusedCosts: 2, markedCosts: 1, [WRONG_COSTS]: 60 } as const
 export type Prices = { readonly [name in keyof typeof USUAL_PRICES]: number }
 /** The highest price of an honest answer. */
 export const PRICE_MAX = 10

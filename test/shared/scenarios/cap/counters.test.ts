@@ -57,7 +57,7 @@ describe('the bank', () => {
   })
 
   test.each([
-    [{}, 'say-so-far', ['−20 if wrong', 'earns 1, costs 1', 'costs 2']],
+    [{}, 'say-so-far', ['−60 if wrong', 'earns 1, costs 1', 'costs 2']],
     [{ markedCosts: 6, refusedCosts: 1, wrongCosts: 3 }, 'refuse', ['−3 if wrong', 'earns 1, costs 6', 'costs 1']],
   ] as const)(
     '[CAP-BANK-5] with the prices %o, good play in a cut is %s, and the keys say why',

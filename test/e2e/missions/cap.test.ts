@@ -1,0 +1,71 @@
+import type { Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import type { Reply } from '../../../shared/scenarios/cap/types.ts'
+import type { FactOf } from '../../../shared/sim/model/facts.ts'
+import { needs } from '../../needs.ts'
+import { done, factsOf, joinAt, openAt, until } from '../../server/harness/classroom.ts'
+import type { TestPage } from '../../server/harness/classroom.ts'
+import { barriers } from '../../shots/axe.ts'
+import { fitsAt, laptop, low, site } from '../browser.ts'
+
+/** The first customer of A wants more than A holds, and that of B asks for the balance. */
+const SEED = 39
+
+/** Steps the paused world until a customer of the bank waits at each of some nodes. */
+async function stepUntilAsked(host: TestPage, nodes: readonly string[]): Promise<void> {
+  const isAsked = (node: string): boolean =>
+    factsOf(host, 0).some(
+      fact => fact.kind === 'requested' && fact.node === node && ['withdraw', 'balance'].includes(fact.operation.kind),
+    )
+  while (!nodes.every(isAsked)) await done(host.command({ kind: 'step', cluster: 0 }))
+}
+
+async function press(page: Page, label: RegExp): Promise<void> {
+  const number = await page.locator('.ticket-hot .key').filter({ hasText: label }).locator('.key-cap').innerText()
+  await page.waitForTimeout(STEADY_MS)
+  await page.keyboard.press(number)
+}
+
+describe.skipIf(needs('chromium'))('cap', () => {
+  const at = site('cap', () => ({ newSeed: () => SEED }))
+
+  test('[CAP-CLASS] two students in a cut read the prices of their class on the keys, and pay them in the end', async () => {
+    const { code, secret } = await openAt(at.served.url),
+      host = await joinAt(at.served.url, code, { role: 'host', secret }),
+      ann = await at.visit(`/play?code=${code}#name=Ann`)
+    await until('Ann', () => host.lobby.here === 1)
+    const bo = await at.visit(`/play?code=${code}#name=Bo`)
+    await until('Bo', () => host.lobby.here === 2)
+    const chosen = { refusedCosts: 7, markedCosts: 3, wrongCosts: 9 }
+    await done(host.command({ kind: 'set-up', scenario: 'cap', level: 'L2', clusterSize: 3, chosen }))
+    await done(host.command({ kind: 'brief' }))
+    await ann.getByText('A refusal costs 7. “So far” costs 3.').waitFor()
+    await done(host.command({ kind: 'start', chaos: false }))
+    await done(host.command({ kind: 'pause' }))
+    await done(
+      host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
+    )
+    await stepUntilAsked(host, ['A', 'B'])
+    for (const page of [ann, bo]) await page.locator('.drawing').getByText('One account, 3 parts').waitFor()
+    await ann.locator('.ticket-hot').getByText('−9 if overdrawn').waitFor()
+    await ann.locator('.drawing').getByText('15 more').waitFor()
+    await fitsAt(ann, [low, laptop])
+    expect(await barriers(ann)).toEqual([])
+
+    await press(ann, /Refuse.*costs 7/)
+    await press(bo, /so far.*costs 3/)
+    await done(host.command({ kind: 'resume' }))
+    const replyOf = (node: string): Promise<FactOf<'replied'>> =>
+      until(`an answer of ${node}`, () =>
+        factsOf(host, 0)
+          .flatMap(fact => (fact.kind === 'replied' && fact.node === node ? fact : []))
+          .find(({ reply }) => ['refused', 'balance'].includes(reply.kind)),
+      )
+    const replies = (await Promise.all(['A', 'B'].map(replyOf))).map(({ reply }) => reply as Reply)
+    await done(host.command({ kind: 'end' }))
+    expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isSure: false }])
+    for (const page of [ann, bo]) await page.getByText('Refused, marked or missing answers cost 10.').waitFor()
+    await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
+  })
+})
