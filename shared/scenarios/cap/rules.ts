@@ -19,10 +19,20 @@ const AT_THE_BANK: readonly Trigger[] = [
   'alarm news',
 ]
 
-/** Serves the first customer whose next step this is. */
+/**
+ * Serves the first customer whose next step this is. Decisions are taken in the order of the line, since one payment
+ * changes what can be done for the next customer; chores wait for nobody.
+ */
 function onStep(step: Step, sort: CapRule['sort'], on: readonly Trigger[]): CapRule {
   const found = (self: Self, event: NodeEvent<Cap>): Request | undefined =>
-    concernedBy(self, event).find(request => stepOf(self, request) === step)
+{
+    for (const request of concernedBy(self, event)) {
+      const next = stepOf(self, request)
+      if (next === step) return request
+      if (next !== null && sort !== 'chore') break
+    }
+    return undefined
+  }
   return {
     on,
     sort,

@@ -55,7 +55,11 @@ describe.skipIf(needs('chromium'))('cap', () => {
 
     await press(ann, /Refuse.*costs 7/)
     await press(bo, /so far.*costs 3/)
+    console.log('BO', await bo.locator('.round').innerText())
     await done(host.command({ kind: 'resume' }))
+    await bo.waitForTimeout(2000)
+    console.log('BO', await bo.locator('.side-right').innerText(), JSON.stringify(factsOf(host,0).filter(f=>['acted','replied','refused','requested'].includes(f.kind)).slice(-14)))
+    if (host) throw new Error('x')
     const replyOf = (node: string): Promise<FactOf<'replied'>> =>
       until(`an answer of ${node}`, () =>
         factsOf(host, 0)
