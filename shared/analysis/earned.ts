@@ -9,9 +9,9 @@ import type { EarnedSum } from './public-figures.ts'
 
 /**
  * What a cluster earned: one number that neither silence nor gambling wins. Each customer who was served right in time
- * is worth one, and a wrong answer costs as many as the mission says. It may set a price on refusing too. Where nobody asks for anything, the mission names
- * a figure of its own that is paid instead. What bots earn for idle or absent students is not the cluster's: it
- * forfeits the share of its seats' time in which they did.
+ * is worth one, and a wrong answer costs as many as the mission says. It may set a price on refusing too. Where nobody
+ * asks for anything, the mission names a figure of its own that is paid instead. What bots earn for idle or absent
+ * students is not the cluster's: it forfeits the share of its seats' time in which they did.
  */
 
 /** Answers remembered, by which a breach can say that one was wrong. */

@@ -48,7 +48,7 @@ const tellBalance =
     out.reply(waitingOf(self, action), { kind: 'balance', amount: balanceOf(lists), isSure, counts: countsOf(lists) })
   }
 
-function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'refuse' | 'deposit' | 'say-sure' | 'say-so-far'> {
+function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-sure' | 'say-so-far'> {
   return {
     pay: {
       ...forCustomer('withdraw'),
@@ -79,14 +79,6 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'refuse' | 'deposit
         inquire(self, waiting, [action.from])
         out.send(action.from, { kind: 'ask-loan', request: waiting.n, amount, total })
       },
-    },
-    refuse: {
-      key: 3,
-      fields: { request: request() },
-      label: () => say.refuse,
-      consequence: self => say.costs(pricesIn(self.timings).refusedCosts),
-      offered: (_self, on) => isRequest(on),
-      perform: (self, action, out) => out.reply(waitingOf(self, action), { kind: 'refused' }),
     },
     deposit: {
       ...forCustomer('deposit'),
@@ -155,7 +147,6 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
       offered: (self, on) => wants(on, 'read') && !hasGap(self, on),
       perform: showThread(false),
     },
-    'hold-back': { ...reading, key: 2, label: () => say.holdBack, offered: hasGap, perform: showThread(false) },
     'show-all': {
       ...reading,
       key: 1,
@@ -165,6 +156,7 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
       warning: self => (heldCount(self) > 0 ? say.parentMissing : null),
       perform: showThread(true),
     },
+    'hold-back': { ...reading, key: 2, label: () => say.holdBack, offered: hasGap, perform: showThread(false) },
   }
 }
 
@@ -261,6 +253,14 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
 export const actionsIn = (say: Say): Specs => ({
   ...atTheBank(say),
   ...atTheChat(say),
+  refuse: {
+    key: 3,
+    fields: { request: request() },
+    label: () => say.refuse,
+    consequence: self => say.costs(pricesIn(self.timings).refusedCosts),
+    offered: (_self, on) => isRequest(on),
+    perform: (self, action, out) => out.reply(waitingOf(self, action), { kind: 'refused' }),
+  },
   ...amongPeers(say),
   'set-policy': {
     fields: {

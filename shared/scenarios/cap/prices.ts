@@ -3,8 +3,8 @@ import type { Timings } from '../../sim/model/types.ts'
 import type { Reply } from './types.ts'
 
 /**
- * What each way of answering in a cut costs, in customers served. Which way is best is no theorem: it follows from these
- * prices, and the class may change them. A wrong answer costs so much that even the smallest credit does not pay.
+ * What each way of answering in a cut costs, in customers served. Which way is best is no theorem: it follows from
+ * these prices, and the class may change them. A wrong answer costs so much that even the smallest credit does not pay.
  */
 export const USUAL_PRICES = { refusedCosts: 2, markedCosts: 1, [WRONG_COSTS]: 60 } as const
 export type Prices = { readonly [name in keyof typeof USUAL_PRICES]: number }

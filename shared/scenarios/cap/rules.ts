@@ -24,8 +24,7 @@ const AT_THE_BANK: readonly Trigger[] = [
  * changes what can be done for the next customer; chores wait for nobody.
  */
 function onStep(step: Step, sort: CapRule['sort'], on: readonly Trigger[]): CapRule {
-  const found = (self: Self, event: NodeEvent<Cap>): Request | undefined =>
-{
+  const found = (self: Self, event: NodeEvent<Cap>): Request | undefined => {
     for (const request of concernedBy(self, event)) {
       const next = stepOf(self, request)
       if (next === step) return request

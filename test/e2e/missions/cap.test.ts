@@ -22,6 +22,7 @@ async function stepUntilAsked(host: TestPage, nodes: readonly string[]): Promise
 }
 
 async function press(page: Page, label: RegExp): Promise<void> {
+  await page.getByText('The instructor has paused the round.').waitFor({ state: 'hidden' })
   const number = await page.locator('.ticket-hot .key').filter({ hasText: label }).locator('.key-cap').innerText()
   await page.waitForTimeout(STEADY_MS)
   await page.keyboard.press(number)
@@ -53,13 +54,11 @@ describe.skipIf(needs('chromium'))('cap', () => {
     await fitsAt(ann, [low, laptop])
     expect(await barriers(ann)).toEqual([])
 
+    // No key acts in a pause. At this pace a customer waits for more than a minute.
+    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await done(host.command({ kind: 'resume' }))
     await press(ann, /Refuse.*costs 7/)
     await press(bo, /so far.*costs 3/)
-    console.log('BO', await bo.locator('.round').innerText())
-    await done(host.command({ kind: 'resume' }))
-    await bo.waitForTimeout(2000)
-    console.log('BO', await bo.locator('.side-right').innerText(), JSON.stringify(factsOf(host,0).filter(f=>['acted','replied','refused','requested'].includes(f.kind)).slice(-14)))
-    if (host) throw new Error('x')
     const replyOf = (node: string): Promise<FactOf<'replied'>> =>
       until(`an answer of ${node}`, () =>
         factsOf(host, 0)

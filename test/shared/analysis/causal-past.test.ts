@@ -86,7 +86,10 @@ describe.each(Object.keys(scenarios))('the knowledge horizon in a round of %s', 
     for (let n = 0; n < WAYS; n++) {
       const node = ids[draw('to', n, NODES - 1)]!,
         // Where all tell all, only the last news has not come round.
-        event = n === 0 ? facts.findLastIndex(fact => fact.node !== null && fact.node !== node) : draw('news', n, facts.length - 1),
+        event =
+          n === 0
+            ? facts.findLastIndex(fact => fact.node !== null && fact.node !== node)
+            : draw('news', n, facts.length - 1),
         way = knowledge.wayTo(node, event),
         life = facts.filter(fact => fact.node === node)
       const first = life.find(fact => pastOf(facts, fact.n).has(event))?.n ?? null

@@ -22,6 +22,9 @@ export function percentile(values: readonly number[], percent: number): number |
   return enough.length === 0 ? null : Math.min(...enough)
 }
 
+/** Whether an answer turns its customer away, in the words of any mission. */
+export const turnsAway = ({ kind }: { kind: string }): boolean => ['failed', 'refused'].includes(kind)
+
 /** Every request by what became of it in the end. */
 export function fates(facts: readonly Fact[]): {
   answered: number
@@ -36,7 +39,7 @@ export function fates(facts: readonly Fact[]): {
     fate.set(
       fact.request,
       fact.kind === 'replied'
-        ? fact.reply.kind === 'failed'
+        ? turnsAway(fact.reply)
           ? 'refused'
           : 'answered'
         : fact.kind === 'expired'

@@ -11,7 +11,7 @@ import type { Report } from '../../../shared/report/report.ts'
 import { nearestRank } from '../../../shared/report/watch.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
-import { behindAt, fates, longestMissed, looked, overTime, percentile, powerAt, waitingAt } from './brute.ts'
+import { behindAt, fates, turnsAway, longestMissed, looked, overTime, percentile, powerAt, waitingAt } from './brute.ts'
 import { draws } from '../../draws.ts'
 
 const rounds = Object.keys(scenarios).flatMap(id =>
@@ -46,7 +46,8 @@ describe.each(rounds)(
     test('[REPORT-1] requests, latencies and errors', () => {
       const { answered, refused, timeout, unreachable, open } = fates(facts),
         asked = answered + refused + timeout + unreachable + open,
-        tookMs = facts.flatMap(fact => (fact.kind === 'replied' ? [fact.tookMs] : []))
+        served = facts.flatMap(fact => (fact.kind === 'replied' && !turnsAway(fact.reply) ? fact : [])),
+        tookMs = served.map(fact => fact.tookMs)
       const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
       const { missed, excused } = figures.score
       expect(missed + excused).toBe(refused + timeout + unreachable)
@@ -68,7 +69,7 @@ describe.each(rounds)(
       expect(figures.errors).toMatchObject({ timeout, unreachable, refused })
       expect(seats.reduce((sum, { requests }) => sum + requests.answered, 0)).toBe(answered)
       for (const seat of seats) {
-        const own = facts.flatMap(fact => (fact.kind === 'replied' && fact.node === seat.node ? [fact.tookMs] : []))
+        const own = served.flatMap(fact => (fact.node === seat.node ? [fact.tookMs] : []))
         expect(seat.latencyMs).toEqual(
           Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(own, percent)])),
         )
