@@ -1,4 +1,5 @@
 import type { Scenario } from '../sim/model/scenario.ts'
+import { place as cap } from './cap/place.ts'
 import { place as election } from './election/place.ts'
 import { place as heartbeat } from './heartbeat/place.ts'
 import { place as logicalClocks } from './logical-clocks/place.ts'
@@ -54,6 +55,7 @@ export const missions: { readonly [id: string]: Mission } = {
   cap: mission(
     () => import('./cap/index.ts'),
     () => import('./cap/words/es.ts'),
+    cap,
   ),
 }
 

@@ -134,7 +134,7 @@ const refusals: OwnSentences<Refusal> = {
 }
 
 export const english = {
-  title: 'Bank and chat',
+  title: 'Answer now, or be sure?',
   lesson,
   screen,
   keys,

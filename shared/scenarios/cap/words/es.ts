@@ -119,7 +119,7 @@ const keys: CapWords['keys'] = {
 }
 
 export const spanish: CapWords = {
-  title: 'Banco y chat',
+  title: '¿Responder ya, o estar seguro?',
   lesson,
   screen,
   keys,

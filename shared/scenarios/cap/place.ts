@@ -1,0 +1,11 @@
+import type { Place } from '../place.ts'
+
+export const place: Place = {
+  classNumber: 4,
+  plan: 'game',
+  part: 'consistency',
+  needs: ['quorum-store'],
+  mark: { line: 'M2 -15l-4 10l4 10l-4 10M7 -6h10v12h-10z', solid: 'M-17 -6h10v12h-10z' },
+  en: { name: 'Bank and chat', question: 'Answer now, or be sure?' },
+  es: { name: 'Banco y chat', question: '¿Responder ya, o estar seguro?' },
+}
