@@ -1,6 +1,7 @@
 import type { Scenario } from '../sim/model/scenario.ts'
 import { place as cap } from './cap/place.ts'
 import { place as election } from './election/place.ts'
+import { place as exactlyOnce } from './exactly-once/place.ts'
 import { place as heartbeat } from './heartbeat/place.ts'
 import { place as logicalClocks } from './logical-clocks/place.ts'
 import { place as quorumStore } from './quorum-store/place.ts'
@@ -56,6 +57,11 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./cap/index.ts'),
     () => import('./cap/words/es.ts'),
     cap,
+  ),
+  'exactly-once': mission(
+    () => import('./exactly-once/index.ts'),
+    () => import('./exactly-once/words/es.ts'),
+    exactlyOnce,
   ),
 }
 

@@ -59,7 +59,11 @@ const base: Omit<
   workload,
   needs: () => 'itself',
   outcome: ({ kind }) => (kind === 'refused' ? 'refused' : 'served'),
-  pay: { wrongCosts: USUAL_PRICES.wrongCosts, priceOf, payer: ({ values }) => String(values['debtor']) },
+  pay: {
+    wrongCosts: USUAL_PRICES.wrongCosts,
+    priceOf,
+    payer: ({ values }) => String(values['debtor'] ?? values['node']),
+  },
   claims,
   figures,
   bentClocks: false,

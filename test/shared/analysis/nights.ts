@@ -42,6 +42,9 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'quorum-store': { query: turnAway('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
   cap: atTheBank('refuse', 'refuse'),
+  'exactly-once': {
+    paid: { on: ['request'], when: () => true, ...turnAway('unpaid') },
+  },
 }
 
 /** Rules with which a whole cluster says yes to everybody at once, and looks at nothing first. */
@@ -87,6 +90,7 @@ const agreeing: typeof refusing = {
     },
   },
   cap: atTheBank('pay', 'say-sure'),
+  'exactly-once': { paid: { on: ['request'], when: () => true, ...turnAway('paid') } },
 }
 
 /** What is changed of a mission's rules by whoever plays in a way; nothing for good rules. */

@@ -40,7 +40,7 @@ function earnedBy(way: Pick<RoundPlan, 'rules' | 'chosen'>): number[] {
 test('[CAP-PRICES-1] under the same cuts each set of prices has another winner', () => {
   const earned = Object.entries(WAYS).map(([way, plan]) => ({ way, totals: earnedBy(plan) })),
     winners = Object.keys(PRICES).map((_, at) => earned.toSorted((a, b) => b.totals[at]! - a.totals[at]!)[0]?.way)
-  expect(winners, JSON.stringify(earned)).toEqual(['marks', 'pays everybody', 'is sure or refuses'])
+  expect(winners).toEqual(['marks', 'pays everybody', 'is sure or refuses'])
 })
 
 test('[CAP-PRICES-2] each answer costs its seat the price that was chosen, and silence costs more than a refusal', () => {
