@@ -5,6 +5,7 @@ import { place as exactlyOnce } from './exactly-once/place.ts'
 import { place as heartbeat } from './heartbeat/place.ts'
 import { place as logicalClocks } from './logical-clocks/place.ts'
 import { place as quorumStore } from './quorum-store/place.ts'
+import { place as sharding } from './sharding/place.ts'
 import type { Place, Stop } from './place.ts'
 
 /** A mission in the words of each language, loaded when it is asked for. Its place in the course is always here. */
@@ -57,6 +58,11 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./cap/index.ts'),
     () => import('./cap/words/es.ts'),
     cap,
+  ),
+  sharding: mission(
+    () => import('./sharding/index.ts'),
+    () => import('./sharding/words/es.ts'),
+    sharding,
   ),
   'exactly-once': mission(
     () => import('./exactly-once/index.ts'),

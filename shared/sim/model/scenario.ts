@@ -1,6 +1,7 @@
 import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told } from './shown/screen.ts'
 import type { MissionStep, PlanStep } from './plan.ts'
 import type { Canvas, Drawing } from './shown/drawing.ts'
+import type { Counterfactual } from './shown/counterfactual.ts'
 import type { Fields } from './fields.ts'
 import type { Claim, ClusterInfo } from './claim.ts'
 import type {
@@ -85,6 +86,11 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    * consequence.
    */
   option?(self: Self<S>, word: string): { label: string; consequence: string }
+  /**
+   * For an action that asks for a peer, or for one word of many: those that have a key now, in a row from `key` on.
+   * Null leaves a number free. Absent: a word of few has its key always, and a peer is picked on the stage.
+   */
+  row?(self: Self<S>): readonly (string | null)[]
   /** Whether the button is on the screen now. Keeps a screen at six; never a check. */
   offered(self: Self<S>, letterOrRequest: Letter<S['message']> | OpenRequest<S['operation']> | null): boolean
   /** Physics only; null when it can be done. `refusals` of the mission has a sentence for each code. */
@@ -148,8 +154,17 @@ export interface Workload<S extends Shape> {
   /**
    * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
    * `round`: the numbers that hold for the whole cluster now. `roles`: empty where all nodes are alike.
+   * `crowd`: dice that fall alike for all customers.
    */
-  operation(customer: number, n: number, dice: Dice, carried: Json | null, round: Timings, roles: Roles): S['operation']
+  operation(
+    customer: number,
+    n: number,
+    dice: Dice,
+    carried: Json | null,
+    round: Timings,
+    roles: Roles,
+    crowd: Dice,
+  ): S['operation']
   /**
    * What a customer keeps of an answer and brings along with its next request; null for nothing new. Absent: customers
    * bring nothing.
@@ -354,6 +369,7 @@ export interface Scenario<S extends Shape = Shape> {
   /** Questions for quiet minutes, the most telling first. One of them can be asked at any time. */
   bets?: { readonly [id: string]: Bet<S> }
   hindsight?: Hindsight<S>
+  counterfactual?: Counterfactual<Scenario>
   /** For the search for a wrong idea: a bot's note on what it is about to do, or (null) on what it leaves undone. */
   diary?(self: Self<S>, action: S['action'] | null): DiaryLine | null
   view(self: Self<S>): StudentView

@@ -42,6 +42,7 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'quorum-store': { query: turnAway('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
   cap: atTheBank('refuse', 'refuse'),
+  sharding: { take: { when: () => false }, volunteer: { when: () => false } },
   'exactly-once': {
     paid: { on: ['request'], when: () => true, ...turnAway('unpaid') },
   },
@@ -90,6 +91,11 @@ const agreeing: typeof refusing = {
     },
   },
   cap: atTheBank('pay', 'say-sure'),
+  sharding: {
+    take: { when: (_self, event) => event.on === 'message' },
+    confirm: { when: () => false },
+    give: { act: ({ peers }) => [{ kind: 'give', to: peers[0] }, { kind: 'serve-on' }] },
+  },
   'exactly-once': { paid: { on: ['request'], when: () => true, ...turnAway('paid') } },
 }
 

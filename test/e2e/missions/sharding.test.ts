@@ -1,0 +1,51 @@
+import type { Locator, Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import { needs } from '../../needs.ts'
+import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
+import { fitsAt, low, site } from '../browser.ts'
+
+describe.skipIf(needs('chromium'))('a class plays sharding', () => {
+  const at = site('sharding', () => ({ newSeed: () => 1 }))
+
+  /** Presses a number until something shows: a key that has just come to mean something else does nothing. */
+  async function pressFor(page: Page, number: string, shown: Locator): Promise<void> {
+    const isShown = async (): Promise<boolean> => {
+      if ((await shown.count()) === 0) await page.keyboard.press(number)
+      return (await shown.count()) > 0
+    }
+    await expect.poll(isShown, { timeout: 60_000, interval: STEADY_MS }).toBe(true)
+  }
+
+  test('[SHARD-20] B gives a range to A in two presses, A takes it over, and the end says what a copy would have changed', async () => {
+    const { code, secret } = await openAt(at.served.url),
+      host = await joinAt(at.served.url, code, { role: 'host', secret }),
+      pages = [await at.visit(`/play?code=${code}#name=Ada`), await at.visit(`/play?code=${code}#name=Bo`)]
+    await until('both students', () => host.lobby.here === 2)
+    await done(host.command({ kind: 'set-up', scenario: 'sharding', level: 'L2', clusterSize: 5, minutes: 20 }))
+    await done(host.command({ kind: 'stand-in', afterS: 0 }))
+    await done(host.command({ kind: 'brief' }))
+    await done(host.command({ kind: 'start', chaos: false }))
+    const [a, b] = host.lobby.clusters[0]?.seats[0]?.name === 'Ada' ? pages : pages.toReversed()
+    if (a === undefined || b === undefined) throw new Error('two students')
+
+    // What the key offers changes with the customers, so the range is read from the question that follows.
+    const question = b.locator('.now', { hasText: /Give range \d to whom\?/ })
+    await pressFor(b, '2', question)
+    const range = /\d/.exec(await question.innerText())?.[0] ?? ''
+    await pressFor(b, '4', b.locator('.now', { hasText: `Range ${range} is on its way to A.` }))
+
+    await done(host.command({ kind: 'speed', speed: 2 }))
+    await a.getByRole('button', { name: /Take over/ }).waitFor()
+    await pressFor(a, '8', a.locator(`.drawing svg[aria-label*="range ${range}, asked"]`))
+    await b.getByText(`A has range ${range}`).waitFor()
+
+    await done(host.command({ kind: 'end' }))
+    for (const page of pages)
+      await page
+        .locator('.counterfactual', { hasText: /As played: \d+ served right.*copy.*: \d+ served right/ })
+        .waitFor()
+    await a.locator('.reveal:not(.is-lifting)').waitFor()
+    await fitsAt(a, [low])
+  })
+})
