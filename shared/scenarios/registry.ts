@@ -1,4 +1,5 @@
 import type { Scenario } from '../sim/model/scenario.ts'
+import { place as cap } from './cap/place.ts'
 import { place as election } from './election/place.ts'
 import { place as exactlyOnce } from './exactly-once/place.ts'
 import { place as heartbeat } from './heartbeat/place.ts'
@@ -53,6 +54,11 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
     election,
+  ),
+  cap: mission(
+    () => import('./cap/index.ts'),
+    () => import('./cap/words/es.ts'),
+    cap,
   ),
   sharding: mission(
     () => import('./sharding/index.ts'),

@@ -348,8 +348,15 @@ export interface Scenario<S extends Shape = Shape> {
    * measuring (`npm run bench -- par`). `figure`: what is paid instead where nobody asks for anything.
    * `payer`: the node that pays for a breach; absent: the one that gave the wrong answer, or else the cluster alone.
    * `partner`: a role that customers never ask, and that has a part in every answer: it earns each of them too.
+   * `priceOf`: what it costs to give a customer less than it came for, or (null) to let it leave; absent: nothing.
    */
-  pay: { wrongCosts: number; figure?: string; payer?(breach: FactOf<'breached'>): NodeId; partner?: string }
+  pay: {
+    wrongCosts: number
+    figure?: string
+    payer?(breach: FactOf<'breached'>): NodeId
+    partner?: string
+    priceOf?(reply: S['reply'] | null, round: Timings): number
+  }
   /** What a request needs of the cluster; absent where each needs a majority. Who could not be served is excused. */
   needs?(operation: S['operation']): Need
   /** What an answer was worth; absent where every one serves. */

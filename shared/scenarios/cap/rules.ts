@@ -1,0 +1,92 @@
+import type { Rule } from '../../sim/model/scenario.ts'
+import type { NodeEvent, Trigger } from '../../sim/model/types.ts'
+import { timeOf } from './state.ts'
+import { concernedBy, lendersFor, stepOf } from './steps.ts'
+import type { Step } from './steps.ts'
+import type { Action, Cap, Request, Self } from './types.ts'
+import { english } from './words/en.ts'
+
+export type CapRule = Rule<Cap>
+type ForLetter = Extract<Action, { letter: number }>['kind']
+
+/** What may change the next step at the bank: money and lists that come, and time that runs out. */
+const AT_THE_BANK: readonly Trigger[] = [
+  'request',
+  'message news',
+  'message lists',
+  'message loan',
+  'alarm wait',
+  'alarm news',
+]
+
+/**
+ * Serves the first customer whose next step this is. Decisions are taken in the order of the line, since one payment
+ * changes what can be done for the next customer; chores wait for nobody.
+ */
+function onStep(step: Step, sort: CapRule['sort'], on: readonly Trigger[]): CapRule {
+  const found = (self: Self, event: NodeEvent<Cap>): Request | undefined => {
+    for (const request of concernedBy(self, event)) {
+      const next = stepOf(self, request)
+      if (next === step) return request
+      if (next !== null && sort !== 'chore') break
+    }
+    return undefined
+  }
+  return {
+    on,
+    sort,
+    sentence: english.rules[step],
+    when: (self, event) => found(self, event) !== undefined,
+    act(self, event): Action[] {
+      const request = found(self, event)
+      if (request === undefined) return []
+      if (step !== 'borrow') return [{ kind: step, request: request.n }]
+      return lendersFor(self, request)
+        .slice(0, 1)
+        .map(from => ({ kind: step, request: request.n, from }))
+    },
+  }
+}
+
+/** Does one thing with the letter that has come. */
+export const withLetter =
+  (kind: ForLetter): CapRule['act'] =>
+  (_self, event) =>
+    event.on === 'message' ? [{ kind, letter: event.letter.n }] : []
+
+const onLetter = (kind: 'merge' | 'tell' | 'lend', sort: CapRule['sort'], on: readonly Trigger[]): CapRule => ({
+  on,
+  sort,
+  sentence: english.rules[kind],
+  when: (_self, event) => event.on === 'message' && !event.letter.handled,
+  act: withLetter(kind),
+})
+
+/** In the order in which they are asked: lists are merged before anything is made of them. */
+export const rules = {
+  merge: onLetter('merge', 'chore', ['message news', 'message lists', 'message loan']),
+  tell: onLetter('tell', 'chore', ['message ask-lists']),
+  lend: onLetter('lend', 'handler', ['message ask-loan']),
+  deposit: onStep('deposit', 'chore', ['request']),
+  post: onStep('post', 'chore', ['request']),
+  show: onStep('show', 'chore', ['request', 'message news', 'message lists', 'message loan']),
+  'hold-back': onStep('hold-back', 'judgement', ['request']),
+  'ask-all': onStep('ask-all', 'chore', ['request']),
+  pay: onStep('pay', 'judgement', AT_THE_BANK),
+  borrow: onStep('borrow', 'judgement', AT_THE_BANK),
+  'say-sure': onStep('say-sure', 'judgement', AT_THE_BANK),
+  'say-so-far': onStep('say-so-far', 'judgement', AT_THE_BANK),
+  refuse: onStep('refuse', 'judgement', AT_THE_BANK),
+  news: {
+    on: ['alarm news'],
+    sort: 'chore',
+    sentence: english.rules.news,
+    when: self => self.clockMs >= self.memory.toldAtMs + timeOf(self, 'newsMs'),
+    act: () => [{ kind: 'news' }],
+  },
+} as const satisfies { [id: string]: CapRule }
+
+const chores = ['merge', 'tell', 'deposit', 'post', 'show', 'ask-all', 'news'] as const
+
+/** What runs by itself at each level; a bot runs all. */
+export const levels = { L0: [], L1: chores, L2: [...chores, 'lend'], L3: Object.keys(rules) } as const
