@@ -1,11 +1,9 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { chaosLimits as ofQuorums } from '../quorum-store/chaos.ts'
+import { usualLimits } from '../usual-limits.ts'
 
-const { 'clock-bump': _bump, ...withTrueClocks } = ofQuorums
-
-/** What random plans may do: as among quorums, but clocks run true, for they alone say when a node tells its news. */
-export const chaosLimits: ChaosLimits = withTrueClocks
+/** What random plans may do: everything but lies and bent clocks, which alone say when a node tells its news. */
+export const chaosLimits: ChaosLimits = usualLimits
 
 /** Halves, and a calm in which all lists must meet. Then one node is alone, and at last there are halves again. */
 export const chaos: readonly MissionStep[] = [

@@ -42,11 +42,11 @@ const base: Omit<
   state,
   settled: ['posts'],
   messages: {
-    news: { letter: 'N', family: 'beat', name: 'NEWS', about: () => '' },
+    news: { letter: 'L', family: 'beat', name: 'NEWS', about: () => '' },
     'ask-lists': { letter: 'Q', family: 'ask', name: 'ASK_LISTS', about: aboutRequest },
-    lists: { letter: 'L', family: 'answer', name: 'LISTS', about: aboutRequest },
+    lists: { letter: 'V', family: 'answer', name: 'LISTS', about: aboutRequest },
     'ask-loan': { letter: 'R', family: 'ask', name: 'ASK_LOAN', about: aboutRequest },
-    loan: { letter: 'M', family: 'answer', name: 'LOAN', about: aboutRequest },
+    loan: { letter: 'Y', family: 'answer', name: 'LOAN', about: aboutRequest },
   },
   arrive,
   alarms(self) {

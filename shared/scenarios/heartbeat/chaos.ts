@@ -1,30 +1,17 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import { most, usualLimits } from '../usual-limits.ts'
 
-const most = (ms: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, ms] })
+const { 'slow-node': _slowNode, ...withQuickNodes } = usualLimits
 
 /**
  * What random plans may do here: everything but bending clocks, by which silence is measured, lies, and slow nodes: who
  * takes seconds for every beat is late for its own alarms, and is not judged for that time.
  */
 export const chaosLimits: ChaosLimits = {
-  partition: most(60_000),
-  'one-way': most(60_000),
-  flapping: most(60_000),
-  bridge: most(60_000),
-  ring: most(60_000),
-  latency: { ...most(90_000), params: { extraMs: [500, 25_000], spreadMs: [0, 8_000] } },
-  loss: { ...most(60_000), params: { share: [5, 60] } },
-  'burst-loss': most(60_000),
-  duplicate: most(60_000),
-  reorder: most(60_000),
-  corrupt: { ...most(60_000), params: { share: [5, 60], damage: ['caught by a checksum'] } },
+  ...withQuickNodes,
+  latency: { ...usualLimits.latency, ...most(90_000) },
   rate: { ...most(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
-  hold: most(30_000),
-  crash: most(30_000),
-  'power-cut': most(30_000),
-  restart: { durationMs: [200, 5_000] },
-  pause: most(45_000),
 }
 
 /**

@@ -41,7 +41,7 @@ const base: Omit<
   state,
   messages: {
     get: { letter: 'Q', family: 'ask', name: 'GET', about },
-    part: { letter: 'P', family: 'answer', name: 'PART', about },
+    part: { letter: 'V', family: 'answer', name: 'PART', about },
     busy: { letter: 'N', family: 'answer', name: 'BUSY', about, hollow: () => true },
   },
   arrive,
