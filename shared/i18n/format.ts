@@ -10,6 +10,9 @@ export const and = (names: readonly string[], last: 'and' | 'or' | 'y' = 'and'):
 /** A text that begins a sentence. */
 export const capital = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
 
+/** A name such as `c2-7`, or a number with its unit, that stays on one line where there is little room. */
+export const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0').replaceAll('-', '-\u2060')
+
 /** `1:10`, `01:10`, `01:10.3` and `01:10.345`. */
 export type ClockStyle = 'm:ss' | 'mm:ss' | 'mm:ss.t' | 'mm:ss.ttt'
 

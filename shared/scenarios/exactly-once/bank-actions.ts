@@ -1,4 +1,4 @@
-import { secondsText } from '../../i18n/format.ts'
+import { secondsText, unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter } from '../../sim/model/fields.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
@@ -63,7 +63,7 @@ export function bankActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce
       ...atDoor,
       key: 1,
       label: () => say.take,
-      consequence: self => say.doneIn(secondsText((self.memory.line.length + 1) * deskMsOf(self))),
+      consequence: self => say.doneIn(unbroken(secondsText((self.memory.line.length + 1) * deskMsOf(self)))),
       warning: self => (waiting(self) >= PLACES ? say.full(PLACES) : null),
       perform(self, action) {
         if (self.memory.line.length === 0) self.memory.readAtMs = self.clockMs + deskMsOf(self)

@@ -6,9 +6,10 @@ import { most, usualLimits } from '../usual-limits.ts'
 export const chaosLimits: ChaosLimits = { ...usualLimits, loss: { ...usualLimits.loss, ...most(90_000) } }
 
 /**
- * The network copies some of the first charges. Then each story of a silence has its time. Charges and answers are
- * lost. Charges are kept back, and reach the bank all at once. Its answers alone are lost, and it crashes before the
- * tills have tried again. At last one till does not reach it.
+ * The network copies some of the first charges, and loses the first answers: so nearly every till soon has a silence
+ * to decide on. Then each story of a silence has its time. Charges and answers are lost. Charges are kept back, and
+ * reach the bank all at once. Its answers alone are lost, and it crashes before the tills have tried again. At last one
+ * till does not reach it.
  */
 export const chaos: readonly MissionStep[] = [
   {
@@ -21,11 +22,19 @@ export const chaos: readonly MissionStep[] = [
   },
   {
     do: 'fault',
-    atMs: 14_000,
-    lateMs: 6_000,
+    atMs: 8_000,
+    lateMs: 2_000,
+    type: 'one-way',
+    params: { from: ['bank'], to: ['all'] },
+    durationMs: 14_000,
+  },
+  {
+    do: 'fault',
+    atMs: 24_000,
+    lateMs: 2_000,
     type: 'loss',
     params: { from: ['all'], to: ['all'], share: 30 },
-    durationMs: 50_000,
+    durationMs: 42_000,
   },
   {
     do: 'fault',

@@ -1,3 +1,4 @@
+import { unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, request } from '../../sim/model/fields.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
@@ -36,9 +37,10 @@ function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): 
 function answer(self: Self, n: number, kind: Reply['kind'], out: Out<ExactlyOnce>): void {
   const waits = waitingOf(self, n),
     { customer, number } = waits.operation,
-    reply = { kind, customer, number, booked: self.memory.tries[n]?.booked ?? null }
+    { keys = [], booked = null } = self.memory.tries[n] ?? {},
+    reply = { kind, customer, number, booked }
   delete self.memory.tries[n]
-  self.memory.told = withLatest(self.memory.told, reply)
+  self.memory.told = withLatest(self.memory.told, { ...reply, keys })
   out.reply(waits, reply)
 }
 
@@ -50,7 +52,7 @@ export function tillActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce
       ...onTicket,
       key: 2,
       label: () => say.charge,
-      consequence: (_self, on) => (isRequest(on) ? say.withKey(purchaseOf(on.operation)) : ''),
+      consequence: (_self, on) => (isRequest(on) ? say.withKey(unbroken(purchaseOf(on.operation))) : ''),
       offered: (self, on) => isRequest(on) && triesOn(self, on) === undefined,
       refusal: (self, action) => (self.memory.tries[action.request] === undefined ? null : { code: 'charged-already' }),
       perform: (self, { request: n }, out) => sendCharge(self, n, purchaseOf(waitingOf(self, n).operation), out),
@@ -68,7 +70,7 @@ export function tillActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce
       ...onTicket,
       key: 2,
       label: () => say.again,
-      consequence: (self, on) => say.sameKey(triesOn(self, on)?.keys.at(-1) ?? ''),
+      consequence: (self, on) => say.sameKey(unbroken(triesOn(self, on)?.keys.at(-1) ?? '')),
       offered: isUnanswered,
       refusal: (self, action) => (self.memory.tries[action.request] === undefined ? { code: 'charge-first' } : null),
       perform: (self, { request: n }, out) =>

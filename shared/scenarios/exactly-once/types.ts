@@ -21,8 +21,8 @@ export interface ExactlyOnce {
     tries: { [request: string]: Tries }
     /** A till's: how long the bank took to say “booked”, of the latest payments that needed one try. */
     tookMs: number[]
-    /** A till's: its latest answers. */
-    told: Reply[]
+    /** A till's: its latest answers, each with the keys that it had sent for the purchase. */
+    told: (Reply & Pick<Tries, 'keys'>)[]
     /** The bank's: the first letter is at the desk, which has read it at `readAtMs`. */
     line: Charge[]
     readAtMs: ClockMs

@@ -3,10 +3,11 @@ import { secondsText } from '../../../i18n/format.ts'
 import type { Canvas, Drawing, Mark, Point, Tone } from '../../../sim/model/shown/drawing.ts'
 import type { OpenRequest } from '../../../sim/model/types.ts'
 import { bankIn, purchaseOf } from '../state.ts'
-import type { Message, Operation, Self } from '../types.ts'
+import type { Message, Operation, Self, Tries } from '../types.ts'
 import type { OnceWords } from '../words/en.ts'
+import { bookedKeys } from './booked-keys.ts'
 
-/** What a till can know of its charge: of a silence three stories, side by side and equal; else one. */
+/** What a till can know of its charge: of a silence three stories, side by side and equal; of a second key two. */
 
 type Say = OnceWords['till']
 type Story = keyof Say['stories']
@@ -30,6 +31,11 @@ const answered = (at: Along, word: 'booked' | 'busy'): Mark[] => [
   ...charged(at),
   arriving(at(100, 1), at(0, 1)),
   packet(at(50, 1), word),
+]
+const answeredTwice = (at: Along): Mark[] => [
+  arriving(at(0, -1), at(100, -1)),
+  arriving(at(100, 1), at(0, 1)),
+  ...[30, 70].flatMap(percent => [packet(at(percent, -1), 'charge'), packet(at(percent, 1), 'booked')]),
 ]
 
 /** What travels in each story, and how the bank's book looks in it. */
@@ -57,6 +63,9 @@ const STORIES: { readonly [S in Story]: { tone: Tone; marks(at: Along): Mark[] }
     ],
   },
   booked: { tone: 'told', marks: at => answered(at, 'booked') },
+  otherLost: { tone: 'told', marks: at => answered(at, 'booked') },
+  otherBooked: { tone: 'own', marks: answeredTwice },
+  twice: { tone: 'own', marks: answeredTwice },
   busy: { tone: 'unknown', marks: at => answered(at, 'busy') },
   unsent: { tone: 'unknown', marks: at => [line([at(0, 0), at(100, 0)], { dash: 'dotted' })] },
 }
@@ -78,12 +87,31 @@ function column(self: Self, story: Story, x: number, { isCompact, height }: Canv
   ]
 }
 
-function knownOf(self: Self, request: OpenRequest<Operation> | null, say: Say): [headline: string, stories: Story[]] {
-  if (request === null) return [say.noCustomer, ['unsent']]
+type Known = [headline: string, stories: Story[]]
+
+/** Null unless the bank has booked two keys of the purchase. */
+function knownDouble(self: Self, purchase: string, sent: Pick<Tries, 'keys' | 'booked'>, say: Say): Known | null {
+  const [first, second] = bookedKeys(self, sent)
+  return first === undefined || second === undefined ? null : [say.twice(purchase, first, second), ['twice']]
+}
+
+function knownBooked(self: Self, purchase: string, tries: Tries, say: Say): Known {
+  if (new Set(tries.keys).size === 1) return [say.booked(purchase), ['booked']]
+  return knownDouble(self, purchase, tries, say) ?? [say.otherKey(purchase), ['otherLost', 'otherBooked']]
+}
+
+/** The second “booked” often comes when the customer has left. */
+function knownAlone(self: Self, say: Say): Known {
+  const last = self.memory.told.at(-1)
+  return (last && knownDouble(self, purchaseOf(last), last, say)) ?? [say.noCustomer, ['unsent']]
+}
+
+function knownOf(self: Self, request: OpenRequest<Operation> | null, say: Say): Known {
+  if (request === null) return knownAlone(self, say)
   const tries = self.memory.tries[request.n],
     purchase = purchaseOf(request.operation)
   if (tries === undefined) return [say.unsent(purchase), ['unsent']]
-  if (tries.booked !== null) return [say.booked(purchase), ['booked']]
+  if (tries.booked !== null) return knownBooked(self, purchase, tries, say)
   if (tries.isBusy) return [say.busy(purchase), ['busy']]
   if (self.clockMs - tries.firstAtMs < ANSWER_MS_MIN) return [say.sent(purchase), ['sent']]
   return [say.silence(secondsText(self.clockMs - tries.sinceMs, 'whole')), ['chargeLost', 'answerLost', 'inLine']]

@@ -20,6 +20,7 @@ import {
 import { PRICES } from '../types.ts'
 import type { ExactlyOnce, Message, Operation, Self } from '../types.ts'
 import type { OnceWords } from '../words/en.ts'
+import { bookedKeys, isBookedOnTop } from './booked-keys.ts'
 
 type Say = OnceWords['screen']
 type OwnView = Pick<StudentView, 'role' | 'ring' | 'now' | 'nowBetween' | 'panels'>
@@ -33,7 +34,8 @@ function tillView(self: Self, say: Say): OwnView {
   const [first] = unanswered(self).toSorted((a, b) => dueMs(self, a.tries) - dueMs(self, b.tries))
   if (first === undefined) return { role: say.youAre.till, ring: null, now: null, panels: [] }
   const { request, tries } = first,
-    purchase = purchaseOf(request.operation)
+    purchase = purchaseOf(request.operation),
+    isOver = self.clockMs >= dueMs(self, tries)
   const waits: Panel = {
     kind: 'waits',
     title: say.waits.title,
@@ -50,8 +52,8 @@ function tillView(self: Self, say: Say): OwnView {
   }
   return {
     role: say.youAre.till,
-    ring: { label: say.waitEnds, fromMs: tries.sinceMs, dueMs: dueMs(self, tries) },
-    now: self.clockMs < dueMs(self, tries) ? null : say.waited(purchase, secondsText(waitMs(self.disk, tries))),
+    ring: isOver ? null : { label: say.waitEnds(purchase), fromMs: tries.sinceMs, dueMs: dueMs(self, tries) },
+    now: isOver ? say.waited(purchase, secondsText(waitMs(self.disk, tries))) : null,
     panels: [waits],
   }
 }
@@ -91,6 +93,12 @@ const view = (self: Self, say: Say): StudentView => ({
   ),
 })
 
+function adviceAtDoor(self: Self, key: string, say: Say): string {
+  const free = PLACES - waiting(self)
+  if (free <= 0) return say.atDoor.full
+  return isInLine(self, key) ? say.atDoor.inLine(free) : say.atDoor.free(free)
+}
+
 function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
   const { from, message } = letter,
     { key } = message,
@@ -99,10 +107,11 @@ function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
     case 'charge':
       return {
         text: say.charges(from, message.amount, key),
-        why: isAtDoor(self, letter) ? say.atDoor(waiting(self), PLACES, isInLine(self, key)) : null,
+        why: isAtDoor(self, letter) ? adviceAtDoor(self, key, say) : null,
         stale: !isAtDoor(self, letter) && !isInLine(self, key),
       }
     case 'booked':
+      if (isBookedOnTop(self, key)) return { text: say.bookedToo(from, key), why: null, stale: false }
       return { text: say.booked(from, key), why: null, stale: tries === undefined }
     case 'busy':
       return { text: say.busy(from, key), why: null, stale: tries?.isBusy !== true || tries.booked !== null }
@@ -113,6 +122,7 @@ function holdOf(self: Self, { n, operation }: OpenRequest<Operation>, say: Say):
   const tries = self.memory.tries[n],
     purchase = purchaseOf(operation)
   if (tries === undefined) return say.notSent(purchase)
+  if (bookedKeys(self, tries).length > 1) return say.isBookedAgain(purchase)
   if (tries.booked !== null) return say.isBooked(purchase)
   const ago = secondsText(self.clockMs - tries.sinceMs, 'whole')
   return tries.isBusy ? say.wasBusy(purchase, ago) : say.sent(purchase, tries.keys.length, ago)

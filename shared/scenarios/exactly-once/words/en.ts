@@ -11,6 +11,8 @@ import { lesson } from './lesson-en.ts'
 
 /** Everything that somebody who plays this mission reads, in English. Another language has files of the same shape. */
 
+const freePlaces = (places: number): string => (places === 1 ? 'One place is free' : `${places} places are free`)
+
 const screen = {
   youAre: { till: 'you are a till', bank: 'you are the bank' },
   is: { till: 'a till', bank: 'the bank' },
@@ -22,18 +24,23 @@ const screen = {
     `Purchase ${purchase}. ${tries === 1 ? 'Charged' : `Try ${tries},`} ${ago} ago.`,
   wasBusy: (purchase: string, ago: string): string => `Purchase ${purchase}. “Busy”, ${ago} ago.`,
   isBooked: (purchase: string): string => `Purchase ${purchase}. The bank said “booked”.`,
+  isBookedAgain: (purchase: string): string => `Purchase ${purchase}. Booked twice.`,
   replied: {
     paid: (purchase: string): string => `${purchase} paid`,
     unpaid: (purchase: string): string => `${purchase} not charged`,
   },
-  waitEnds: 'your wait ends',
+  waitEnds: (purchase: string): string => `your wait for ${purchase} ends`,
   waited: (purchase: string, time: string): string => `${purchase}: your wait of ${time} is over.`,
   waits: { title: 'How long the bank took', legend: { earlier: 'earlier', now: 'now', limit: 'your wait' } },
   booked: (bank: string, key: string): string => `${bank} booked ${key}`,
+  bookedToo: (bank: string, key: string): string => `Paid twice: ${bank} booked ${key} too`,
   busy: (bank: string, key: string): string => `${bank} is too busy for ${key}`,
   charges: (till: string, amount: number, key: string): string => `${till} charges ${amount} for ${key}`,
-  atDoor: (waiting: number, places: number, isInLine: boolean): string =>
-    `${waiting} of ${places} places are taken.${isInLine ? ' This key is in your line already.' : ''}`,
+  atDoor: {
+    free: (places: number): string => `${freePlaces(places)}, so you may take it.`,
+    inLine: (places: number): string => `${freePlaces(places)}, but this key waits already. Both answers are right.`,
+    full: 'No place is free.',
+  },
   atDesk: (key: string, twin: string | null): string =>
     `At your desk: ${key}. ${twin === null ? 'It looks like nothing in your book.' : `In your book: ${twin}.`}`,
   handled: {
@@ -51,13 +58,19 @@ const till = {
   sent: (purchase: string): string => `Your charge for ${purchase} has left.`,
   silence: (time: string): string => `You charged ${time} ago and heard nothing. Three stories fit.`,
   booked: (purchase: string): string => `The bank has answered for ${purchase}. One story fits.`,
+  otherKey: (purchase: string): string => `${purchase} is booked, but you sent another key too.`,
+  twice: (purchase: string, first: string, second: string): string =>
+    `${purchase} is booked twice: as ${first} and as ${second}.`,
   busy: (purchase: string): string => `The bank had no place for ${purchase}.`,
   stories: {
-    sent: { title: 'An answer needs time', book: 'its book', moral: 'there, the desk, and back again' },
+    sent: { title: 'An answer needs time', book: 'its book', moral: 'the bank must get it, read it and answer' },
     chargeLost: { title: 'The charge got lost', book: 'not booked', moral: 'the bank knows nothing' },
     answerLost: { title: 'The answer got lost', book: 'booked', moral: 'the money has moved' },
     inLine: { title: 'It waits in line', book: 'not yet', moral: 'the money will move' },
     booked: { title: 'The answer came', book: 'booked', moral: 'the money has moved' },
+    otherLost: { title: 'The other key got lost', book: 'booked', moral: 'the money has moved once' },
+    otherBooked: { title: 'The other key arrives', book: 'twice', moral: 'the money moves twice' },
+    twice: { title: 'A new key is a new payment', book: 'twice', moral: 'the customer has paid twice' },
     busy: { title: 'This try was turned away', book: 'its book', moral: 'another try may have got through' },
     unsent: { title: 'You and the bank', book: 'its book', moral: 'you cannot see what it has booked' },
   },
@@ -99,7 +112,7 @@ const keys = {
   triesLater: (from: string): string => `${from} tries later`,
   book: 'Book it',
   moves: (amount: number): string => `moves ${amount}, says “booked”`,
-  repeat: 'Only say “booked”',
+  repeat: 'Only say: booked',
   movesNothing: 'moves no money',
   places: 'Places in your line',
 }
@@ -149,10 +162,10 @@ export const english = {
   facts,
   hindsight,
   figures: {
-    charges: 'Charges a payment',
-    'pay-time': 'A payment takes',
+    charges: 'Tries per payment',
+    'pay-time': 'Time to pay',
     'longest-line': 'Longest line',
-    recovery: 'Until paid again',
+    recovery: 'Time to recover',
   },
 }
 

@@ -4,6 +4,8 @@ import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 
+const freePlaces = (places: number): string => (places === 1 ? 'Queda un sitio' : `Quedan ${places} sitios`)
+
 const screen: OnceWords['screen'] = {
   youAre: { till: 'eres una caja', bank: 'eres el banco' },
   is: { till: 'una caja', bank: 'el banco' },
@@ -15,15 +17,20 @@ const screen: OnceWords['screen'] = {
     `Compra ${purchase}. ${tries === 1 ? 'Cobro enviado' : `Intento ${tries},`} hace ${ago}.`,
   wasBusy: (purchase, ago) => `Compra ${purchase}. «Ocupado», hace ${ago}.`,
   isBooked: purchase => `Compra ${purchase}. El banco dijo «anotado».`,
+  isBookedAgain: purchase => `Compra ${purchase}. Anotada dos veces.`,
   replied: { paid: purchase => `${purchase} pagada`, unpaid: purchase => `${purchase} no cobrada` },
-  waitEnds: 'tu espera acaba',
+  waitEnds: purchase => `tu espera por ${purchase} acaba`,
   waited: (purchase, time) => `${purchase}: tu espera de ${time} ha acabado.`,
   waits: { title: 'Cuánto tardó el banco', legend: { earlier: 'antes', now: 'ahora', limit: 'tu espera' } },
   booked: (bank, key) => `${bank} anotó ${key}`,
+  bookedToo: (bank, key) => `Pago doble: ${bank} anotó también ${key}`,
   busy: (bank, key) => `${bank} no tiene sitio para ${key}`,
   charges: (till, amount, key) => `${till} cobra ${amount} por ${key}`,
-  atDoor: (waiting, places, isInLine) =>
-    `${waiting} de ${places} sitios ocupados.${isInLine ? ' Esta clave ya está en tu cola.' : ''}`,
+  atDoor: {
+    free: places => `${freePlaces(places)}: puedes aceptarla.`,
+    inLine: places => `${freePlaces(places)}, pero esta clave ya espera. Valen las dos respuestas.`,
+    full: 'No queda sitio.',
+  },
   atDesk: (key, twin) =>
     `En tu mesa: ${key}. ${twin === null ? 'No se parece a nada de tu libro.' : `En tu libro: ${twin}.`}`,
   handled: {
@@ -44,13 +51,22 @@ export const spanish: OnceWords = {
     sent: purchase => `Tu cobro por ${purchase} ha salido.`,
     silence: time => `Cobraste hace ${time} y no oyes nada. Caben tres historias.`,
     booked: purchase => `El banco respondió por ${purchase}. Cabe una historia.`,
+    otherKey: purchase => `${purchase} está anotada, pero enviaste otra clave más.`,
+    twice: (purchase, first, second) => `${purchase} se anotó dos veces: como ${first} y ${second}.`,
     busy: purchase => `El banco no tenía sitio para ${purchase}.`,
     stories: {
-      sent: { title: 'Una respuesta lleva tiempo', book: 'su libro', moral: 'la ida, la mesa y la vuelta' },
+      sent: {
+        title: 'Una respuesta lleva tiempo',
+        book: 'su libro',
+        moral: 'el banco debe recibirlo, leerlo y responder',
+      },
       chargeLost: { title: 'Se perdió el cobro', book: 'sin anotar', moral: 'el banco no sabe nada' },
       answerLost: { title: 'Se perdió la respuesta', book: 'anotada', moral: 'el dinero se movió' },
       inLine: { title: 'Espera en la cola', book: 'aún no', moral: 'el dinero se moverá' },
       booked: { title: 'Llegó la respuesta', book: 'anotada', moral: 'el dinero se movió' },
+      otherLost: { title: 'La otra clave se perdió', book: 'anotada', moral: 'el dinero se movió una vez' },
+      otherBooked: { title: 'La otra clave llega', book: 'dos veces', moral: 'el dinero se mueve dos veces' },
+      twice: { title: 'Otra clave es otro pago', book: 'dos veces', moral: 'el cliente ha pagado dos veces' },
       busy: { title: 'Este intento fue rechazado', book: 'su libro', moral: 'otro intento pudo haber pasado' },
       unsent: { title: 'Tú y el banco', book: 'su libro', moral: 'no puedes ver lo que ha anotado' },
     },
@@ -87,7 +103,7 @@ export const spanish: OnceWords = {
     triesLater: from => `${from} reintentará`,
     book: 'Anotar',
     moves: amount => `mueve ${amount}, dice «anotado»`,
-    repeat: 'Solo decir «anotado»',
+    repeat: 'Solo di: anotado',
     movesNothing: 'no mueve dinero',
     places: 'Sitios en tu cola',
   },
@@ -124,9 +140,9 @@ export const spanish: OnceWords = {
   facts,
   hindsight,
   figures: {
-    charges: 'Cobros por pago',
-    'pay-time': 'Un pago tarda',
+    charges: 'Intentos por pago',
+    'pay-time': 'Duración de un pago',
     'longest-line': 'Cola más larga',
-    recovery: 'Hasta volver a pagar',
+    recovery: 'Tiempo de recuperación',
   },
 }

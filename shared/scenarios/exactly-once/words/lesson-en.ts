@@ -39,7 +39,7 @@ export const lesson: Lesson = {
         rules: [
           { strong: 'A new key? Book it,', rest: 'even if customer and amount are the same.' },
           { strong: 'A key from your book?', rest: 'Only say “booked” again.' },
-          { strong: 'Backpressure:', rest: 'six letters may wait. Say “busy” to more.' },
+          { strong: 'Backpressure:', rest: 'six letters may wait. Say “busy” to more, or to a key that waits.' },
           { strong: time => `The desk takes ${time('deskMs')}`, rest: 'for each letter, repeated ones too.' },
           { strong: 'A crash empties the line.', rest: 'The book is on disk.' },
         ],
@@ -52,8 +52,9 @@ export const lesson: Lesson = {
       say: 'Let the network copy some charges. No till has tried twice, and still they come twice.',
       does: 'duplicate',
     },
+    { atMs: 8_000, say: 'Lose the first answers of the bank. Soon the tills must decide.', does: 'one-way' },
     {
-      atMs: 14_000,
+      atMs: 24_000,
       say: 'Lose three messages in ten. Let a till read its three stories aloud.',
       does: 'loss',
       ask: 'A till hears nothing. Has the money moved?',
@@ -92,9 +93,9 @@ export const lesson: Lesson = {
       answers: ['One for each try', 'One for each till', 'One for each purchase', 'Customer and amount'],
     },
     {
-      ask: 'The bank is slow, so all tills try again sooner. What happens?',
+      ask: 'The bank is slow, and each retry makes its line longer. What does a circuit breaker in a till do then?',
       facts: 'charges',
-      answers: ['More is paid', 'Nothing changes', 'The line fills, and less is paid'],
+      answers: ['It tries again sooner', 'It stops calling for a while', 'It makes a new key'],
     },
     {
       ask: 'Kafka numbers the messages of each producer and drops a number that it has seen. What happens exactly once?',

@@ -45,7 +45,7 @@ export const lesson: Lesson = {
         rules: [
           { strong: '¿Una clave nueva? Anótala,', rest: 'aunque cliente e importe sean los mismos.' },
           { strong: '¿Una clave de tu libro?', rest: 'Solo repite «anotado».' },
-          { strong: 'Contrapresión:', rest: 'pueden esperar seis cartas. Di «ocupado» a las demás.' },
+          { strong: 'Contrapresión:', rest: 'caben seis cartas. Di «ocupado» a las demás, o si la clave ya espera.' },
           { strong: time => `La mesa tarda ${time('deskMs')}`, rest: 'por carta, también con las repetidas.' },
           { strong: 'Una caída vacía la cola.', rest: 'El libro está en el disco.' },
         ],
@@ -59,7 +59,12 @@ export const lesson: Lesson = {
       does: 'duplicate',
     },
     {
-      atMs: 14_000,
+      atMs: 8_000,
+      say: 'Pierde las primeras respuestas del banco. Pronto las cajas deberán decidir.',
+      does: 'one-way',
+    },
+    {
+      atMs: 24_000,
       say: 'Pierde tres mensajes de cada diez. Que una caja lea en voz alta sus tres historias.',
       does: 'loss',
       ask: 'Una caja no oye nada. ¿Se ha movido el dinero?',
@@ -98,9 +103,9 @@ export const lesson: Lesson = {
       answers: ['Una por intento', 'Una por caja', 'Una por compra', 'Cliente e importe'],
     },
     {
-      ask: 'El banco va lento, así que todas las cajas reintentan antes. ¿Qué pasa?',
+      ask: 'El banco va lento, y cada reintento alarga su cola. ¿Qué hace entonces el disyuntor de una caja?',
       facts: 'charges',
-      answers: ['Se paga más', 'Nada cambia', 'La cola se llena y se paga menos'],
+      answers: ['Reintenta antes', 'Deja de llamar un rato', 'Crea una clave nueva'],
     },
     {
       ask: 'Kafka numera los mensajes de cada productor y descarta un número que ya vio. ¿Qué ocurre exactamente una vez?',

@@ -17,7 +17,7 @@ import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { Json } from '../../../../shared/sim/model/types.ts'
 import { start } from '../../../../shared/sim/simulation.ts'
-import { seedsTo } from '../../../draws.ts'
+import { draws, seedsTo } from '../../../draws.ts'
 import { playedBy } from '../../analysis/nights.ts'
 
 const mission = scenarios['exactly-once']!
@@ -137,11 +137,13 @@ describe('each role', () => {
     chaos: 'default',
   })
 
+  const nights = seedsTo(draws({ test: 1, soak: 5 }))
+
   /** What the bank earns and what a till earns, over some nights in which all play in one way. */
   function earnedBy(way: string): { bank: number; tills: number } {
     const sum = { bank: 0, tills: 0 },
       scenario = playedBy(mission, way)
-    for (const plan of seedsTo(2).map(seed => night(seed, way in mission.misconceptions ? way : 'good'))) {
+    for (const plan of nights.map(seed => night(seed, way in mission.misconceptions ? way : 'good'))) {
       const earned = watchEarned(scenario, startOf(plan))
       playRound(scenario, plan, earned.take)
       for (const [seat, points] of earned.result(ROUND_MS).seats.entries())
@@ -153,7 +155,7 @@ describe('each role', () => {
   test('[ROLES-1] earns every payment, and pays for its own mistakes alone', () => {
     const good = earnedBy('good')
     expect(good.bank).toBe(good.tills)
-    expect(good.bank).toBeGreaterThan(60)
+    expect(good.bank).toBeGreaterThan(30 * nights.length)
     for (const way of ['list-in-memory', 'same-amount']) {
       const { bank, tills } = earnedBy(way)
       expect([way, bank < tills, tills <= good.tills]).toEqual([way, true, true])
