@@ -8,11 +8,14 @@ export interface LastHeard {
 
 /** After so long without a word nothing is left of what a peer once said of itself. */
 const PATIENCE_MS = 60_000
+/** After so long a node does not call a peer alive any more. It only says when it heard the peer. */
+const ALIVE_MS = 20_000
 
 /** A peer on the screen of a node that suspects nobody: all that it knows is when it last heard of it. */
 export const heardView = (heard: LastHeard, peer: NodeId, note: string | null = null): PeerView => ({
   belief: heard[peer] === undefined ? 'silent' : 'alive',
   heardAtMs: heard[peer] ?? null,
+  aliveMs: ALIVE_MS,
   patienceMs: PATIENCE_MS,
   fill: 'empty',
   pennant: false,

@@ -63,7 +63,10 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
   const words =
     silentMs > peer.patienceMs
       ? [texts.silentFor(secondsText(silentMs, 'running')), texts.threeCauses]
-      : [texts.alive, texts.heardAgo(secondsText(silentMs, 'running'))]
+      : [
+          ...(silentMs > (peer.aliveMs ?? Infinity) ? [] : [texts.alive]),
+          texts.heardAgo(secondsText(silentMs, 'running')),
+        ]
   return {
     ...base,
     fill: peer.fill,

@@ -147,6 +147,7 @@ export const texts = {
   noCustomer: 'No customer waits.',
   nextInLine: 'Next in line. Click it to take it first.',
   lastAnswers: 'Your last answers',
+  byOwnClock: 'by your clock',
   aRequest: 'a request',
   redirectedTo: (node: string) => `sent on to ${node}`,
   ranOut: 'ran out',

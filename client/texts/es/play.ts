@@ -145,6 +145,7 @@ export const texts: Words<typeof english> = {
   noCustomer: 'No espera ningún cliente.',
   nextInLine: 'El siguiente. Haz clic para atenderlo antes.',
   lastAnswers: 'Tus últimas respuestas',
+  byOwnClock: 'según tu reloj',
   aRequest: 'una petición',
   redirectedTo: node => `enviada a ${node}`,
   ranOut: 'caducó',

@@ -126,7 +126,7 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
           {moments.length === 0 ? (
             <p>{texts.moment.none}</p>
           ) : (
-            <MomentList moments={moments} scenario={scenario} onReplay={onReplay} />
+            <MomentList moments={moments} scenario={scenario} onReplay={onReplay} isNumbered />
           )}
           <Counterfactual scenario={scenario} recordings={recordings} />
           <div class="reveal-ways">

@@ -14,16 +14,20 @@ export function MomentList({
   moments,
   scenario,
   onReplay,
+  isNumbered = false,
 }: {
   moments: readonly Moment[]
   scenario: Scenario
   onReplay: (hash: string) => void
+  /** As on the line of time. Other lists have no numbers, or one moment would have two. */
+  isNumbered?: boolean
 }) {
   return (
     <ol class="moment-list">
       {moments.map((moment, at) => {
         const [what, why] = momentWords(moment, scenario),
-          time = clockText(moment.atMs, 'm:ss')
+          time = clockText(moment.atMs, 'm:ss'),
+          broken = moment.kind === 'decision' ? scenario.claims[moment.broke ?? ''] : undefined
         return (
           <li key={at}>
             <button
@@ -32,11 +36,11 @@ export function MomentList({
               onClick={() => onReplay(`#t=${justBefore(moment.atMs)}`)}
             >
               <b class="moment-number" aria-hidden="true">
-                {at + 1}
+                {isNumbered ? at + 1 : '?'}
               </b>
               <span>
                 <time class="mono">{time}</time> {what} <b>{why}</b>
-                {moment.kind === 'decision' && <small>{scenario.claims[moment.broke ?? '']?.words}</small>}
+                {broken !== undefined && <small>{texts.moment.promise(broken.words)}</small>}
               </span>
             </button>
           </li>

@@ -48,7 +48,7 @@ export function Dock({
     <section class="dock" aria-label={texts.dock}>
       {hinting && !crashed && (
         <div class="hint" id="hint" role="status">
-          <b>{texts.hintTitle}</b>{' '}
+          {hints.length > 0 && <b>{texts.hintTitle}</b>}{' '}
           {hints.length === 0
             ? texts.noHint
             : hints.map(sentence => (

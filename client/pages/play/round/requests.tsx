@@ -93,7 +93,10 @@ export function Requests({
       </div>
       {outcomes.length > 0 && (
         <section class="answers">
-          <h3>{texts.lastAnswers}</h3>
+          <h3 class="side-head">
+            {texts.lastAnswers}
+            <span>{texts.byOwnClock}</span>
+          </h3>
           <ul>
             {outcomes.map(one => (
               <li key={one.key}>

@@ -119,7 +119,7 @@ const screen = {
     operation.kind === 'write' ? `write ${operation.key} = ${operation.value}` : `read ${operation.key}`,
   notStarted: 'Nobody was asked yet.',
   asking: (count: number, wanted: number, holding: number | null): string =>
-    `${ofNeeded(count, wanted)} answered${holding === null ? '' : `; with the newest: ${holding}`}`,
+    `${ofNeeded(count, wanted)} answered${holding === null ? '' : `, ${holding} ${holding === 1 ? 'has' : 'have'} the newest`}`,
   storing: (count: number, wanted: number): string => `${ofNeeded(count, wanted)} stored`,
   repeat: 'ask again',
   asks: (peer: string, key: string): string => `${peer} asks for your copy of ${key}`,

@@ -104,7 +104,7 @@ export const spanish: QuorumWords = {
       operation.kind === 'write' ? `escribir ${operation.key} = ${operation.value}` : `leer ${operation.key}`,
     notStarted: 'Aún no se preguntó a nadie.',
     asking: (count, wanted, holding) =>
-      `${ofNeeded(count, wanted, 'de')} respondieron${holding === null ? '' : `; con la más nueva: ${holding}`}`,
+      `${ofNeeded(count, wanted, 'de')} respondieron${holding === null ? '' : `, ${holding} con la más nueva`}`,
     storing: (count, wanted) => `${ofNeeded(count, wanted, 'de')} guardaron`,
     repeat: 'preguntar otra vez',
     asks: (peer, key) => `${peer} pide tu copia de ${key}`,

@@ -27,6 +27,8 @@ export interface PeerView {
   heardAtMs: ClockMs | null
   /** After this long without a word the node would suspect it. */
   patienceMs: number
+  /** For so long after a word the screen calls it alive; absent: as long as the node is patient. */
+  aliveMs?: number
   fill: 'empty' | 'third' | 'full'
   pennant: boolean
   /** E.g. `leads term 2`. */

@@ -93,12 +93,12 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
         isBot: () => false,
       })
       for (const { id, lines } of nodes.filter(({ own }) => !own)) {
-        const { heardAtMs, patienceMs } = view.peers[id]!,
+        const { heardAtMs, patienceMs, aliveMs = patienceMs } = view.peers[id]!,
           before = heard.get(`${boots} ${id}`) ?? null
         expect(heardAtMs ?? -1).toBeGreaterThanOrEqual(before ?? -1)
         if (heardAtMs === null) continue
         heard.set(`${boots} ${id}`, heardAtMs)
-        if (self.clockMs - heardAtMs <= patienceMs) continue
+        if (self.clockMs - heardAtMs <= aliveMs) continue
         silent++
         expect(lines).not.toContain(texts.alive)
       }
