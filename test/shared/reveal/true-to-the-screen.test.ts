@@ -28,10 +28,10 @@ test('a follower suspects nobody but a leader, and no ring speaks of a lease tha
       if (kind !== 'timer') return
       const self = sim.self(sim.ids.indexOf(node)),
         { pennant, peers, ring } = election.view(self)
-      if (pennant) return expect(ring?.dueMs ?? Infinity).toBeGreaterThanOrEqual(self.clockMs)
-      const suspected = Object.values(peers).filter(({ belief }) => belief === 'suspected')
-      silent += Object.values(peers).filter(({ belief, heardAtMs }) => belief === 'silent' && heardAtMs !== null).length
-      return expect(suspected.filter(peer => !peer.pennant)).toEqual([])
+      const others = pennant ? [] : Object.values(peers)
+      silent += others.filter(({ belief, heardAtMs }) => belief === 'silent' && heardAtMs !== null).length
+      expect(others.filter(peer => peer.belief === 'suspected' && !peer.pennant)).toEqual([])
+      expect(pennant && ring !== null && ring.dueMs < self.clockMs).toBe(false)
     },
   })
   expect(silent).toBeGreaterThan(0)
