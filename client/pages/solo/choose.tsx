@@ -121,7 +121,7 @@ export function Choose({
               />
               <small>{playTexts.levels[choice.level]}</small>
             </div>
-            <div>
+            <div class="solo-short">
               <span>{texts.size}</span>
               <Segmented
                 label={texts.size}
@@ -130,7 +130,7 @@ export function Choose({
                 options={sizes.map(value => ({ value, label: String(value) }))}
               />
             </div>
-            <div>
+            <div class="solo-short">
               <span>{texts.minutes}</span>
               <Segmented
                 label={texts.minutes}

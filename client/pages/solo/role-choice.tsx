@@ -14,7 +14,7 @@ export function RoleChoice({ choice, onChange }: { choice: SoloChoice; onChange:
     role = roleIn(choice)
   if (role === undefined) return null
   return (
-    <div>
+    <div class="solo-short">
       <span>{texts.role}</span>
       <Segmented
         label={texts.role}
