@@ -1,5 +1,6 @@
 import type { Fact } from '../sim/model/facts.ts'
-import type { Figure, Scenario } from '../sim/model/scenario.ts'
+import type { Scenario } from '../sim/model/scenario.ts'
+import type { Figure } from '../sim/model/figure.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
 import { clusterOf } from '../sim/create.ts'
 

@@ -1,5 +1,6 @@
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario, Sums } from '../sim/model/scenario.ts'
+import type { Scenario } from '../sim/model/scenario.ts'
+import type { Sums } from '../sim/model/figure.ts'
 import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
 import { figureFolds, figureValues, foldFigures } from './figures.ts'
 

@@ -4,7 +4,7 @@ import type { Versions } from '../recording/replay.ts'
 import type { Score } from '../analysis/score.ts'
 import type { Standing } from '../analysis/trials.ts'
 import type { Severity } from '../sim/model/facts.ts'
-import type { Figure } from '../sim/model/scenario.ts'
+import type { Figure } from '../sim/model/figure.ts'
 import type { FactNo, Level, NodeId, PlayedBy, SimMs } from '../sim/model/types.ts'
 import type { QualityTold } from '../analysis/public-figures.ts'
 

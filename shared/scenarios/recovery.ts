@@ -1,4 +1,4 @@
-import type { Figure } from '../sim/model/scenario.ts'
+import type { Figure } from '../sim/model/figure.ts'
 import type { Shape, SimMs } from '../sim/model/types.ts'
 
 interface State {

@@ -1,4 +1,4 @@
-import type { Figure, Sums } from '../sim/model/scenario.ts'
+import type { Figure, Sums } from '../sim/model/figure.ts'
 
 /** A figure that is reckoned from sums alone, in the same way for a whole round and for a stretch of it. */
 export function summed<State extends object, S extends Sums>(

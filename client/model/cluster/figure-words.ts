@@ -1,4 +1,4 @@
-import type { Figure } from '../../../shared/sim/model/scenario.ts'
+import type { Figure } from '../../../shared/sim/model/figure.ts'
 import { texts } from '../../texts/common.ts'
 import { secondsText } from '../../../shared/i18n/format.ts'
 import type { EarnedSum } from '../../../shared/analysis/public-figures.ts'

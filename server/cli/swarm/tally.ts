@@ -5,7 +5,8 @@ import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '../../../shared/sim/model/types.ts'
 import type { FactOf, Severity } from '../../../shared/sim/model/facts.ts'
-import type { Figure, Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { Figure } from '../../../shared/sim/model/figure.ts'
 
 /** What one round of a swarm came to; plain JSON, small where nothing broke. */
 export interface Tally {

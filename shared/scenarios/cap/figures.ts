@@ -1,4 +1,4 @@
-import type { Figure } from '../../sim/model/scenario.ts'
+import type { Figure } from '../../sim/model/figure.ts'
 import { recovery } from '../recovery.ts'
 import { summed } from '../summed.ts'
 import { isSure } from './claims/fresh-or-marked.ts'

@@ -1,6 +1,7 @@
 import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Figure, Leading } from '../../sim/model/scenario.ts'
+import type { Leading } from '../../sim/model/scenario.ts'
+import type { Figure } from '../../sim/model/figure.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { foldLease, leasedUntilMs, watchLeases } from './claims/lease-watch.ts'

@@ -1,5 +1,5 @@
 import type { ClusterInfo } from '../../sim/model/claim.ts'
-import type { Figure } from '../../sim/model/scenario.ts'
+import type { Figure } from '../../sim/model/figure.ts'
 import { LEADER_RETURNS_MS } from './claims/leader-returns.ts'
 import { foldRecovery, recoveredInMs, watchRecovery } from './claims/recovery-watch.ts'
 import type { RecoveryWatch } from './claims/recovery-watch.ts'

@@ -1,6 +1,6 @@
 import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Figure } from '../../sim/model/scenario.ts'
+import type { Figure } from '../../sim/model/figure.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { deliveries } from './claims/shown.ts'

@@ -2,6 +2,7 @@ import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told
 import type { MissionStep, PlanStep } from './plan.ts'
 import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
 import type { Counterfactual } from './shown/counterfactual.ts'
+import type { Figure } from './figure.ts'
 import type { Fields } from './fields.ts'
 import type { Claim, ClusterInfo } from './claim.ts'
 import type {
@@ -179,30 +180,6 @@ export interface Workload<S extends Shape> {
  * that it failed, though it may have been done.
  */
 export type Outcome = 'served' | 'refused' | 'unknown'
-
-/** Counts and times, added up since a round began. */
-export type Sums = { readonly [name: string]: number }
-
-/** A number made from facts, with its objective. */
-export interface Figure {
-  title: string
-  unit: 'ms' | 'count' | 'percent'
-  /** Plain state, folded over the facts of one cluster. */
-  init(cluster: ClusterInfo): object
-  fold(state: object, fact: Fact): void
-  /** Null while there is nothing to say. */
-  value(state: object, nowMs: number): number | null
-  /**
-   * What it adds up, and its value over a stretch in which the sums grew by so much. Absent where it tells of one
-   * event, such as the last heal.
-   */
-  sums?: { at(state: object, nowMs: number): Sums; value(grown: Sums): number | null }
-  /** The same of one node alone, for a figure with which a mission pays. */
-  valueAt?(state: object, nowMs: number, node: NodeId): number | null
-  objective: { atMost?: number; atLeast?: number } | null
-  /** What bots that play well reach over many rounds: at most this much in at least so many percent of them. */
-  shares?: readonly { percent: number; atMost: number }[]
-}
 
 /**
  * What random plans may do in a mission: the faults that are keys, each with how long and with which parameters; what

@@ -3,7 +3,7 @@ import type { Steps } from '../../percentiles.ts'
 import { recovery } from '../../recovery.ts'
 import { summed } from '../../summed.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { Figure } from '../../../sim/model/scenario.ts'
+import type { Figure } from '../../../sim/model/figure.ts'
 import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
 import { english } from '../words/en.ts'
 

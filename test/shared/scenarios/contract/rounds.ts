@@ -5,7 +5,8 @@ import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { createWorld, nodeIds } from '../../../../shared/sim/create.ts'
 import type { Seed } from '../../../../shared/sim/model/types.ts'
 import type { Fact, FactOf } from '../../../../shared/sim/model/facts.ts'
-import type { Figure, Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Figure } from '../../../../shared/sim/model/figure.ts'
 import { physics } from '../../sim/physics.ts'
 
 /** The mission of the registry with this id. */

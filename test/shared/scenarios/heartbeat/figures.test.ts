@@ -6,7 +6,8 @@ import { figures } from '../../../../shared/scenarios/heartbeat/figures.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { nodeIds } from '../../../../shared/sim/create.ts'
 import type { Draft, Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Figure, Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Figure } from '../../../../shared/sim/model/figure.ts'
 
 const heartbeat = scenarios['heartbeat'] as Scenario
 const cluster = { nodes: nodeIds(3), timings: heartbeat.timings('L2'), majority: 2 }
