@@ -3,7 +3,6 @@ import type { RoundPlan } from '../../shared/recording/play-headless.ts'
 import { encodeRecording } from '../../shared/recording/format.ts'
 import type { Recording } from '../../shared/recording/format.ts'
 import { scenarios } from '../../shared/scenarios/index.ts'
-import { drawBetween } from '../../shared/sim/engine/random.ts'
 import type { Seed } from '../../shared/sim/model/types.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { LEVELS } from '../../shared/sim/model/types.ts'
@@ -11,10 +10,7 @@ import { tables } from './tables.ts'
 import type { Given, History } from './answer.ts'
 import type { Expected } from './compare.ts'
 
-/**
- * The rounds that every engine plays again: all missions, sizes, levels, kinds of chaos and rules, mixed by their
- * seeds.
- */
+/** The rounds that every engine plays again: all missions, sizes, levels, kinds of chaos and rules. */
 
 /** How many rounds there are; their seeds count from 1. */
 export const ROUNDS = 200
@@ -28,24 +24,24 @@ export interface Round {
   plan: Required<Omit<RoundPlan, 'position' | 'chosen'>> & { chaos: Chaos }
 }
 
+/** Everything goes by turns, so that each mission meets all of it, however many missions there are. */
 function roundOf(seed: Seed): Round {
-  const between = (purpose: string, least: number, most: number): number =>
-    drawBetween(seed, purpose, 0, 0, least, most)
-  const one = <T>(purpose: string, all: readonly T[]): T => {
-    const chosen = all[between(purpose, 0, all.length - 1)]
-    if (chosen === undefined) throw new Error(`no ${purpose} to choose from`)
-    return chosen
-  }
-  const scenario = one('mission', Object.values(scenarios))
+  const missions = Object.values(scenarios),
+    inTurn = <T>(all: readonly T[], turn: number): T => all[turn % all.length]!,
+    scenario = inTurn(missions, seed),
+    turn = Math.floor(seed / missions.length),
+    { min, max } = scenario.nodes
+  // Lists of one length would go in step, so each begins its next lap one place on.
+  const one = <T>(all: readonly T[]): T => inTurn(all, turn + Math.floor(turn / all.length))
   return {
     scenario,
     plan: {
       seed,
-      nodes: between('size', scenario.nodes.min, scenario.nodes.max),
-      durationMs: one('minutes', MINUTES) * 60_000,
-      level: one('level', LEVELS),
-      chaos: one('chaos', CHAOS),
-      rules: one('rules', ['good', ...Object.keys(scenario.misconceptions)]),
+      nodes: min + (turn % (max - min + 1)),
+      durationMs: one(MINUTES) * 60_000,
+      level: inTurn(LEVELS, turn),
+      chaos: inTurn(CHAOS, turn),
+      rules: one(['good', ...Object.keys(scenario.misconceptions)]),
     },
   }
 }

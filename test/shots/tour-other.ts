@@ -32,6 +32,8 @@ export async function others({ browser, url, look, visit }: Walk): Promise<void>
     await cockpit.locator('.fault-key[data-fault="partition"]').click()
     await cockpit.getByRole('button', { name: 'Empezar', exact: true }).waitFor()
     await look('host-spanish', cockpit, true)
+    // The cut has to last until another cockpit has opened.
+    await done(host.command({ kind: 'speed', speed: 0.25 }))
     await cockpit.getByRole('button', { name: 'Empezar', exact: true }).click()
     await cockpit.locator('.fault-chip').first().waitFor()
     const day = await light.newPage()

@@ -100,7 +100,8 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
   })
 
   test('[TRANSLATED-1] a translated round says what a fresh page says, and its rules are translated', async () => {
-    const { page, host } = await ann(),
+    // Slowly, so that she stands before any bot does.
+    const { page, host } = await ann('election', 0.25),
       shown = (): Promise<string[]> => page.locator('.plate, .dock .key, .side h2').allTextContents()
     await page.evaluate(translate)
     await page.getByRole('button', { name: /Start an election|Stand/ }).click()

@@ -16,14 +16,14 @@ export interface Ann {
 }
 
 /** Starts rounds that Ann plays in, for the tests of the `describe` that calls this; her pages go with their tests. */
-export function annAt(at: Site): (scenario?: string) => Promise<Ann> {
+export function annAt(at: Site): (scenario?: string, speed?: 0.25) => Promise<Ann> {
   const airs: Air[] = [],
     open: Page[] = []
   afterEach(async () => {
     for (const page of open.splice(0)) await page.context().close()
     for (const air of airs.splice(0)) air.close()
   })
-  return async (scenario = 'election') => {
+  return async (scenario = 'election', speed) => {
     const { code, secret } = await openAt(at.served.url),
       host = await joinAt(at.served.url, code, { role: 'host', secret })
     const air = await Air.to(() => at.served.running.port)
@@ -34,6 +34,7 @@ export function annAt(at: Site): (scenario?: string) => Promise<Ann> {
     await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5, minutes: 20 }))
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos: false }))
+    if (speed !== undefined) await done(host.command({ kind: 'speed', speed }))
     await inRound(page)
     // A page that loses its picture on the way loads itself anew.
     await page.locator('.stage-host canvas').waitFor()

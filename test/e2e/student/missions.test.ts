@@ -15,7 +15,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
 
   const begin = (mission: string, level: Level, nodes?: number) => {
     seed = luck[mission] ?? 0
-    return beginMission(at, mission, level, nodes)
+    return beginMission(at, mission, level, nodes, 10)
   }
   const end = (host: Page, student: Page): Promise<Page> => endMission(at, host, student)
 

@@ -45,7 +45,7 @@ describe.skipIf(needs('chromium'))('the fog lifts', () => {
     await takeUp(page, mission, sit(mission, { seed: 1, seats: [0], slips: 4, durationMs: 120_000 }).recording, 120_000)
     await page
       .locator('.reveal:not(.is-lifting)')
-      .getByText(/in \d+ of 100 futures/)
+      .getByText(/\d+ of 100 tries/)
       .waitFor()
     expect(await page.locator('.reveal .moment-list li').count()).toBe(3)
     const earned = await page.locator('.result strong').innerText(),

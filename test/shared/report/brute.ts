@@ -23,7 +23,8 @@ export function percentile(values: readonly number[], percent: number): number |
 }
 
 /** Whether an answer turns its customer away, in the words of any mission. */
-export const turnsAway = ({ kind }: { kind: string }): boolean => ['failed', 'refused'].includes(kind)
+export const turnsAway = ({ kind }: { kind: string }): boolean =>
+  ['failed', 'refused', 'degraded', 'unpaid'].includes(kind)
 
 /** Every request by what became of it in the end. */
 export function fates(facts: readonly Fact[]): {

@@ -57,7 +57,8 @@ function fatesOf(
   return { fates, deliveries }
 }
 
-const SEEDS = draws({ test: 8, soak: 40 })
+const SEEDS = draws({ test: 8, soak: 40 }),
+  COMPARED_LEAST = 125 * SEEDS
 
 /** Takes one fault out of many rounds. `changed`: messages that it did not touch, and whose fate is another now. */
 function withoutOne(
@@ -68,7 +69,8 @@ function withoutOne(
   let compared = 0,
     kept = 0,
     all = 0
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  // A mission that sends little takes more rounds for as many messages.
+  for (let seed = 1; seed <= (compared > COMPARED_LEAST ? SEEDS : 4 * SEEDS); seed++) {
     const plan: RoundPlan = { seed, nodes: scenario.nodes.usual, durationMs: 240_000, rules: 'good', chaos: 'monkey' }
     const { inputs } = playRound(scenario, plan, () => {})
     const removed = inputs.find((input, n) => input.kind === 'fault' && n >= 2)
@@ -123,7 +125,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
   test('a fault taken out of history leaves the fate of every message as it was that it did not touch', () => {
     const { changed, compared, keptShare } = withoutOne(scenario)
     expect(changed).toEqual([])
-    expect(compared).toBeGreaterThan(125 * SEEDS)
+    expect(compared).toBeGreaterThan(COMPARED_LEAST)
     // A sequential stream of draws would keep next to none of what comes later. Where all wait in the same lines, one
     // message more moves the times of many, and about a third is kept.
     expect(keptShare).toBeGreaterThan(scenario.id === 'latency-budget' ? 0.25 : 0.4)
