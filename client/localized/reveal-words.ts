@@ -72,7 +72,7 @@ export function momentWords(moment: Moment, scenario: Scenario): [what: string, 
       return [say.passed(moment.what), say.key(moment.key)]
     case 'left':
       return [
-        say.left(moment.command),
+        moment.price > 0 ? `${say.left(moment.command)} ${say.cost(moment.price)}` : say.left(moment.command),
         `${moment.hold === null ? say.paused : say.knew(moment.hold)} ${moment.key === null ? '' : say.key(moment.key)}`.trim(),
       ]
     case 'slump':

@@ -13,7 +13,7 @@ function weightOf(moment: Moment): number {
     case 'breach':
       return moment.cost > 0 ? 500 : 50
     case 'left':
-      return moment.key === null ? 8 : 200
+      return moment.key !== null ? 200 : moment.price > 0 ? 110 : 8
     case 'slump':
       return 450
     case 'passed':

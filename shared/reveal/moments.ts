@@ -30,8 +30,11 @@ export type Moment = {
   | { kind: 'decision'; action: string; review: Review; broke: string | null; isByRule: boolean }
   /** Something waited for ten seconds. `key`: what a good rule would have pressed. */
   | { kind: 'passed'; what: string; key: string }
-  /** A customer left this node. `hold`: what the ticket said last; null where the node stood still. */
-  | { kind: 'left'; command: string; hold: string | null; key: string | null }
+  /**
+   * A customer left this node. `hold`: what the ticket said last; null where the node stood still. `price`: what the
+   * mission takes off for that.
+   */
+  | { kind: 'left'; command: string; hold: string | null; key: string | null; price: number }
   /** The cluster lost `points` against par, while so many customers left, and so many of them `here`. */
   | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; here: number }
   | { kind: 'breach'; breach: FactOf<'breached'> }
@@ -97,6 +100,7 @@ function watchLeft(
         atMs: fact.atMs,
         verdict: key === null ? null : 'mistake',
         cost: 0,
+        price: scenario.pay.priceOf?.(null, sim.self(seat).timings) ?? 0,
         command: ticket.command,
         hold,
         key,

@@ -109,7 +109,10 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       ...forCustomer('balance'),
       key: 2,
       label: () => say.soFar,
-      consequence: self => say.earnsLess(pricesIn(self.timings).markedCosts),
+      consequence: self => {
+        const { markedCosts } = pricesIn(self.timings)
+        return markedCosts === 0 ? say.earns : markedCosts === 1 ? say.earnsNothing : say.costs(markedCosts - 1)
+      },
       perform: tellBalance(false),
     },
   }

@@ -26,21 +26,29 @@ const bare = ({ id, author, parent, thread, topic, depth }: Post): Post => ({
   depth,
 })
 
-/** The thread that a reader comes for: the latest with a gap, or else the latest. Each post is below its parent. */
-export function openThread({ disk: { posts } }: Pick<Self, 'disk'>): Line[] {
-  const isOrphan = ({ parent }: Post): boolean => parent !== null && !posts.some(({ id }) => id === parent),
-    latest = posts.slice(-RECENT_POSTS).findLast(isOrphan) ?? posts.at(-1),
-    thread = posts.filter(post => post.thread === latest?.thread)
+/** Whether the post that a reply answers is not among these. */
+const isOrphanIn = (posts: readonly Post[], { parent }: Post): boolean =>
+  parent !== null && !posts.some(({ id }) => id === parent)
+
+/** The thread to which a post belongs. Each post is below its parent. */
+export function threadOf(posts: readonly Post[], one: Post | undefined): Line[] {
+  const thread = posts.filter(post => post.thread === one?.thread)
   const below = (parent: string | null, isHeld: boolean): Line[] =>
     thread
       .filter(post => post.parent === parent)
       .flatMap(post => [{ id: post.id, depth: post.depth, post: bare(post), isHeld }, ...below(post.id, isHeld)])
-  const gaps = new Map(thread.filter(isOrphan).map(({ parent, depth }) => [parent ?? '', depth - 1]))
+  const gaps = new Map(
+    thread.filter(post => isOrphanIn(posts, post)).map(({ parent, depth }) => [parent ?? '', depth - 1]),
+  )
   return [
     ...below(null, false),
     ...[...gaps].flatMap(([id, depth]) => [{ id, depth, post: null, isHeld: true }, ...below(id, true)]),
   ]
 }
+
+/** The thread that a reader comes for: the latest with a gap, or else the latest. */
+export const openThread = ({ disk: { posts } }: Pick<Self, 'disk'>): Line[] =>
+  threadOf(posts, posts.slice(-RECENT_POSTS).findLast(post => isOrphanIn(posts, post)) ?? posts.at(-1))
 
 /** How many posts of the open thread are here, and wait for one that is not. */
 export const heldCount = (self: Pick<Self, 'disk'>): number =>

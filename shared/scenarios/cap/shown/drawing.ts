@@ -7,6 +7,7 @@ import { isSilent, unanswered } from '../state.ts'
 import { lackOf } from '../steps.ts'
 import type { Request, Self } from '../types.ts'
 import type { CapWords } from '../words/en.ts'
+import { justLent } from './loans.ts'
 
 /** One account as a bar, cut into the parts of its nodes. What a customer wants lies on the own part. */
 
@@ -18,6 +19,8 @@ const ROOMY = { titleY: 22, wishY: 68, wishHeight: 32, barY: 110, barHeight: 64,
 type Sizes = typeof ROOMY
 const GAP_PX = 3,
   LACK_WIDTH_MIN = 76
+/** The middle of the words below the own part stays so far from the edges. */
+const EDGE_PX = 84
 
 interface Part {
   node: NodeId
@@ -107,11 +110,14 @@ export const drawingIn =
       parts = partsOf(self, request, canvas.width, sizes),
       balance = balanceOf(self.disk.lists),
       isSure = request?.operation.kind === 'balance' && unanswered(self, request).length === 0,
-      sum = isSure ? say.sure(balance) : say.soFar(balance)
+      sum = isSure ? say.sure(balance) : say.soFar(balance),
+      lent = justLent(self)
     const ownMarks = (own: Part): Mark[] => [
-      text([Math.min(Math.max(own.x + own.width / 2, 60), canvas.width - 60), sizes.belowY], say.yours, {
-        ink: 'strong',
-      }),
+      text(
+        [Math.min(Math.max(own.x + own.width / 2, EDGE_PX), canvas.width - EDGE_PX), sizes.belowY],
+        lent > 0 ? say.justLent(lent) : say.yours,
+        { ink: 'strong' },
+      ),
       ...(request?.operation.kind === 'withdraw'
         ? wishMarks(own, request.operation.amount, lackOf(self, request), canvas, sizes, say)
         : sumMarks(sum, canvas, sizes)),

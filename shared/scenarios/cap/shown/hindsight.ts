@@ -3,7 +3,7 @@ import { inReach } from '../../from-above.ts'
 import { balanceOf, ownPart, partOf } from '../account.ts'
 import { heldCount } from '../chat.ts'
 import { unanswered } from '../state.ts'
-import { lackOf } from '../steps.ts'
+import { lackOf, stepOf } from '../steps.ts'
 import type { Action, Cap, Request, Self } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
 import { postsLacked, trueBalance, trueLists } from './truth.ts'
@@ -22,7 +22,10 @@ function reviewFor(
     isCut = reached.length < truth.nodes.length,
     reach = was.reach(reached.length, truth.nodes.length),
     amount = operation.kind === 'withdraw' ? operation.amount : 0,
-    missing = unanswered(self, request).length
+    missing = unanswered(self, request).length,
+    step = stepOf(self, request),
+    /** Why a balance needed neither a mark nor a refusal. */
+    needless = step === 'say-sure' ? was.allAnswered : step === null && !isCut ? was.couldWait : null
   switch (action.kind) {
     case 'pay':
       return {
@@ -47,6 +50,7 @@ function reviewFor(
         ? { did: did.sure(known, 0), was: was.allCounted, fitted: true, weight: 2 }
         : { did: did.sure(known, missing), was: was.balance(real), fitted: real === known, weight: 1 }
     case 'say-so-far':
+      if (needless !== null) return { did: did.soFar(known), was: needless, fitted: false, weight: 4 }
       return {
         did: did.soFar(known),
         was: real === known ? reach : was.balance(real),
@@ -58,9 +62,15 @@ function reviewFor(
       if (heldCount(self) === 0) return null
       return { did: did[action.kind], was: was.parentElsewhere, fitted: action.kind === 'hold-back', weight: 7 }
     case 'refuse':
-      if (operation.kind === 'balance') return { did: did.noBalance, was: reach, fitted: isCut, weight: 4 }
+      if (operation.kind === 'balance')
+        return { did: did.noBalance, was: needless ?? reach, fitted: isCut && needless === null, weight: 4 }
       if (operation.kind !== 'withdraw') return { did: did.turnAway, was: was.neededNobody, fitted: false, weight: 1 }
-      return { did: did.noMoney(amount, ownPart(self)), was: was.balance(real), fitted: real < amount, weight: 7 }
+      return {
+        did: did.noMoney(amount, ownPart(self)),
+        was: real >= amount && (step === null || step === 'borrow') ? was.timeForLoan : was.balance(real),
+        fitted: real < amount,
+        weight: 7,
+      }
     default:
       return null
   }

@@ -1,46 +1,43 @@
 import type { Scenario } from '../../../sim/model/scenario.ts'
-import type { Panel, PeerView, StudentView, Told } from '../../../sim/model/shown/screen.ts'
+import type { PeerView, StudentView, Told } from '../../../sim/model/shown/screen.ts'
 import type { Letter, NodeId } from '../../../sim/model/types.ts'
 import { heardView } from '../../last-heard.ts'
 import { balanceOf, ownPart, partOf } from '../account.ts'
 import { openThread } from '../chat.ts'
 import { inquiryOf, isSilent, timeOf, unanswered } from '../state.ts'
-import { lackOf, lenderAwaited, lendersFor } from '../steps.ts'
+import { lackOf, lenderAwaited, lendersFor, stepOf } from '../steps.ts'
 import type { Cap, Message, Request, Self } from '../types.ts'
 import type { CapWords } from '../words/en.ts'
+import { chatPanel } from './chat-panel.ts'
+import { lentOn } from './loans.ts'
 
 type Say = CapWords['screen']
 
-/** So many lines of a thread fit below the customers. */
-const LINES_MAX = 4
-
-function chatPanel(self: Self, { chat }: Say): Panel {
-  const lines = openThread(self)
-  return {
-    kind: 'thread',
-    title: chat.title,
-    note: lines.length === 0 ? chat.empty : lines.some(({ isHeld }) => isHeld) ? chat.held : null,
-    posts: lines.slice(-LINES_MAX).map(({ id, depth, post, isHeld }) => ({
-      key: id,
-      depth,
-      author: post === null ? null : (chat.authors[post.author] ?? ''),
-      text: post === null ? chat.missing : (chat.topics[post.topic]?.[depth] ?? ''),
-      isHeld,
-    })),
-  }
-}
+/** News that is half a period late is seldom only slow. */
+const freshMs = (self: Self): number => 1.5 * timeOf(self, 'newsMs')
+const isFresh = (self: Self, peer: NodeId): boolean =>
+  self.clockMs - (self.memory.heardAtMs[peer] ?? -Infinity) <= freshMs(self)
 
 function peerView(self: Self, peer: NodeId, say: Say): PeerView {
   const part = partOf(self.disk.lists, peer)
   return {
     ...heardView(self.memory.heardAtMs, peer, isSilent(self, peer) ? say.held(part) : say.holds(part)),
+    aliveMs: freshMs(self),
     patienceMs: timeOf(self, 'silenceMs'),
   }
 }
 
+/** What the network means for the customers who wait. */
+function nowOf(self: Self, say: Say): string | null {
+  const silent = self.peers.filter(peer => isSilent(self, peer)),
+    isBalanceAsked = self.requests.some(({ operation }) => operation.kind === 'balance')
+  if (silent.length > 0) return self.requests.length === 0 ? null : say.silent(silent)
+  return isBalanceAsked && self.peers.every(peer => isFresh(self, peer)) ? say.noCut : null
+}
+
 function view(self: Self, say: Say): StudentView {
   const short = self.requests.find(request => lackOf(self, request) > 0),
-    silent = self.peers.filter(peer => isSilent(self, peer))
+    lenders = short === undefined ? [] : lendersFor(self, short)
   return {
     role: say.holds(ownPart(self)),
     fill: 'empty',
@@ -50,39 +47,49 @@ function view(self: Self, say: Say): StudentView {
       { label: say.plate.balance, value: String(balanceOf(self.disk.lists)), where: 'disk' },
     ],
     peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, say)])),
-    panels: [chatPanel(self, say)],
+    panels: [chatPanel(self, say.chat)],
     ring: null,
-    now: silent.length === 0 || self.requests.length === 0 ? null : say.silent(silent),
-    aim: short === undefined ? null : (lendersFor(self, short)[0] ?? null),
+    now: nowOf(self, say),
+    aim: lenders.find(peer => isFresh(self, peer)) ?? lenders[0] ?? null,
   }
 }
 
-function tellLetter(self: Self, { from, message }: Letter<Message>, say: Say): Told {
+/** A card names no part of a peer: loans and the lists of others change that, and the drawing has the latest. */
+function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
+  const { from, message } = letter
   switch (message.kind) {
     case 'ask-lists':
       return { text: say.asksLists(from), why: null, stale: false }
-    case 'ask-loan':
-      return { text: say.asksLoan(from, message.amount), why: say.youHold(ownPart(self)), stale: false }
+    case 'ask-loan': {
+      if (!letter.handled)
+        return { text: say.asksLoan(from, message.amount), why: say.youHold(ownPart(self)), stale: false }
+      const lent = lentOn(self, letter)
+      return lent === null
+        ? { text: say.askedLoan(from, message.amount), why: null, stale: true }
+        : { text: say.lent(from, lent, message.amount), why: null, stale: false }
+    }
     case 'news':
     case 'lists':
     case 'loan':
-      return { text: say.sends[message.kind](from, partOf(message.lists, from)), why: null, stale: false }
+      return { text: say.sends[message.kind](from), why: null, stale: false }
   }
 }
 
-/** What the node knows that bears on a customer: facts, never the answer. */
-function holdOf(self: Self, request: Request, say: Say): string {
+/** What the node knows that bears on a customer. It names no key; but to wait has none, so that is said. */
+function holdOf(self: Self, request: Request, isEarly: boolean, say: Say): string {
   switch (request.operation.kind) {
     case 'withdraw': {
       const lack = lackOf(self, request),
         lender = lenderAwaited(self, request)
       if (lack <= 0) return say.youHold(ownPart(self))
-      return lender === null ? say.lacks(ownPart(self), lack) : say.awaits(lender, lack)
+      if (lender === null) return say.lacks(ownPart(self), lack)
+      return isEarly ? say.awaits(lender, lack) : say.noLoan(lender, lack)
     }
     case 'balance': {
       const missing = unanswered(self, request),
         balance = balanceOf(self.disk.lists)
       if (inquiryOf(self, request) === undefined) return say.nobodyAsked(balance)
+      if (isEarly) return say.mayTell(balance, missing)
       return missing.length === 0 ? say.allTold(balance) : say.notTold(balance, missing)
     }
     case 'read':
@@ -99,7 +106,10 @@ export const tellingIn = (
 ): Pick<Scenario<Cap>, 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'tellOperation' | 'badge'> => ({
   view: self => view(self, say),
   tellLetter: (self, letter) => tellLetter(self, letter, say),
-  tellRequest: (self, request) => ({ command: say.command(request.operation), hold: holdOf(self, request, say) }),
+  tellRequest(self, request) {
+    const early = stepOf(self, request) === null
+    return { command: say.command(request.operation), hold: holdOf(self, request, early, say), early }
+  },
   tellReply: say.replied,
   tellOperation: say.command,
   badge({ disk }, { id }) {

@@ -18,6 +18,7 @@ const screen = {
   held: (part: number): string => `held ${part} then`,
   plate: { part: 'Your part', balance: 'Balance so far' },
   silent: (peers: readonly string[]): string => `${and(peers)} ${peers.length === 1 ? 'is' : 'are'} silent`,
+  noCut: 'You hear all. With no cut, CAP makes you give up nothing',
   command(operation: Operation): string {
     switch (operation.kind) {
       case 'withdraw':
@@ -33,18 +34,24 @@ const screen = {
   },
   youHold: (part: number): string => `Your part is ${part}.`,
   lacks: (part: number, lack: number): string => `Your part is ${part}: ${lack} too little.`,
-  awaits: (lender: string, lack: number): string => `You asked ${lender} for ${lack}. No answer yet.`,
+  awaits: (lender: string, lack: number): string => `You asked ${lender} for ${lack}. Wait for its answer.`,
+  noLoan: (lender: string, lack: number): string => `No loan from ${lender}, and ${lack} too little. Decide now.`,
   nobodyAsked: (balance: number): string => `You count ${balance}. Nobody was asked yet.`,
   allTold: (balance: number): string => `You count ${balance}. All have answered.`,
+  mayTell: (balance: number, peers: readonly string[]): string =>
+    `You count ${balance}. Wait: ${and(peers)} may still answer.`,
   notTold: (balance: number, peers: readonly string[]): string => `You count ${balance}. No answer from ${and(peers)}.`,
   hasGap: 'A reply is here, but its post is not.',
   needsNobody: 'This needs no word from any peer.',
   asksLists: (peer: string): string => `${peer} asks for your lists`,
   asksLoan: (peer: string, amount: number): string => `${peer} wants to borrow ${amount}`,
+  askedLoan: (peer: string, amount: number): string => `${peer} asked for a loan of ${amount}`,
+  lent: (peer: string, lent: number, asked: number): string =>
+    lent === 0 ? `${peer} asked for ${asked}: none to spare` : `${peer} asked for ${asked}: you lent ${lent}`,
   sends: {
-    news: (peer: string, part: number): string => `${peer} holds ${part}`,
-    lists: (peer: string, part: number): string => `${peer} answers: it holds ${part}`,
-    loan: (peer: string, part: number): string => `${peer} lent what it could, and holds ${part}`,
+    news: (peer: string): string => `${peer} sends its lists`,
+    lists: (peer: string): string => `${peer} answers with its lists`,
+    loan: (peer: string): string => `${peer} lent what it could spare`,
   },
   replied(reply: Reply): string {
     switch (reply.kind) {
@@ -80,6 +87,7 @@ const screen = {
   drawing: {
     title: (parts: number): string => `One account, ${parts} parts`,
     yours: 'yours to pay',
+    justLent: (amount: number): string => `you just lent ${amount}`,
     wants: (amount: number): string => `customer wants ${amount}`,
     more: (lack: number): string => `${lack} more`,
     sure: (balance: number): string => `together ${balance}, and all have answered`,
@@ -92,7 +100,7 @@ const screen = {
 const keys = {
   pay: 'Pay',
   earns: 'earns 1',
-  earnsLess: (price: number): string => `earns 1, costs ${price}`,
+  earnsNothing: 'earns 0',
   costs: (price: number): string => `costs ${price}`,
   ifOverdrawn: (price: number): string => `−${price} if overdrawn`,
   ifWrong: (price: number): string => `−${price} if wrong`,
@@ -140,7 +148,11 @@ export const english = {
   keys,
   refusals,
   behind: 'entries',
-  prices: { refusedCosts: 'A refusal costs', markedCosts: '“So far” costs', wrongCosts: 'A severe mistake costs' },
+  prices: {
+    refusedCosts: 'A refusal costs',
+    markedCosts: 'Taken off for “so far”:',
+    wrongCosts: 'A severe mistake costs',
+  },
   /** The misconceptions, as somebody who holds them would say them. */
   ideas: {
     'pays-everywhere': 'There is surely money in the account. Every node can pay.',

@@ -10,6 +10,7 @@ const screen: CapWords['screen'] = {
   held: part => `tenía ${part}`,
   plate: { part: 'Tu parte', balance: 'Saldo por ahora' },
   silent: peers => `${and(peers, 'y')} ${peers.length === 1 ? 'calla' : 'callan'}`,
+  noCut: 'Oyes a todos. Sin corte, CAP no te quita nada',
   command(operation) {
     switch (operation.kind) {
       case 'withdraw':
@@ -26,18 +27,22 @@ const screen: CapWords['screen'] = {
   },
   youHold: part => `Tu parte es ${part}.`,
   lacks: (part, lack) => `Tu parte es ${part}: faltan ${lack}.`,
-  awaits: (lender, lack) => `Pediste ${lack} a ${lender}. Aún no responde.`,
+  awaits: (lender, lack) => `Pediste ${lack} a ${lender}. Espera su respuesta.`,
+  noLoan: (lender, lack) => `Sin préstamo de ${lender}, y faltan ${lack}. Decide ya.`,
   nobodyAsked: balance => `Cuentas ${balance}. Aún no preguntaste a nadie.`,
   allTold: balance => `Cuentas ${balance}. Todos han respondido.`,
+  mayTell: (balance, peers) => `Cuentas ${balance}. Espera la respuesta de ${and(peers, 'y')}.`,
   notTold: (balance, peers) => `Cuentas ${balance}. Sin respuesta de ${and(peers, 'y')}.`,
   hasGap: 'Llegó una respuesta, pero no su mensaje.',
   needsNobody: 'Para esto no hace falta ningún otro nodo.',
   asksLists: peer => `${peer} pide tus listas`,
   asksLoan: (peer, amount) => `${peer} pide ${amount} prestados`,
+  askedLoan: (peer, amount) => `${peer} pidió ${amount} prestados`,
+  lent: (peer, lent, asked) => `${peer} pidió ${asked}: ${lent === 0 ? 'no te sobraba nada' : `le prestaste ${lent}`}`,
   sends: {
-    news: (peer, part) => `${peer} tiene ${part}`,
-    lists: (peer, part) => `${peer} responde: tiene ${part}`,
-    loan: (peer, part) => `${peer} prestó lo que pudo, y tiene ${part}`,
+    news: peer => `${peer} envía sus listas`,
+    lists: peer => `${peer} responde con sus listas`,
+    loan: peer => `${peer} prestó lo que le sobraba`,
   },
   replied(reply) {
     switch (reply.kind) {
@@ -72,6 +77,7 @@ const screen: CapWords['screen'] = {
   drawing: {
     title: parts => `Una cuenta, ${parts} partes`,
     yours: 'puedes pagarlo',
+    justLent: amount => `acabas de prestar ${amount}`,
     wants: amount => `el cliente pide ${amount}`,
     more: lack => `${lack} más`,
     sure: balance => `en total ${balance}, y todos han respondido`,
@@ -84,7 +90,7 @@ const screen: CapWords['screen'] = {
 const keys: CapWords['keys'] = {
   pay: 'Pagar',
   earns: 'gana 1',
-  earnsLess: price => `gana 1, cuesta ${price}`,
+  earnsNothing: 'gana 0',
   costs: price => `cuesta ${price}`,
   ifOverdrawn: price => `−${price} si no hay saldo`,
   ifWrong: price => `−${price} si es falso`,
@@ -128,7 +134,7 @@ export const spanish: CapWords = {
     'has-enough': () => 'No necesitas un préstamo para este cliente.',
   },
   behind: 'entradas',
-  prices: { refusedCosts: 'Un rechazo cuesta', markedCosts: '«Por ahora» cuesta', wrongCosts: 'Un error grave cuesta' },
+  prices: { refusedCosts: 'Un rechazo cuesta', markedCosts: '«Por ahora» resta', wrongCosts: 'Un error grave cuesta' },
   ideas: {
     'pays-everywhere': 'Seguro que hay dinero en la cuenta. Cualquier nodo puede pagar.',
     'lends-and-keeps': 'Lo que presto sigue siendo mío, así que aún puedo pagarlo.',

@@ -2,13 +2,13 @@ import type { Lesson } from '../../../sim/model/shown/screen.ts'
 
 export const lesson: Lesson = {
   brief:
-    'Your node runs a bank and a chat. All nodes share one account, and each holds a part of it. While the network works, you can wait and be sure. In a partition you cannot: answer now, or refuse. Choose for each customer. The price is on the key.',
+    'Your node runs a bank and a chat. All nodes share one account: each holds a part, and lends from it. While the network works, CAP makes you give up nothing: wait a moment, and be sure. Only a partition makes you choose: answer now, or refuse. The price is on the key.',
   ruleCard: {
     title: 'Rules of the account',
     rules: [
       { strong: 'Pay from your own part.', rest: 'That is safe, in a partition too.' },
       { strong: 'Too little? Borrow', rest: 'from a peer that you hear. If none can lend, refuse.' },
-      { strong: '“Sure” needs all:', rest: 'every peer has answered since the question.' },
+      { strong: 'No cut? CAP takes nothing.', rest: 'Wait until all have answered: that is “sure”.' },
       { strong: 'A peer is silent? Mark it', rest: '“so far”, unless refusing costs less.' },
       { strong: 'The chat goes on.', rest: 'Hold a reply back until its post is here.' },
     ],

@@ -2,13 +2,13 @@ import type { Lesson } from '../../../sim/model/shown/screen.ts'
 
 export const lesson: Lesson = {
   brief:
-    'Tu nodo atiende un banco y un chat. Todos los nodos comparten una cuenta, y cada uno tiene una parte. Mientras la red funciona, puedes esperar y estar seguro. En una partición no: responde ya, o rechaza. Elige con cada cliente. El precio está en la tecla.',
+    'Tu nodo atiende un banco y un chat. Todos comparten una cuenta: cada nodo tiene una parte, y presta de ella. Mientras la red funciona, CAP no te quita nada: espera un momento y estarás seguro. Solo una partición te hace elegir: responde ya, o rechaza. El precio está en la tecla.',
   ruleCard: {
     title: 'Reglas de la cuenta',
     rules: [
       { strong: 'Paga de tu parte.', rest: 'Es seguro, también en una partición.' },
       { strong: '¿No basta? Pide prestado', rest: 'a un nodo que oigas. Si nadie puede, rechaza.' },
-      { strong: '«Seguro» exige a todos:', rest: 'cada nodo respondió tras la pregunta.' },
+      { strong: 'Sin corte, CAP no quita nada.', rest: 'Espera a que todos respondan: eso es «seguro».' },
       { strong: '¿Alguien calla? Márcalo', rest: '«por ahora», salvo que rechazar cueste menos.' },
       { strong: 'El chat sigue.', rest: 'Retén una respuesta hasta que llegue su mensaje.' },
     ],

@@ -60,3 +60,9 @@ export function branch(id: NodeId, chosen: Settings['chosen'] = {}): Branch {
     },
   }
 }
+
+/** One node's news reaches another, which reconciles. */
+export function tellsNews(from: Branch, to: Branch): void {
+  from.does({ kind: 'news' })
+  to.does({ kind: 'merge', letter: to.hears(from) })
+}

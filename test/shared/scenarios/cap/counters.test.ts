@@ -3,13 +3,8 @@ import { balanceOf, ownPart } from '../../../../shared/scenarios/cap/account.ts'
 import { cap } from '../../../../shared/scenarios/cap/index.ts'
 import { stepOf } from '../../../../shared/scenarios/cap/steps.ts'
 import type { Post } from '../../../../shared/scenarios/cap/types.ts'
-import { branch } from './branch.ts'
+import { branch, tellsNews } from './branch.ts'
 import type { Branch } from './branch.ts'
-
-function tellsNews(from: Branch, to: Branch): void {
-  from.does({ kind: 'news' })
-  to.does({ kind: 'merge', letter: to.hears(from) })
-}
 
 describe('the bank', () => {
   test('[CAP-BANK-1] a loan leaves the lender before it is told, and a second copy of the question borrows nothing', () => {
@@ -57,8 +52,8 @@ describe('the bank', () => {
   })
 
   test.each([
-    [{}, 'say-so-far', ['−60 if wrong', 'earns 1, costs 1', 'costs 2']],
-    [{ markedCosts: 6, refusedCosts: 1, wrongCosts: 3 }, 'refuse', ['−3 if wrong', 'earns 1, costs 6', 'costs 1']],
+    [{}, 'say-so-far', ['−60 if wrong', 'earns 0', 'costs 2']],
+    [{ markedCosts: 6, refusedCosts: 1, wrongCosts: 3 }, 'refuse', ['−3 if wrong', 'costs 5', 'costs 1']],
   ] as const)(
     '[CAP-BANK-5] with the prices %o, good play in a cut is %s, and the keys say why',
     (chosen, best, said) => {

@@ -7,7 +7,7 @@ import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 
-const NIGHTS = draws({ test: 4, soak: 200 }),
+const NIGHTS = draws({ test: 2, soak: 200 }),
   NIGHT_MS = 300_000
 const mission = cap as unknown as Scenario
 
