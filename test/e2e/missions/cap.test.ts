@@ -41,7 +41,7 @@ describe.skipIf(needs('chromium'))('cap', () => {
     const chosen = { refusedCosts: 7, markedCosts: 3, wrongCosts: 9 }
     await done(host.command({ kind: 'set-up', scenario: 'cap', level: 'L2', clusterSize: 3, chosen }))
     await done(host.command({ kind: 'brief' }))
-    await ann.getByText('A refusal costs 7. Taken off for “so far”: 3.').waitFor()
+    await ann.getByText('A refusal costs 7. “So far” takes off 3.').waitFor()
     await done(host.command({ kind: 'start', chaos: false }))
     await done(host.command({ kind: 'pause' }))
     await done(

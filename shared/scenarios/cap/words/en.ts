@@ -150,7 +150,7 @@ export const english = {
   behind: 'entries',
   prices: {
     refusedCosts: 'A refusal costs',
-    markedCosts: 'Taken off for “so far”:',
+    markedCosts: '“So far” takes off',
     wrongCosts: 'A severe mistake costs',
   },
   /** The misconceptions, as somebody who holds them would say them. */
