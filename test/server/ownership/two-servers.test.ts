@@ -42,7 +42,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
   })
 
   // Behind one address a page that tries again may reach the right server by luck. Here none does.
-  test('[TWO-3] a server that does not have the class passes on questions, keys and lines, at the first try', async () => {
+  test('[TWO-5] a server that does not have the class passes on questions, keys and lines, at the first try', async () => {
     const env = { DATABASE_URL: await database.emptyUrl() }
     const [owner, other] = [await programs.serve(env), await programs.serve(env)]
     const { code, secret } = await openAt(owner.url)
