@@ -102,6 +102,8 @@ export interface Ticket {
   hold: string
   /** Nothing should be done about it yet. */
   early?: boolean
+  /** Told in the place of the time until the deadline. */
+  countdown?: string
   hot: boolean
   choices: Choice[]
 }

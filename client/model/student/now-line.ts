@@ -21,7 +21,10 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
   if (card !== undefined) add(card.told.text)
   if (ticket !== undefined)
     add(
-      capital(texts.runsOutIn(ticket.command, Math.max(0, Math.ceil((ticket.request.deadlineAtMs - clockMs) / 1_000)))),
+      ticket.countdown ??
+        capital(
+          texts.runsOutIn(ticket.command, Math.max(0, Math.ceil((ticket.request.deadlineAtMs - clockMs) / 1_000))),
+        ),
       texts.waitsSpoken(ticket.command),
     )
   // With B picked on the stage, "Suspect" is not what a sentence about C names.

@@ -119,7 +119,10 @@ export function Choose({
                 onChange={(level: Level) => change({ level })}
                 options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
               />
-              <small>{playTexts.levels[choice.level]}</small>
+              <small>
+                {choice.mission.usualLevel === choice.level && <b>{texts.madeFor(choice.level)} </b>}
+                {playTexts.levels[choice.level]}
+              </small>
             </div>
             <div>
               <span>{texts.size}</span>

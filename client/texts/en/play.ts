@@ -153,6 +153,7 @@ export const texts = {
   ranOut: 'ran out',
   ago: (seconds: string) => `${seconds} ago`,
   yourClock: 'your own clock,',
+  clockFast: (times: number) => `${times} times as fast`,
   clockNote: 'others differ',
   youAreLabel: 'You are',
   rulesKey: 'This screen, your mission, its rules and words',

@@ -69,6 +69,7 @@ export const texts = {
     wrong: (count: number, price: number): string => `Broken promises: ${count}. Each costs ${price}.`,
     forfeited: (points: number): string => `${points} not counted: a bot stood in.`,
     parIs: 'Par is what good bots get here.',
+    missedBy: (title: string, value: string, objective: string): string => `${title}, ${value} (${objective})`,
     missed: (titles: readonly string[]): string => `Target missed: ${and(titles)}.`,
   },
   keys: {

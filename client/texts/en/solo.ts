@@ -4,6 +4,7 @@ export const texts = {
   title: 'Practise alone',
   lead: 'You are one node, bots are the others. The whole world runs in this page: it needs no class, and no network.',
   mission: 'Mission',
+  madeFor: (level: string) => `This mission is made for ${level}.`,
   level: 'How much you do',
   role: 'Role',
   size: 'Nodes',

@@ -151,6 +151,7 @@ export const texts: Words<typeof english> = {
   ranOut: 'caducó',
   ago: seconds => `hace ${seconds}`,
   yourClock: 'tu propio reloj,',
+  clockFast: times => `${times} veces más rápido`,
   clockNote: 'los demás difieren',
   youAreLabel: 'Eres',
   rulesKey: 'Esta pantalla, tu misión, sus reglas y palabras',

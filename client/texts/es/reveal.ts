@@ -70,6 +70,7 @@ export const texts: Words<typeof english> = {
     wrong: (count, price) => `Promesas rotas: ${count}. Cada una cuesta ${price}.`,
     forfeited: points => `Jugaron bots: ${points} menos.`,
     parIs: 'El par es lo que logran aquí buenos bots.',
+    missedBy: (title, value, objective) => `${title}, ${value} (${objective})`,
     missed: titles => `Objetivo no cumplido: ${and(titles, 'y')}.`,
   },
   keys: {

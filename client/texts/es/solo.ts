@@ -6,6 +6,7 @@ export const texts: Words<typeof english> = {
   title: 'Practicar a solas',
   lead: 'Eres un nodo y los demás son bots. Todo el mundo corre en esta página: no hace falta clase ni red.',
   mission: 'Misión',
+  madeFor: level => `Esta misión está pensada para ${level}.`,
   level: 'Cuánto haces tú',
   role: 'Papel',
   size: 'Nodos',

@@ -2,7 +2,8 @@ import { secondsText } from '../../i18n/format.ts'
 import type { Hindsight, Surprise, Truth } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { closedForMs, isFull, placesOf } from './desk.ts'
-import { debtsOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf, waitedMs } from './pages.ts'
+import { beganAtMs, debtsOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf, waitedMs } from './pages.ts'
+import { BUDGET_MS, UNTUNED, hasSliders } from './timings.ts'
 import { PARTS } from './types.ts'
 import type { LatencyBudget, Part, Request, Self } from './types.ts'
 import type { HindsightWords } from './words/hindsight-en.ts'
@@ -13,6 +14,8 @@ type Cluster = Truth<LatencyBudget>
 const LATELY_MS = 10_000
 /** A customer with less time left is as good as gone. */
 const LEAVING_MS = 3_000
+/** From so long after bots would have done the same, a review says so: that is where par is lost. */
+const SLOWER_MS = 3_000
 
 /** The nodes that run, whose memory may be read. */
 export const runningOf = ({ nodes }: Cluster): Self[] =>
@@ -28,7 +31,7 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
     if (peer === undefined) return { was: was.down(id), isStuck: true }
     const place = peer.memory.line.findIndex(one => one.from === self.id && one.request === n && one.part === part)
     if (place < 0) return { was: was.notInLine(id), isStuck: false }
-    if (closedForMs(peer) > 0) return { was: was.closed(id), isStuck: true }
+    if (closedForMs(peer) > 0) return { was: was.closed(id), isStuck: true, isClosed: true }
     return { was: was.place(id, place + 1), isStuck: place > 0 }
   }
   /** The same of the first of some parts that a customer lacks. */
@@ -41,11 +44,30 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
   const othersWaiting = (truth: Cluster, { id }: Self): number =>
     runningOf(truth).flatMap(({ memory }) => memory.line.filter(({ from }) => from !== id)).length
 
+  /** What was the case, and by how much bots are quicker who act at `dueMs`. */
+  const withDelay = (what: string, { clockMs }: Self, dueMs: number): string =>
+    clockMs - dueMs < SLOWER_MS ? what : `${what} ${was.sooner(wholeSeconds(clockMs - dueMs))}`
+
+  /** A part that a slider had asked of its other holder sooner, while the first ask lies at a closed desk. */
+  function savedBySlider(truth: Cluster, self: Self, request: Request): Surprise[] {
+    const { hedgeMs } = request.operation
+    if (!hasSliders(self.timings) || hedgeMs >= UNTUNED.hedgeMs) return []
+    return PARTS.flatMap(part => {
+      const [first, second] = pageOf(self, request)?.[part].asks ?? []
+      if (first === undefined || second === undefined || !whyLate(truth, self, request, part, first.to).isClosed)
+        return []
+      return {
+        headline: [believed.tuned(wholeSeconds(UNTUNED.hedgeMs), wholeSeconds(hedgeMs)), was.leftSooner(first.to)],
+        weight: 60,
+      }
+    })
+  }
+
   /** Where the wait of one customer went wrong. */
   function surprisesOf(truth: Cluster, self: Self, request: Request): Surprise[] {
     const page = pageOf(self, request),
       waited = waitedMs(self, request),
-      all: Surprise[] = []
+      all = savedBySlider(truth, self, request)
     if (request.deadlineAtMs - self.clockMs < LEAVING_MS)
       all.push({
         headline: [believed.thereIsTime(request.operation.page), isWhole(self, request) ? was.leftWhole : was.left],
@@ -56,11 +78,15 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
     if (first !== undefined && first.atMs === second?.atMs && othersWaiting(truth, self) >= PARTS.length)
       all.push({ headline: [believed.twice, was.others(othersWaiting(truth, self))], weight: 55 })
     for (const { part, peer } of debtsOf(self).filter(debt => debt.request.n === request.n)) {
-      if (waited < request.operation.hedgeMs) continue
+      if (waited < Math.min(request.operation.hedgeMs, BUDGET_MS / 2)) continue
       const why = whyLate(truth, self, request, part, peer),
-        isOnlyHope = page[part].asks.length === 1
+        other = page[part].asks[1],
+        isOnlyHope = other === undefined,
+        thought = isOnlyHope
+          ? believed.waited(wholeSeconds(waited), peer)
+          : believed.askedToo(other.to, wholeSeconds(other.atMs - beganAtMs(request)))
       all.push({
-        headline: [believed.waited(wholeSeconds(waited), peer), why.was],
+        headline: [thought, why.was],
         weight: (why.isStuck ? 10 : 0) + Math.floor(waited / (isOnlyHope ? 1_000 : 2_000)),
       })
     }
@@ -80,21 +106,29 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
         waited = wholeSeconds(waitedMs(self, request)),
         missing = missingOf(self, request)
       switch (action.kind) {
-        case 'whole':
+        case 'whole': {
+          const wholeAtMs = Math.max(...PARTS.map(part => pageOf(self, request)?.[part].got?.atMs ?? 0))
           return {
             did: did.whole(page, waited),
-            was: missing.length === 0 ? was.whole : was.lacked(missing),
+            was: missing.length === 0 ? withDelay(was.whole, self, wholeAtMs) : was.lacked(missing),
             fitted: missing.length === 0,
-            weight: 1,
+            weight: self.clockMs - wholeAtMs < SLOWER_MS ? 1 : 6,
           }
+        }
         case 'degrade': {
           const why = whyMissing(truth, self, request, missing)
           return { did: did.degraded(page, waited), was: why.was, fitted: why.isStuck, weight: 7 }
         }
         case 'hedge': {
-          const parts = nextHedgesOf(self, request).map(({ part }) => part),
+          const hedges = nextHedgesOf(self, request),
+            parts = hedges.map(({ part }) => part),
             why = whyMissing(truth, self, request, parts)
-          return { did: did.hedged(page, waited), was: why.was, fitted: why.isStuck, weight: why.isStuck ? 8 : 2 }
+          return {
+            did: did.hedged(page, waited),
+            was: withDelay(why.was, self, Math.min(...hedges.map(({ dueMs }) => dueMs))),
+            fitted: why.isStuck,
+            weight: why.isStuck ? 8 : 2,
+          }
         }
         case 'ask-both': {
           const others = othersWaiting(truth, self)
@@ -109,7 +143,8 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
         all = self.requests.flatMap(request => surprisesOf(truth, self, request))
       if (answered?.said === 'whole' && answered.missing.length > 0 && self.clockMs - answered.atMs < LATELY_MS)
         all.push({ headline: [believed.whole(answered.page), was.lacked(answered.missing)], weight: 98 })
-      if (line.length > placesOf(self))
+      // A slider can take places away from a line that was not too long.
+      if (line.length > placesOf(self) && !hasSliders(self.timings))
         all.push({ headline: [believed.roomForAll, was.ownLine(line.length)], weight: 60 + Math.min(line.length, 20) })
       return all.toSorted((a, b) => b.weight - a.weight)[0] ?? null
     },

@@ -36,7 +36,7 @@ export const misconceptions: { readonly [id: string]: Misconception<LatencyBudge
     idea: english.ideas['never-twice'],
     replaces: { hedge: null },
     breaks: [],
-    misses: 'p99',
+    misses: 'in-budget',
     heldBy: 'all',
   },
   'both-at-once': {

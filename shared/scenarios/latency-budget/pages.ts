@@ -43,6 +43,10 @@ export const missingOf = (self: Self, request: Request): Part[] =>
   PARTS.filter(part => (pageOf(self, request)?.[part].got ?? null) === null)
 export const isWhole = (self: Self, request: Request): boolean => missingOf(self, request).length === 0
 
+/** Whether the node has just had the same page for another customer, or has it in hand for an earlier one. */
+export const isAgain = ({ memory, requests }: Self, { n, operation: { page } }: Request): boolean =>
+  memory.answered?.page === page || requests.some(one => one.n < n && one.operation.page === page)
+
 /** When the customer asked. A node that stood still or is slow learns of it later. */
 export const beganAtMs = ({ deadlineAtMs }: Request): ClockMs => deadlineAtMs - DEADLINE_MS
 export const waitedMs = (self: Self, request: Request): number => self.clockMs - beganAtMs(request)

@@ -3,7 +3,7 @@ import type { Level, Timings } from '../../sim/model/types.ts'
 
 /** A customer leaves after so long. */
 export const DEADLINE_MS = 60_000
-/** The objective: 99 of 100 pages within so long. */
+/** The objective: four pages of five within so long, and at L3 99 of 100. */
 export const BUDGET_MS = 30_000
 /** Each desk is closed for so long in every period, as a machine is that collects its garbage or compacts its files. */
 export const CLOSED_MS = 30_000,
@@ -34,6 +34,9 @@ export const timings = (level: Level): Timings => ({
   budgetMs: BUDGET_MS,
   closedMs: CLOSED_MS,
 })
+
+/** Whether these are the numbers of a round at L3: no slider moves what a desk takes. */
+export const hasSliders = (round: Timings): boolean => round['workMs'] === timings('L3')['workMs']
 
 /** A number of the round, as it is set now. */
 export const timingOf = (round: Timings, name: keyof Policy | 'workMs'): number =>

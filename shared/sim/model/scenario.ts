@@ -381,8 +381,14 @@ export interface Scenario<S extends Shape = Shape> {
   drawing?(self: Self<S>, canvas: Canvas, request: OpenRequest<S['operation']> | null): Drawing
   chart?: Chart
   tellLetter(self: Self<S>, letter: Letter<S['message']>): Told
-  /** `early`: nothing should be done about it yet, though it can be. Another customer then gets the keys. */
-  tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): { command: string; hold: string; early?: boolean }
+  /**
+   * `early`: nothing should be done about it yet, though it can be. Another customer then gets the keys.
+   * `countdown`: a sentence about a time that matters more than the deadline, and is told in its place.
+   */
+  tellRequest(
+    self: Self<S>,
+    request: OpenRequest<S['operation']>,
+  ): { command: string; hold: string; early?: boolean; countdown?: string }
   tellReply(reply: S['reply']): string
   /** What a customer wants, in a few words, for who sees the whole cluster; absent: the operation's own fields. */
   tellOperation?(operation: S['operation']): string

@@ -1,3 +1,4 @@
+import { figureText, objectiveText } from '../../../model/cluster/figure-words.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/reveal.ts'
 import type { FiguresTold } from '../../../../shared/wire/messages.ts'
@@ -30,7 +31,15 @@ export function Result({
       .filter(one => one.kind !== 'breach' || scenario.pay.payer?.(one.breach) === node)
       .reduce((sum, { cost }) => sum + cost, 0),
     missed = Object.entries(scenario.figures).flatMap(([id, figure]) =>
-      meets(figure, figures?.[id] ?? null) === false ? [figure.title] : [],
+      meets(figure, figures?.[id] ?? null) === false
+        ? [
+            say.missedBy(
+              figure.title,
+              figureText({ unit: figure.unit, value: figures?.[id] ?? null }, ''),
+              objectiveText(figure) ?? '',
+            ),
+          ]
+        : [],
     )
   return (
     <div class="result">

@@ -14,7 +14,7 @@ import type { Game } from '../../../model/student/game.ts'
 /** What there is to do at L3, in a sentence or two. */
 export function policyLine({ scenario }: Seat): { seen: string[]; spoken: string } {
   const can = settable(scenario),
-    seen = can === 'nothing' ? [texts.nothingToSet] : [texts.setNow(RECENT_MS / 60_000)]
+    seen = can === 'nothing' ? [texts.nothingToSet] : [scenario.chart?.task ?? texts.setNow(RECENT_MS / 60_000)]
   if (can === 'peers too') seen.push(texts.pickPeer)
   return { seen, spoken: seen.join(' ') }
 }

@@ -51,7 +51,8 @@ function Timer({ lobby, game }: { lobby: LobbyView; game: Game }) {
 
 function OwnClock({ game }: { game: Game }) {
   useTick(clockEveryMs)
-  const woke = game.student.woke.value
+  const woke = game.student.woke.value,
+    speed = game.link.lobby.value?.speed ?? 1
   return (
     <div class="own-clock">
       <ClockDigits
@@ -65,7 +66,7 @@ function OwnClock({ game }: { game: Game }) {
             <>
               {texts.yourClock}
               <br />
-              {texts.clockNote}
+              {speed > 1 ? texts.clockFast(speed) : texts.clockNote}
             </>
           )
         }

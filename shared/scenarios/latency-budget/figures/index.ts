@@ -1,24 +1,47 @@
-import { addTime, newSteps, percentileMs } from '../../percentiles.ts'
-import type { Steps } from '../../percentiles.ts'
 import { recovery } from '../../recovery.ts'
 import { summed } from '../../summed.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { Figure } from '../../../sim/model/scenario.ts'
-import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
+import { BUDGET_MS, hasSliders } from '../timings.ts'
 import { english } from '../words/en.ts'
+import { P99_PAGES_MIN, foldTail, newTail, tailOf } from './tail.ts'
+import type { TailState } from './tail.ts'
 
-/** A customer who left has waited too: to leave them out would make the worst cluster look the best. */
+type Tuning = { tail: TailState | null }
+
+/**
+ * The p99 that the histogram shows, so that settings which were given up are not held against a cluster. Below L3 it
+ * has no value: desks are slower there, and pages too few.
+ */
 const p99: Figure = {
   title: english.figures.p99,
   unit: 'ms',
-  init: newSteps,
-  fold(steps, fact) {
-    if (fact.kind === 'replied') addTime(steps as Steps, fact.tookMs)
-    if (fact.kind === 'expired') addTime(steps as Steps, DEADLINE_MS)
+  init: ({ timings }): Tuning => ({ tail: hasSliders(timings) ? newTail() : null }),
+  fold({ tail }: Tuning, fact) {
+    if (tail !== null) foldTail(tail, fact)
   },
-  // No sums: the last two minutes have too few pages for a p99.
-  value: steps => percentileMs(steps as Steps, 99),
+  value({ tail }: Tuning) {
+    const now = tail === null ? null : tailOf(tail).now
+    return now === null || now.pages < P99_PAGES_MIN ? null : now.p99Ms
+  },
   objective: { atMost: BUDGET_MS },
+}
+
+const sinceHeal = recovery(english.figures.recovery, ({ kind }) => kind === 'whole', [
+  { percent: 90, atMost: 60_000 },
+  { percent: 100, atMost: 120_000 },
+])
+type Heals = { latest: object; earlierMs: number | null }
+
+/** At L3 a fault begins every few real seconds, so the last value stays until there is another. */
+const lastRecovery: Figure = {
+  ...sinceHeal,
+  init: (cluster): Heals => ({ latest: sinceHeal.init(cluster), earlierMs: null }),
+  fold(state: Heals, fact) {
+    if (fact.kind === 'fault-started') state.earlierMs = lastRecovery.value(state, fact.atMs)
+    sinceHeal.fold(state.latest, fact)
+  },
+  value: ({ latest, earlierMs }: Heals, nowMs) => sinceHeal.value(latest, nowMs) ?? earlierMs,
 }
 
 type Counts = { above: number; below: number }
@@ -44,10 +67,17 @@ const ratio = (
 const sends = (kind: string) => (fact: Fact) => fact.kind === 'sent' && fact.body.kind === kind
 const isAnswer = (fact: Fact): boolean => fact.kind === 'replied'
 const isDegraded = (fact: Fact): boolean => fact.kind === 'replied' && fact.reply.kind === 'degraded'
+const isInBudget = (fact: Fact): boolean =>
+  fact.kind === 'replied' && fact.reply.kind === 'whole' && fact.tookMs <= BUDGET_MS
 
 /** The tail, and the price of each thing that shortens it. */
 export const figures = {
   p99,
+  'in-budget': {
+    title: english.figures['in-budget'],
+    ...ratio('percent', isInBudget, fact => isAnswer(fact) || fact.kind === 'expired'),
+    objective: { atLeast: 80 },
+  },
   asks: {
     title: english.figures.asks,
     ...ratio('count', sends('get'), ({ kind }) => kind === 'requested'),
@@ -59,8 +89,5 @@ export const figures = {
     ...ratio('percent', sends('busy'), sends('get')),
     objective: null,
   },
-  recovery: recovery(english.figures.recovery, ({ kind }) => kind === 'whole', [
-    { percent: 90, atMost: 60_000 },
-    { percent: 100, atMost: 120_000 },
-  ]),
+  recovery: lastRecovery,
 } as const satisfies { [id: string]: Figure }

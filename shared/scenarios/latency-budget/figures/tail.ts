@@ -14,6 +14,8 @@ export const COLUMN_MS = 2_000,
 export const PAGES_MAX = 500
 /** Settings that saw fewer pages were only passed on the way to others, and are nothing to compare with. */
 export const PAGES_MIN = 30
+/** Of fewer pages the p99 is only the slowest. */
+export const P99_PAGES_MIN = 100
 
 interface Waited {
   ms: number
@@ -84,6 +86,7 @@ export function foldTail(state: TailState, fact: Fact): void {
       const open = state.open[fact.customer]
       if (open?.request !== fact.request) return
       delete state.open[fact.customer]
+      // A customer who left has waited too: to leave them out would make the worst cluster look the best.
       state.waited.push({ ms: fact.kind === 'replied' ? fact.tookMs : DEADLINE_MS, missed: open.missed })
       if (state.waited.length > PAGES_MAX) state.waited.shift()
       return

@@ -1,7 +1,7 @@
 import { inSeconds } from '../../../i18n/format.ts'
 import { box, line, text } from '../../marks.ts'
 import type { Canvas, Chart, Drawing, Mark, Point } from '../../../sim/model/shown/drawing.ts'
-import { COLUMNS, COLUMN_MS, foldTail, newTail, tailOf } from '../figures/tail.ts'
+import { COLUMNS, COLUMN_MS, P99_PAGES_MIN, foldTail, newTail, tailOf } from '../figures/tail.ts'
 import type { Spread, Tail, TailState } from '../figures/tail.ts'
 import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
 import type { LatencyWords } from '../words/en.ts'
@@ -12,8 +12,6 @@ type Say = LatencyWords['histogram']
 
 /** So many squares lie side by side in a column. */
 const ABREAST = 4
-/** Of fewer pages the p99 is the slowest. */
-const P99_PAGES_MIN = 100
 
 function layoutOf({ width, height, isCompact }: Canvas, { now }: Tail) {
   const left = 8,
@@ -116,12 +114,12 @@ function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
   if (before !== null)
     marks.push(
       outlineOf(before, now?.pages ?? before.pages, layout),
-      text([canvas.width - 2, top + 10], say.before(seconds(before.p99Ms)), { anchor: 'end' }),
+      text([canvas.width - 2, top + 10], say.before, { anchor: 'end' }),
     )
   if (now === null) return { summary: `${title}.`, marks }
   const p50 = say.p50(seconds(now.p50Ms)),
     p99 = (now.pages < P99_PAGES_MIN ? say.slowest : say.p99)(seconds(now.p99Ms)),
-    misses = say.misses(now.missedBy, now.missed, Math.floor(now.pages / 100))
+    misses = say.misses(now.missedBy, now.missed, now.pages)
   return {
     summary: `${title}. ${p50}, ${p99}. ${misses}`,
     marks: [
@@ -136,6 +134,7 @@ function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
 
 /** The histogram of L3, in the words of a language. */
 export const chartIn = (say: Say): Chart<TailState, Tail> => ({
+  task: say.task(inSeconds(BUDGET_MS)),
   init: newTail,
   fold: foldTail,
   told: tailOf,

@@ -2,7 +2,7 @@ import { inSeconds } from '../../../i18n/format.ts'
 import { box, labelled, line, text } from '../../marks.ts'
 import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
 import { closedForMs, placesOf } from '../desk.ts'
-import { beganAtMs, holdersOf, missingOf, owingOf, pageOf, waitedMs } from '../pages.ts'
+import { beganAtMs, holdersOf, isAgain, missingOf, owingOf, pageOf, waitedMs } from '../pages.ts'
 import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
 import { PARTS } from '../types.ts'
 import type { Part, Request, Self } from '../types.ts'
@@ -115,7 +115,7 @@ function deskOf(self: Self, { isCompact, left }: Layout, { height }: Canvas, say
     count = Math.min(LINE_DRAWN_MAX, Math.max(placesOf(self), waiting.length)),
     closedMs = closedForMs(self)
   return [
-    text([2, y + size / 2], say.yourDesk, { anchor: 'start' }),
+    text([2, y + size / 2], say.yourLine, { anchor: 'start' }),
     ...Array.from({ length: count }, (_, place) => {
       const from = waiting[place]?.from,
         at = [left + place * (size + 3), y] as const
@@ -143,7 +143,7 @@ export const drawingIn =
     const title =
       request === null
         ? say.noPage
-        : say.title(
+        : (isAgain(self, request) ? say.titleAgain : say.title)(
             request.operation.page,
             PARTS.length - missingOf(self, request).length,
             inSeconds(waitedMs(self, request), 'whole'),

@@ -1,10 +1,12 @@
+import { inSeconds } from '../../../i18n/format.ts'
 import { heardView } from '../../last-heard.ts'
 import type { Scenario } from '../../../sim/model/scenario.ts'
 import type { StudentView, Told } from '../../../sim/model/shown/screen.ts'
 import type { Letter } from '../../../sim/model/types.ts'
 import { closedForMs, isFull, placesOf } from '../desk.ts'
-import { canFailOver, debtsOf, isWhole, lateOf, missingOf, pageOf, requestOf } from '../pages.ts'
+import { canFailOver, debtsOf, isAgain, isWhole, lateOf, missingOf, pageOf, requestOf, waitedMs } from '../pages.ts'
 import { isOverdue } from '../rules.ts'
+import { BUDGET_MS } from '../timings.ts'
 import type { LatencyBudget, Message, Request, Self } from '../types.ts'
 import type { LatencyWords } from '../words/en.ts'
 
@@ -17,6 +19,25 @@ function newsOf(self: Self, request: Request, say: Say): string | null {
   if (isWhole(self, request)) return say.isWhole(page)
   if (isOverdue(self, request)) return say.leavesSoon(page)
   return late.length > 0 ? say.isLate(page, late) : null
+}
+
+/** Who has no customer is not told that nothing waits, while peers stand in the line. */
+function newsOfDesk(self: Self, say: Say): string | null {
+  if (self.requests.length > 0 || self.memory.line.length === 0) return null
+  return closedForMs(self) > 0 ? say.lineWaits : say.lineMoves
+}
+
+function tellRequest(self: Self, request: Request, say: Say): ReturnType<Scenario['tellRequest']> {
+  const { page } = request.operation,
+    isAsked = pageOf(self, request) !== undefined,
+    hold = isAsked ? say.lacks(missingOf(self, request)) : say.notAsked,
+    leftMs = BUDGET_MS - waitedMs(self, request)
+  return {
+    command: say.command(page),
+    hold: isAgain(self, request) ? `${say.another} ${hold}` : hold,
+    early: isAsked && newsOf(self, request, say) === null,
+    ...(leftMs > 0 ? { countdown: say.budgetLeft(page, inSeconds(leftMs, 'left')) } : {}),
+  }
 }
 
 function view(self: Self, say: Say): StudentView {
@@ -33,7 +54,7 @@ function view(self: Self, say: Say): StudentView {
     plate: [],
     peers: Object.fromEntries(self.peers.map(peer => [peer, heardView(heardAtMs, peer, noteOn(peer))])),
     ring: null,
-    now: self.requests.map(request => newsOf(self, request, say)).find(news => news !== null) ?? null,
+    now: self.requests.map(request => newsOf(self, request, say)).find(news => news !== null) ?? newsOfDesk(self, say),
   }
 }
 
@@ -60,16 +81,12 @@ export function tellingIn(
   return {
     view: self => view(self, say),
     tellLetter: (self, letter) => tellLetter(self, letter, say),
-    tellRequest: (self, request) => ({
-      command: say.command(request.operation.page),
-      hold: pageOf(self, request) === undefined ? say.notAsked : say.lacks(missingOf(self, request)),
-      early: pageOf(self, request) !== undefined && newsOf(self, request, say) === null,
-    }),
+    tellRequest: (self, request) => tellRequest(self, request, say),
     tellReply: reply => say.replied(reply.page, reply.kind === 'whole' ? [] : reply.missing),
     tellOperation: ({ page }) => say.command(page),
     // A node that has crashed has no memory.
     badge({ memory }, self) {
-      const { line = [] }: Partial<typeof memory> = memory,
+      const line = (memory as Partial<typeof memory>).line ?? [],
         isClosed = closedForMs(self) > 0
       return {
         fill: line.length === 0 ? 'empty' : line.length >= placesOf(self) ? 'full' : 'third',

@@ -22,6 +22,10 @@ const screen = {
     `desk ${isClosed ? 'closed' : 'open'}, line ${count}/${places}`,
   owes: (count: number): string => `owes ${count} ${count === 1 ? 'part' : 'parts'}`,
   command: (page: number): string => `page ${page}`,
+  another: 'A new customer.',
+  budgetLeft: (page: number, seconds: string): string => `Page ${page} has ${seconds} s of its budget left.`,
+  lineWaits: 'Your desk is closed. Your line has to wait.',
+  lineMoves: 'Your desk is working on your line.',
   notAsked: 'Nobody was asked yet.',
   lacks: (missing: readonly Part[]): string =>
     missing.length === 0 ? 'All three parts are here.' : `Missing: ${and(missing)}.`,
@@ -41,6 +45,8 @@ const page = {
   names: { picture: 'picture', text: 'text', prices: 'prices' },
   title: (number: number, count: number, seconds: string): string =>
     `Page ${number}: ${count} of 3 after ${seconds} s.`,
+  titleAgain: (number: number, count: number, seconds: string): string =>
+    `Page ${number} again: ${count} of 3, ${seconds} s.`,
   noPage: 'No page in your hands.',
   ticks: 'ticks: earlier waits',
   heldBy: (first: string, second: string): string => `${first} and ${second} have it.`,
@@ -51,22 +57,23 @@ const page = {
   hasItToo: (peer: string): string => `${peer} has it too.`,
   budget: (seconds: string): string => `budget ${seconds} s`,
   leaves: (seconds: string): string => `leaves at ${seconds} s`,
-  yourDesk: 'Your desk',
-  open: 'open',
-  closed: (seconds: string): string => `closed, ${seconds} s more`,
+  yourLine: 'In your line',
+  open: 'desk open',
+  closed: (seconds: string): string => `your desk opens in ${seconds} s`,
 }
 
 /** In the histogram. Times are numbers of seconds. */
 const histogram = {
+  task: (seconds: string): string => `Get the p99 to ${seconds} s or less. Each change starts a new count.`,
   title: (pages: number): string => `${pages} ${pages === 1 ? 'page' : 'pages'} at these settings`,
   squares: 'one square each, by its wait',
   p50: (seconds: string): string => `p50: ${seconds} s`,
   p99: (seconds: string): string => `p99: ${seconds} s`,
   slowest: (seconds: string): string => `slowest so far: ${seconds} s`,
   objective: (seconds: string): string => `budget ${seconds}`,
-  before: (seconds: string): string => `dashed: before, p99 ${seconds} s`,
-  misses: (by: { readonly [P in Part]: number }, pages: number, allowed: number): string =>
-    `Misses: picture ${by.picture} + text ${by.text} + prices ${by.prices}. Pages hit: ${pages}. Allowed: ${allowed}.`,
+  before: 'dashed: the settings before',
+  misses: (by: { readonly [P in Part]: number }, missed: number, pages: number): string =>
+    `${missed} of ${pages} missed the budget. Late: picture ${by.picture}, text ${by.text}, prices ${by.prices}.`,
 }
 
 const keys = {
@@ -134,11 +141,12 @@ export const english = {
   facts,
   hindsight,
   figures: {
-    p99: 'p99 of the round',
-    asks: 'Asks a page',
+    p99: 'p99 as set now (L3)',
+    'in-budget': 'Whole in 30 s',
+    asks: 'Asks per page',
     degraded: 'Pages in part',
     'turned-away': 'Asks turned away',
-    recovery: 'Until whole again',
+    recovery: 'Last recovery',
   },
 }
 

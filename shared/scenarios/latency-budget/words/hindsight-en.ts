@@ -23,8 +23,12 @@ export const hindsight = {
     roomForAll: 'You turned nobody away.',
     twice: 'You asked twice, to be quick.',
     waited: (time: string, peer: string): string => `You waited ${time} for ${peer}.`,
+    askedToo: (peer: string, time: string): string => `After ${time} you asked ${peer} too.`,
+    tuned: (before: string, now: string): string => `You cut the wait from ${before} to ${now}.`,
   },
   was: {
+    leftSooner: (peer: string): string => `So you left ${peer}’s closed desk sooner.`,
+    sooner: (time: string): string => `Par is ${time} quicker.`,
     whole: 'It had all three parts.',
     lacked: (parts: readonly Part[]): string => `It lacked ${theParts(parts)}.`,
     left: 'Its customer could not wait any longer.',

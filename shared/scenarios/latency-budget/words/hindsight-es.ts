@@ -21,8 +21,12 @@ export const hindsight: HindsightWords = {
     roomForAll: 'No rechazaste a nadie.',
     twice: 'Pediste dos veces, para ir rápido.',
     waited: (time, peer) => `Esperaste ${time} a ${peer}.`,
+    askedToo: (peer, time) => `Tras ${time} pediste también a ${peer}.`,
+    tuned: (before, now) => `Bajaste de ${before} a ${now}.`,
   },
   was: {
+    leftSooner: peer => `Dejaste antes la ventanilla cerrada de ${peer}.`,
+    sooner: time => `El par tarda ${time} menos.`,
     whole: 'Tenía las tres partes.',
     lacked: parts => `No tenía ${theParts(parts)}.`,
     left: 'Su cliente no podía esperar más.',

@@ -3,7 +3,7 @@ import { TRADE } from '../figures/trade.ts'
 
 export const lesson: Lesson = {
   brief:
-    'A customer wants a page. It has three parts, and two of your peers have each part. Most parts come quickly. But desks close now and then, and a page is as slow as its slowest part. Each whole page earns one. Your budget: 99 of 100 pages within 30 s. Every way to be quicker has a price.',
+    'A customer wants a page. It has three parts, and two of your peers have each part. Desks close now and then, and a page is as slow as its slowest part. Each whole page earns one; quick ones bring customers back sooner. Your budget: 30 s a page. Every way to be quicker has a price.',
   ruleCard: {
     title: 'Rules of the page',
     rules: [
@@ -13,8 +13,8 @@ export const lesson: Lesson = {
       { strong: 'Nobody leaves unanswered.', rest: 'Before that, answer in part.' },
       { strong: 'Line full? Say busy.', rest: 'Then the peer can ask elsewhere.' },
       {
-        strong: time => `The budget: p99 within ${time('budgetMs')}.`,
-        rest: 'One page in 100 may miss it, so each part may miss once in 300.',
+        strong: time => `The budget: ${time('budgetMs')} a page.`,
+        rest: 'Keep it for 4 pages in 5. At L3, for 99 in 100: the p99.',
       },
     ],
   },
@@ -72,7 +72,7 @@ export const lesson: Lesson = {
     p50: 'Half of the answers come within this time.',
     p99: '99 of 100 answers come within this time. It takes hundreds of answers to measure it.',
     budget:
-      'How long a page may take, and how often it may miss that. Misses add up over the parts; percentiles do not.',
+      'How long a page may take, and how often it may miss that. Misses add up: for 1 page in 100, each part may miss once in 300.',
     'hedged request':
       'The same question to a second copy, sent only when the first is late (Dean and Barroso, 2013). The first answer counts.',
     backpressure: 'A full node says so, and those who ask slow down or go elsewhere.',

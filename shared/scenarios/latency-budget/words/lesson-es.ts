@@ -3,7 +3,7 @@ import { TRADE } from '../figures/trade.ts'
 
 export const lesson: Lesson = {
   brief:
-    'Un cliente quiere una página. Tiene tres partes, y cada parte la tienen dos compañeros. Casi todas llegan pronto. Pero las ventanillas cierran a ratos, y una página tarda tanto como su parte más lenta. Cada página entera gana uno. Tu presupuesto: 99 de 100 páginas en 30 s. Toda forma de ir más rápido tiene un precio.',
+    'Un cliente quiere una página. Tiene tres partes, y cada parte la tienen dos compañeros. Las ventanillas cierran a ratos, y una página tarda tanto como su parte más lenta. Cada página entera gana uno; si es rápida, el cliente vuelve antes. Tu presupuesto: 30 s por página. Ir más rápido siempre tiene un precio.',
   ruleCard: {
     title: 'Reglas de la página',
     rules: [
@@ -13,8 +13,8 @@ export const lesson: Lesson = {
       { strong: 'Nadie se va sin respuesta.', rest: 'Antes de eso, responde en parte.' },
       { strong: '¿Fila llena? Di ocupado.', rest: 'Así el compañero puede pedir a otro.' },
       {
-        strong: time => `El presupuesto: p99 en ${time('budgetMs')}.`,
-        rest: 'Puede fallar una página de 100; cada parte, una vez de 300.',
+        strong: time => `El presupuesto: ${time('budgetMs')}.`,
+        rest: 'Cúmplelo en 4 páginas de 5. En L3, en 99 de 100: el p99.',
       },
     ],
   },
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
     p50: 'La mitad de las respuestas llega en este tiempo.',
     p99: '99 de 100 respuestas llegan en este tiempo. Para medirlo hacen falta cientos de respuestas.',
     presupuesto:
-      'Cuánto puede tardar una página, y cuántas veces puede pasarse. Los fallos de las partes se suman; los percentiles, no.',
+      'Cuánto puede tardar una página, y cuántas veces puede pasarse. Los fallos se suman: para 1 página de 100, cada parte puede fallar 1 vez de 300.',
     'petición de respaldo':
       'La misma pregunta a una segunda copia, solo cuando la primera tarda (hedged request; Dean y Barroso, 2013). Vale la primera respuesta.',
     contrapresión: 'Un nodo lleno lo dice, y quienes le piden frenan o van a otro.',

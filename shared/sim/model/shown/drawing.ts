@@ -88,6 +88,8 @@ export interface Drawing {
  * the cluster's figures and is shown where they are: at L3, in the place of the node's own drawing.
  */
 export interface Chart<State extends object = object, Told = Json> {
+  /** What students are to bring about in it, in a line above their sliders. */
+  task: string
   init(): State
   fold(state: State, fact: Fact): void
   /** What is sent to the pages, a few times a second: small, plain and without words. */

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { deskOf } from '../../../../client/model/student/actions.ts'
+import { nowLine } from '../../../../client/model/student/now-line.ts'
 import { playRound } from '../../../../shared/recording/play-headless.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
 import { revealSteps } from '../../../../shared/reveal/reveal.ts'
@@ -13,7 +14,7 @@ import type { Action, Message, Reply, Self } from '../../../../shared/scenarios/
 import { nodeIds } from '../../../../shared/sim/create.ts'
 import type { ActionSpec, Out } from '../../../../shared/sim/model/scenario.ts'
 import type { NodeId, Shape } from '../../../../shared/sim/model/types.ts'
-import { seedsTo } from '../../../draws.ts'
+import { draws, seedsTo } from '../../../draws.ts'
 import { play } from '../../analysis/decisions.ts'
 
 const mission = scenarios['latency-budget']!
@@ -157,12 +158,56 @@ describe('a page', () => {
   })
 })
 
+describe('the screen', () => {
+  const lineOf = (self: Self): string[] =>
+    nowLine(deskOf(mission, self, 'L2', { letter: null, request: null, taken: null, last: null }, null), self.clockMs)
+      .seen
+
+  test('counts down the budget, and the deadline only once that is spent', () => {
+    const { self, does } = nodeAt(0)
+    does({ kind: 'ask', request: 1 })
+    expect([15_000, 30_000].map(clockMs => lineOf({ ...self, clockMs })[0])).toEqual([
+      'Page 40 has 15 s of its budget left.',
+      'Page 40 runs out in 30 s.',
+    ])
+  })
+
+  test('does not say that nothing waits while peers stand in line', () => {
+    const { self, does, hears } = nodeAt(1_000)
+    does({ kind: 'take', letter: hears('B', 'get', 'text') })
+    expect(lineOf({ ...self, requests: [], inbox: [] })).toEqual(['Your desk is closed. Your line has to wait.'])
+  })
+
+  test('tells a page that was just answered from the same page for the next customer', () => {
+    const { self, does } = nodeAt(0),
+      holdOf = (): string => mission.tellRequest(self, self.requests[0]!).hold
+    expect(holdOf()).toBe('Nobody was asked yet.')
+    does({ kind: 'degrade', request: 1 })
+    self.requests[0] = { ...self.requests[0]!, n: 2 }
+    expect(holdOf()).toBe('A new customer. Nobody was asked yet.')
+  })
+
+  test('in hindsight says where a right answer fell behind par', () => {
+    const { self, does, hears } = nodeAt(0),
+      truth = { nodes: [], link: () => 'open' as const },
+      toldAt = (clockMs: number) =>
+        mission.hindsight?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, truth)?.was
+    does({ kind: 'ask', request: 1 })
+    self.clockMs = 9_000
+    for (const part of PARTS) hears(holdersOf(self, 40, part)[0], 'part', part)
+    expect([10_000, 15_000].map(toldAt)).toEqual([
+      'It had all three parts.',
+      'It had all three parts. Par is 6 s quicker.',
+    ])
+  })
+})
+
 describe('wrong ideas', () => {
   test.each(Object.entries(mission.misconceptions))(
     '%s breaks what it is known for, and nothing else',
     (rules, { breaks }) => {
       const broken = new Set<string>()
-      for (const seed of seedsTo(6))
+      for (const seed of seedsTo(draws({ test: 3, soak: 20 })))
         playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'monkey' }, fact => {
           if (fact.kind === 'breached') broken.add(fact.claim)
         })
@@ -177,7 +222,7 @@ describe('wrong ideas', () => {
     ['never-twice', /^You waited \d+ s for [B-E]\. /],
     ['both-at-once', /^You asked twice, to be quick\. /],
   ])('a student who plays %s has a headline of their own when the fog lifts', (who, headline) => {
-    const { recording } = play(mission, { seed: 2, level: 'L1', who, together: true })
+    const { recording } = play(mission, { seed: 2, level: 'L1', who, together: true, minutes: 3 })
     const error = runThrough(revealSteps(mission, recording, 0)).worst?.error
     expect(error?.kind === 'mission' && error.headline.join(' ')).toMatch(headline)
   })

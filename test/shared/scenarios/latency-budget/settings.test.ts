@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { dialsOf } from '../../../../client/model/student/sliders.ts'
 import { watchEarned } from '../../../../shared/analysis/earned.ts'
+import { meets } from '../../../../shared/analysis/figures.ts'
 import { watchFigures } from '../../../../shared/analysis/recent-figures.ts'
 import { faults } from '../../../../shared/faults/index.ts'
 import { originOf } from '../../../../shared/fork/run.ts'
@@ -8,15 +9,20 @@ import { settingsFor } from '../../../../shared/recording/header.ts'
 import { playRound, recordRound, startOf } from '../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import { replay } from '../../../../shared/recording/replay.ts'
+import { runThrough } from '../../../../shared/recording/run-steps.ts'
 import { parRounds } from '../../../../shared/report/par.ts'
+import { revealSteps } from '../../../../shared/reveal/reveal.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { PAGES_MAX } from '../../../../shared/scenarios/latency-budget/figures/tail.ts'
 import type { Tail } from '../../../../shared/scenarios/latency-budget/figures/tail.ts'
 import { TRADE } from '../../../../shared/scenarios/latency-budget/figures/trade.ts'
 import { BUDGET_MS, wellSet } from '../../../../shared/scenarios/latency-budget/timings.ts'
 import { CANVASES } from '../../../../shared/sim/model/shown/drawing.ts'
+import type { Input } from '../../../../shared/sim/model/inputs.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { start } from '../../../../shared/sim/simulation.ts'
+import { seedsTo } from '../../../draws.ts'
+import { play } from '../../analysis/decisions.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { misfitsIn } from '../misfits.ts'
 
@@ -38,6 +44,7 @@ function cluster() {
     sim = start({ scenario: mission, faults, sink: fact => watch.take(fact) }, 1, settings)
   return {
     sim,
+    p99Ms: () => watch.at(sim.world.nowMs).values['p99'],
     sets: (seat: number, action: { kind: string; [field: string]: string | number }) =>
       sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action }),
     after(ms: number): Tail {
@@ -49,7 +56,7 @@ function cluster() {
 
 describe('settings', () => {
   test('the runbook tells what they come to as the simulator has it, and only the well set meet the budget', () => {
-    const plan = planOf(60)
+    const plan = planOf(30)
     const measured = TRADE.map(([hedge, places]) => {
       const set = { ...wellSet('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) },
         tuned: Scenario = { ...mission, timings: level => ({ ...mission.timings(level), ...set }) },
@@ -63,7 +70,7 @@ describe('settings', () => {
       expect(Number(p99) <= BUDGET_MS).toBe(
         set.hedgeMs === wellSet('L3').hedgeMs && set.places === wellSet('L3').places,
       )
-      return [hedge, places, String(Math.round(Number(p99) / 1_000)), String(asks), String(Math.round(total / 60))]
+      return [hedge, places, String(Math.round(Number(p99) / 1_000)), String(asks), String(Math.round(total / 30))]
     })
     expect(measured).toEqual(TRADE)
   })
@@ -83,6 +90,42 @@ describe('settings', () => {
       [50_000, 'sooner: more pages in part'],
       [2, 'fewer: more turned away'],
     ])
+  })
+})
+
+describe('what is judged', () => {
+  test('at L3 it is the p99 of the histogram: pages of earlier settings do not count', () => {
+    const { after, sets, p99Ms } = cluster()
+    after(6 * MINUTE_MS)
+    expect(p99Ms()).toBeGreaterThan(BUDGET_MS)
+    sets(0, { kind: 'set-hedge', hedgeMs: 8_000 })
+    after(MINUTE_MS)
+    expect(p99Ms()).toBeNull()
+    expect(after(5 * MINUTE_MS).now?.p99Ms).toBe(p99Ms())
+    expect(p99Ms()).toBeLessThanOrEqual(BUDGET_MS)
+  })
+
+  test('below L3 good play misses no objective, and a round that ends in a fault keeps its last recovery', () => {
+    for (const seed of seedsTo(3)) {
+      const plan: RoundPlan = { ...planOf(13), seed, level: 'L2' },
+        watch = watchFigures(mission, startOf(plan))
+      playRound(mission, plan, fact => watch.take(fact))
+      const { values } = watch.at(plan.durationMs)
+      expect(Object.keys(values).filter(id => meets(mission.figures[id]!, values[id]!) === false)).toEqual([])
+      expect(values['recovery']).not.toBeNull()
+    }
+  })
+
+  test('the headline tells what a slider has gained, and only if one was moved', () => {
+    const headlineAfter = (more: Input[]): string => {
+      const { recording } = play(mission, { seed: 1, level: 'L3', who: 'idle', minutes: 4, more }),
+        error = runThrough(revealSteps(mission, recording, 0)).worst?.error
+      return error?.kind === 'mission' ? error.headline.join(' ') : ''
+    }
+    expect(headlineAfter([])).toMatch(/^You waited \d+ s for /)
+    expect(
+      headlineAfter([{ kind: 'act', atMs: MINUTE_MS, seat: 0, action: { kind: 'set-hedge', hedgeMs: 8_000 } }]),
+    ).toMatch(/^You cut the wait from 40 s to 8 s\. So you left [B-E]’s closed desk sooner\.$/)
   })
 })
 
@@ -125,7 +168,7 @@ describe('the histogram', () => {
     const { after, sets } = cluster(),
       tails = [50_000, 10_000, 28_000, 55_000].flatMap(giveUpMs => {
         sets(0, { kind: 'set-give-up', giveUpMs })
-        return [0, 20_000, MINUTE_MS, 18 * MINUTE_MS].map(after)
+        return [0, 20_000, MINUTE_MS, (giveUpMs === 10_000 ? 18 : 4) * MINUTE_MS].map(after)
       })
     for (const { chart } of [mission, inSpanish['latency-budget']!])
       for (const canvas of CANVASES)
