@@ -14,7 +14,7 @@ import type { Action, Message, Reply, Self } from '../../../../shared/scenarios/
 import { nodeIds } from '../../../../shared/sim/create.ts'
 import type { ActionSpec, Out } from '../../../../shared/sim/model/scenario.ts'
 import type { NodeId, Shape } from '../../../../shared/sim/model/types.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { seedsTo } from '../../../draws.ts'
 import { play } from '../../analysis/decisions.ts'
 
 const mission = scenarios['latency-budget']!
@@ -207,7 +207,7 @@ describe('wrong ideas', () => {
     '%s breaks what it is known for, and nothing else',
     (rules, { breaks }) => {
       const broken = new Set<string>()
-      for (const seed of seedsTo(draws({ test: 3, soak: 20 })))
+      for (const seed of seedsTo(6))
         playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'monkey' }, fact => {
           if (fact.kind === 'breached') broken.add(fact.claim)
         })
