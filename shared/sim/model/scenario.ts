@@ -1,4 +1,4 @@
-import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told } from './shown/screen.ts'
+import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told, ToldRequest } from './shown/screen.ts'
 import type { MissionStep, PlanStep } from './plan.ts'
 import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
 import type { Counterfactual } from './shown/counterfactual.ts'
@@ -381,14 +381,7 @@ export interface Scenario<S extends Shape = Shape> {
   drawing?(self: Self<S>, canvas: Canvas, request: OpenRequest<S['operation']> | null): Drawing
   chart?: Chart
   tellLetter(self: Self<S>, letter: Letter<S['message']>): Told
-  /**
-   * `early`: nothing should be done about it yet, though it can be. Another customer then gets the keys.
-   * `countdown`: a sentence about a time that matters more than the deadline, and is told in its place.
-   */
-  tellRequest(
-    self: Self<S>,
-    request: OpenRequest<S['operation']>,
-  ): { command: string; hold: string; early?: boolean; countdown?: string }
+  tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): ToldRequest
   tellReply(reply: S['reply']): string
   /** What a customer wants, in a few words, for who sees the whole cluster; absent: the operation's own fields. */
   tellOperation?(operation: S['operation']): string

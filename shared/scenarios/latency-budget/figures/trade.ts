@@ -1,5 +1,5 @@
 /**
- * What settings come to in half an hour at L3, for the runbook: ask the other after so many s, places in a line; then the
+ * What settings come to in 30 min at L3, for the runbook: ask the other after so many s, places in a line; then the
  * p99 in s, asks a page, and whole pages a minute. A test plays them again.
  */
 export const TRADE: readonly (readonly string[])[] = [

@@ -1,7 +1,7 @@
 import { inSeconds } from '../../../i18n/format.ts'
 import { heardView } from '../../last-heard.ts'
 import type { Scenario } from '../../../sim/model/scenario.ts'
-import type { StudentView, Told } from '../../../sim/model/shown/screen.ts'
+import type { StudentView, Told, ToldRequest } from '../../../sim/model/shown/screen.ts'
 import type { Letter } from '../../../sim/model/types.ts'
 import { closedForMs, isFull, placesOf } from '../desk.ts'
 import { canFailOver, debtsOf, isAgain, isWhole, lateOf, missingOf, pageOf, requestOf, waitedMs } from '../pages.ts'
@@ -27,7 +27,7 @@ function newsOfDesk(self: Self, say: Say): string | null {
   return closedForMs(self) > 0 ? say.lineWaits : say.lineMoves
 }
 
-function tellRequest(self: Self, request: Request, say: Say): ReturnType<Scenario['tellRequest']> {
+function tellRequest(self: Self, request: Request, say: Say): ToldRequest {
   const { page } = request.operation,
     isAsked = pageOf(self, request) !== undefined,
     hold = isAsked ? say.lacks(missingOf(self, request)) : say.notAsked,

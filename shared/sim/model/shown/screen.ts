@@ -105,6 +105,16 @@ export interface StudentView {
   panels?: readonly Panel[]
 }
 
+/** A waiting customer in words: what they want, and what keeps them. */
+export interface ToldRequest {
+  command: string
+  hold: string
+  /** Nothing should be done about it yet, though it can be. Another customer then gets the keys. */
+  early?: boolean
+  /** A sentence about a time that matters more than the deadline, and is told in its place. */
+  countdown?: string
+}
+
 /** One glance in the cockpit: for people alone, and in the words of their language. */
 export interface Badge {
   fill: 'empty' | 'third' | 'full'
