@@ -67,17 +67,25 @@ const ratio = (
 const sends = (kind: string) => (fact: Fact) => fact.kind === 'sent' && fact.body.kind === kind
 const isAnswer = (fact: Fact): boolean => fact.kind === 'replied'
 const isDegraded = (fact: Fact): boolean => fact.kind === 'replied' && fact.reply.kind === 'degraded'
-const isInBudget = (fact: Fact): boolean =>
-  fact.kind === 'replied' && fact.reply.kind === 'whole' && fact.tookMs <= BUDGET_MS
+
+/** The objective that every level can meet. Like the histogram beside it, it begins anew with each setting. */
+const inBudget: Figure = {
+  title: english.figures['in-budget'],
+  unit: 'percent',
+  init: (): Counts => ({ above: 0, below: 0 }),
+  fold(counts: Counts, fact) {
+    if (fact.kind === 'chosen') counts.above = counts.below = 0
+    if (fact.kind === 'replied' && fact.reply.kind === 'whole' && fact.tookMs <= BUDGET_MS) counts.above++
+    if (fact.kind === 'replied' || fact.kind === 'expired') counts.below++
+  },
+  value: ({ above, below }: Counts) => (below === 0 ? null : Math.round((above * 1_000) / below) / 10),
+  objective: { atLeast: 80 },
+}
 
 /** The tail, and the price of each thing that shortens it. */
 export const figures = {
   p99,
-  'in-budget': {
-    title: english.figures['in-budget'],
-    ...ratio('percent', isInBudget, fact => isAnswer(fact) || fact.kind === 'expired'),
-    objective: { atLeast: 80 },
-  },
+  'in-budget': inBudget,
   asks: {
     title: english.figures.asks,
     ...ratio('count', sends('get'), ({ kind }) => kind === 'requested'),
