@@ -15,7 +15,7 @@ export const texts = {
     stopped: 'Your node did not run.',
   },
   sight: {
-    at: (time: string): string => `At ${time} your map was furthest from the truth.`,
+    at: (time: string): string => `At ${time} the most was hidden from you.`,
     atEnd: 'Your last map, and the truth.',
     cut: (since: string, lost: number): string =>
       lost === 0

@@ -16,7 +16,7 @@ export const texts: Words<typeof english> = {
     stopped: 'Tu nodo no estaba en marcha.',
   },
   sight: {
-    at: time => `En ${time} tu mapa estuvo más lejos de la verdad.`,
+    at: time => `En ${time} fue cuando más se te ocultaba.`,
     atEnd: 'Tu último mapa, y la verdad.',
     cut: (since, lost) =>
       lost === 0
