@@ -57,10 +57,15 @@ export interface Solo extends Readonly<LocalGame> {
   recording(): Recording
 }
 
+/** Where the student sits. A wrong idea is hunted from the first seat, for which `hiddenOf` deals it. */
+const seatOf = ({ mission, hidden, again }: SoloChoice): number =>
+  again?.seat ?? (hidden ? 0 : (mission.practiceSeat ?? 0))
+
 /** The round that a choice stands for, with bots at all seats but the page's. */
-export function undealtOf({ mission, level, nodes, seed, minutes, chaos, role, again }: SoloChoice): Undealt {
-  const durationMs = simulatedMs(mission, level, minutes),
-    playedBy = nodeIds(nodes).map((_, seat): PlayedBy => (seat === (again?.seat ?? 0) ? 'student' : 'bot')),
+export function undealtOf(choice: SoloChoice): Undealt {
+  const { mission, level, nodes, seed, minutes, chaos, role, again } = choice,
+    durationMs = simulatedMs(mission, level, minutes),
+    playedBy = nodeIds(nodes).map((_, seat): PlayedBy => (seat === seatOf(choice) ? 'student' : 'bot')),
     turn = playedBy.findIndex((_, seat) => role !== undefined && mission.cast?.(nodeIds(nodes), seat)['A'] === role)
   return {
     scenario: mission,
@@ -90,7 +95,7 @@ export function dealt(choice: SoloChoice): SoloChoice | null {
 export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
   const { mission, seed } = choice,
     ids = nodeIds(choice.nodes),
-    seat = choice.again?.seat ?? 0,
+    seat = seatOf(choice),
     round = undealtOf(choice),
     hidden = choice.hidden ? hiddenOf(round) : null,
     settings =

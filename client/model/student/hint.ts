@@ -28,6 +28,7 @@ function eventsOf(scenario: Scenario, self: Self, desk: Desk): NodeEvent[] {
  * It knows what the student's node knows and nothing else.
  */
 export function hintsOf(scenario: Scenario, level: Level, self: Self, desk: Desk): string[] {
+  if (desk.view.hint !== undefined) return [desk.view.hint]
   const fitting = eventsOf(scenario, self, desk).flatMap(event =>
     waitingRules(scenario, level, self, event)
       .slice(0, 1)

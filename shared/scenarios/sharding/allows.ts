@@ -1,7 +1,7 @@
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { rangeInHand } from './actions/giving.ts'
 import { isLetter } from './actions/in-hand.ts'
-import { canSpare, hasRoom, hotRange, lineOf } from './load.ts'
+import { canSpare, hasOneRange, hasRoom, hotRange, lineOf } from './load.ts'
 import { canGive, copyAsked, shouldGive, shouldHelp } from './rules.ts'
 import { isNew, ownedBy } from './state.ts'
 import type { Action, Node, Self, Sharding } from './types.ts'
@@ -12,10 +12,11 @@ const hasReason = (self: Node): boolean =>
   (canGive(self) &&
     (lineOf(self).length > 0 || self.peers.some(peer => ownedBy(self, peer).length + 2 <= self.disk.held.length)))
 
-/** The hot range takes its crowd along: it should go only where nothing else is. */
-const isGoodTaker = (self: Node, to: string): boolean =>
-  to === self.memory.hand?.ranked[0] ||
-  (hasRoom(self, to) && (rangeInHand(self) !== hotRange(self) || ownedBy(self, to).length === 0))
+/** The hot range takes its crowd along: it should go only where nothing else is. An only range should go nowhere. */
+export const isGoodTaker = (self: Node, to: string): boolean =>
+  !hasOneRange(self) &&
+  (to === self.memory.hand?.ranked[0] ||
+    (hasRoom(self, to) && (rangeInHand(self) !== hotRange(self) || ownedBy(self, to).length === 0)))
 
 function mayLetPass(self: Self, event: NodeEvent<Sharding>): boolean {
   if (event.on !== 'alarm') return copyAsked(self, event) === null

@@ -32,10 +32,13 @@ export function shardingIn(words: ShardingWords): Scenario<Sharding> {
     title: words.title,
     lesson: words.lesson,
     nodes: { min: 3, usual: 5, max: 7 },
+    // B begins with most ranges, in a cluster of any size.
+    practiceSeat: 1,
     timings,
     speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
     latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
     state,
+    settled: ['taken'],
     messages: {
       move: { letter: 'S', family: 'order', name: 'MOVE', about: ({ shard }) => `${shard.range} ${shard.epoch}` },
       have: { letter: 'K', family: 'answer', name: 'HAVE', about: ({ range, epoch }) => `${range} ${epoch}` },

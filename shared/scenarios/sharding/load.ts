@@ -44,6 +44,17 @@ export function hotRange(self: Node): Range | null {
   return asked >= HOT_FROM && (second === undefined || asked >= 2 * askedOf(self, second)) ? first : null
 }
 
+/** Who gives its only range away splits no load: the same customers come to another desk. */
+export const hasOneRange = ({ disk }: Node): boolean => disk.held.length === 1
+
+/** Whether the line is long now, and will be or was so after a customer was served. */
+export const isCrowded = (self: Node): boolean =>
+  lineOf(self).length >= self.disk.crowdedFrom + (self.memory.crowdedAtMs === null ? 1 : 0)
+
+/** Whether one range alone is too much for the desk: a hot spot, against which no move helps. */
+export const isHotSpot = (self: Node): boolean =>
+  hasOneRange(self) && (self.memory.crowdedAtMs !== null || isCrowded(self))
+
 export function isSilent(self: Node, peer: NodeId): boolean {
   const heardAtMs = self.memory.heardAtMs[peer]
   return heardAtMs === undefined || self.clockMs - heardAtMs > timeOf(self, 'silenceMs')

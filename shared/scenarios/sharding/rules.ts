@@ -15,19 +15,25 @@ const letterIn = (event: Event): Letter<Message> | null => (event.on === 'messag
 /** Whether a node could give a range away and keep one. */
 export const canGive = ({ disk }: Node): boolean => disk.leaving === null && disk.held.length > 1
 
+/** When a node last got a reason to give: a crowd, or an offer of a peer with much less. Null for none. */
+function lastReasonMs(self: Node): ClockMs | null {
+  const { crowdedAtMs, offeredAtMs } = self.memory
+  return poorHelpers(self).reduce(
+    (lastMs, peer) => Math.max(lastMs ?? -Infinity, offeredAtMs[peer] ?? -Infinity),
+    crowdedAtMs,
+  )
+}
+
 /** When each alarm is due. `surplus`: there is a reason to give a range away. `calm`: the desk has room. */
 export function alarms(self: Node): { readonly [name: string]: ClockMs | null } {
   const { disk, memory } = self,
-    { hand } = memory,
-    reasons = canGive(self)
-      ? [memory.crowdedAtMs, ...poorHelpers(self).map(peer => memory.offeredAtMs[peer])].flatMap(ms => ms ?? [])
-      : []
+    { hand } = memory
   return {
     desk: lineOf(self).length === 0 ? null : memory.deskFreeAtMs,
     // Two alarms, since each goes off once a millisecond, and a node that wakes up may begin both sentences in one.
     picked: hand !== null && hand.holds !== 'help' ? hand.sinceMs : null,
     volunteered: hand?.holds === 'help' ? hand.sinceMs : null,
-    surplus: reasons.length === 0 ? null : Math.max(...reasons),
+    surplus: canGive(self) ? lastReasonMs(self) : null,
     calm: memory.busyAtMs + timeOf(self, 'calmMs'),
     repeat: disk.leaving === null ? null : memory.sentAtMs + timeOf(self, 'repeatMs'),
     tell: memory.toldAtMs + timeOf(self, 'tellMs'),
@@ -120,7 +126,7 @@ export const rules = {
     on: ['alarm surplus'],
     sort: 'judgement',
     sentence: english.rules.pick,
-    when: self => mayBegin(self) && shouldGive(self),
+    when: self => shouldGive(self) && mayBegin(self),
     act: self => [{ kind: 'pick', range: String(byHeat(self).at(-1)) }],
   },
   give: {
@@ -134,7 +140,7 @@ export const rules = {
     on: ['alarm calm', 'alarm tell'],
     sort: 'judgement',
     sentence: english.rules.volunteer,
-    when: self => mayBegin(self) && shouldHelp(self),
+    when: self => shouldHelp(self) && mayBegin(self),
     act: () => [{ kind: 'volunteer' }],
   },
   offer: {

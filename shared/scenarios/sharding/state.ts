@@ -68,6 +68,7 @@ export function state(
       crowdedAtMs: null,
       busyAtMs: clockMs - calmMs + FIRST_CALM_MS,
       offeredAtMs: {},
+      ownOffer: null,
       hand: null,
       toldAtMs: clockMs - tellMs,
       sentAtMs: clockMs,
@@ -123,5 +124,6 @@ export function arrive(self: Node, from: NodeId, message: Message): void {
   if (message.kind === 'help') memory.offeredAtMs[from] = clockMs
   if (message.kind !== 'move' || !isNew(self, message.shard)) return
   memory.busyAtMs = clockMs
+  memory.ownOffer = null
   if (memory.hand?.holds === 'help') memory.hand = null
 }

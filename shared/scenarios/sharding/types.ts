@@ -49,6 +49,8 @@ export interface Memory {
   busyAtMs: ClockMs
   /** When each peer last offered help that was not used yet. */
   offeredAtMs: LastHeard
+  /** The node's own last offer of help, until a range comes. For its screen: no rule reads it. */
+  ownOffer: { to: NodeId; atMs: ClockMs } | null
   /**
    * The first half of a sentence that waits for its peer: "Give 9" or "Offer help". `ranked`: the peers, the most
    * fitting first, as it looked then; so their keys stand still while the student chooses.

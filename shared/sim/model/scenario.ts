@@ -298,6 +298,8 @@ export interface Scenario<S extends Shape = Shape> {
   positions?: { readonly [id: string]: Position<S> }
   /** The help level at which it is mostly played; absent: L2. */
   usualLevel?: Level
+  /** The seat with most to decide, at which one practises alone; absent: the first. */
+  practiceSeat?: number
   /** Numbers that the whole cluster shares, by the names that they have among the timings. */
   choices?: { readonly [name: string]: Choice }
   /** Whether good rules keep the claims with the numbers that were chosen; absent where they do with any. */

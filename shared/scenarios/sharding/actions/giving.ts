@@ -2,7 +2,7 @@ import { fail } from '../../../sim/model/assert.ts'
 import { choice, peer } from '../../../sim/model/fields.ts'
 import type { Out } from '../../../sim/model/scenario.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { askedOf, byHeat, hasOffered, isSilent, needy, sentOnTo, takers } from '../load.ts'
+import { askedOf, byHeat, hasOffered, hasOneRange, isSilent, needy, sentOnTo, takers } from '../load.ts'
 import { RANGES, heldOf, noteOwner, ownedBy } from '../state.ts'
 import type { Node, Sharding } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
@@ -45,7 +45,7 @@ export function givingActions(
       },
       option: (self, range) => ({
         label: say.give(Number(range)),
-        consequence: say.asked(askedOf(self, Number(range))),
+        consequence: hasOneRange(self) ? say.onlyOne : say.asked(askedOf(self, Number(range))),
       }),
       offered: self => isHandFree(self) && self.disk.leaving === null && self.disk.held.length > 0,
       refusal(self, { range }) {
@@ -103,6 +103,7 @@ export function givingActions(
       perform({ memory, clockMs }, { to }, out) {
         memory.hand = null
         memory.busyAtMs = clockMs
+        memory.ownOffer = { to, atMs: clockMs }
         out.send(to, { kind: 'help' })
       },
     },

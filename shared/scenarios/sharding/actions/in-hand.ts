@@ -1,7 +1,8 @@
 import { fail } from '../../../sim/model/assert.ts'
 import type { Scenario } from '../../../sim/model/scenario.ts'
 import type { Letter, OpenRequest } from '../../../sim/model/types.ts'
-import type { Message, Node, Operation, Self, Sharding } from '../types.ts'
+import { heldOf, isNew, ownerOf } from '../state.ts'
+import type { Message, Node, Operation, Range, Self, Sharding } from '../types.ts'
 
 /** What actions are about: a letter, a customer, or the first half of a sentence. */
 
@@ -17,6 +18,14 @@ export function letterOf<K extends Message['kind']>(self: Self, n: number, kind:
   const found = self.inbox.find(one => one.n === n)
   return isLetter(found, kind) ? found : fail(`letter ${n} is no ${kind} in the inbox`)
 }
+
+/** Whether a range is on its way here: the map says so, or its copy waits in the inbox. */
+export const isComing = (self: Self, range: Range): boolean =>
+  heldOf(self, range) === undefined &&
+  (ownerOf(self, range) === self.id ||
+    self.inbox.some(
+      one => isLetter(one, 'move') && one.message.shard.range === range && isNew(self, one.message.shard),
+    ))
 
 export const requestOf = (self: Node, n: number): OpenRequest<Operation> =>
   self.requests.find(one => one.n === n) ?? fail(`request ${n} does not wait`)

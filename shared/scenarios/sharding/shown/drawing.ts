@@ -1,9 +1,9 @@
 import type { Canvas, Drawing, Mark, Tone } from '../../../sim/model/shown/drawing.ts'
 import { box, inkOn, labelled, line, text } from '../../marks.ts'
 import { rangeInHand } from '../actions/giving.ts'
-import { isLetter } from '../actions/in-hand.ts'
-import { WINDOW_MS, askedOf, isSilent, lineOf } from '../load.ts'
-import { RANGES, heldOf, isNew, ownerOf, timeOf } from '../state.ts'
+import { isComing } from '../actions/in-hand.ts'
+import { WINDOW_MS, askedOf, isHotSpot, isSilent, lineOf } from '../load.ts'
+import { RANGES, heldOf, ownerOf, timeOf } from '../state.ts'
 import type { Range, Self } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
 
@@ -23,10 +23,7 @@ function standingOf(self: Self, range: Range, say: Say): [Tone, string] {
   const owner = ownerOf(self, range)
   if (heldOf(self, range) !== undefined) return ['own', rangeInHand(self) === range ? say.whither : say.yours]
   if (self.disk.leaving?.shard.range === range) return ['leaving', say.left]
-  const isInInbox = self.inbox.some(
-    one => isLetter(one, 'move') && one.message.shard.range === range && isNew(self, one.message.shard),
-  )
-  if (owner === self.id || isInInbox) return ['leaving', say.comes]
+  if (isComing(self, range)) return ['leaving', say.comes]
   const isDoubted = self.memory.heardAtMs[owner] !== undefined && isSilent(self, owner)
   return isDoubted ? ['quiet', `${owner}?`] : ['empty', owner]
 }
@@ -98,22 +95,37 @@ function leavingMarks(self: Self, grid: Grid, say: Say): Mark[] {
   ]
 }
 
+/** Who waits at the node: in line, and for ranges that it cannot serve; and what a hot spot would need. */
+function deskLines(self: Self, say: Say): string[] {
+  const inLine = lineOf(self).length,
+    others = self.requests.length - inLine
+  return [
+    inLine > 0 ? say.desk(inLine, inLine * timeOf(self, 'deskMs')) : null,
+    others > 0 ? say.notHere(others) : inLine === 0 ? say.nobody : isHotSpot(self) ? say.wouldHelp : null,
+  ].filter(one => one !== null)
+}
+
+/** From the middle of one line of words to that of the next, in px. */
+const LEADING = 20
+
 /** The key space as a row of ten ranges, with their owners by the node's own map. */
 export const drawingIn =
   (say: Say) =>
   (self: Self, { width, isCompact }: Canvas): Drawing => {
     const grid: Grid = { ...SIZES[isCompact ? 'compact' : 'full'], width, step: width / RANGES.length },
-      waiting = lineOf(self).length,
-      desk = say.desk(waiting, waiting * timeOf(self, 'deskMs')),
+      desk = deskLines(self, say),
+      top = grid.below - ((desk.length - 1) * LEADING) / 2,
       { held, leaving } = self.disk
     return {
-      summary: `${say.summary(held.map(({ range }) => ({ range, asked: askedOf(self, range) })))} ${desk}.`,
+      summary: `${say.summary(held.map(({ range }) => ({ range, asked: askedOf(self, range) })))} ${desk.join('. ')}.`,
       marks: [
         text([grid.gap / 2, 9], say.title, { anchor: 'start', ink: 'strong', sizePx: isCompact ? 13 : 18 }),
         text([width - grid.gap / 2, 9], say.legend(WINDOW_MS), { anchor: 'end' }),
         ...RANGES.flatMap(range => rangeMarks(self, range, grid, say)),
         ...leavingMarks(self, grid, say),
-        ...(leaving === null ? [text([width / 2, grid.below], desk, { ink: 'strong', sizePx: 15 })] : []),
+        ...(leaving === null
+          ? desk.map((words, at) => text([width / 2, top + at * LEADING], words, { ink: 'strong', sizePx: 15 }))
+          : []),
       ],
     }
   }

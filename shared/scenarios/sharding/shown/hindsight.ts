@@ -3,7 +3,8 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { nodesWhere } from '../../from-above.ts'
 import { rangeInHand } from '../actions/giving.ts'
 import { isLetter } from '../actions/in-hand.ts'
-import { lineOf } from '../load.ts'
+import { isGoodTaker } from '../allows.ts'
+import { hasOneRange, hotRange, isHotSpot, lineOf } from '../load.ts'
 import { RANGES, heldOf, isNew, ownedBy, ownerOf, servedFrom, takenOf } from '../state.ts'
 import type { Action, Range, Self, Sharding } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
@@ -37,17 +38,17 @@ function review({ did, was }: HindsightWords, self: Self, action: Action, truth:
     case 'offer': {
       const peer = nodeNamed(truth, action.to)
       if (peer === undefined) return null
-      const isDown = peer.state !== 'ok',
+      const { to } = action,
+        isDown = peer.state !== 'ok',
         [theirs, own] = [waitingAt(peer), lineOf(self).length],
-        then = isDown ? was.down(action.to) : was.desk(action.to, theirs, peer.self.disk.held.length)
-      return action.kind === 'give'
-        ? {
-            did: did.gave(rangeInHand(self) ?? 0, action.to, own),
-            was: then,
-            fitted: !isDown && theirs <= own,
-            weight: 7,
-          }
-        : { did: did.offered(action.to), was: then, fitted: true, weight: Math.min(8, 1 + 2 * theirs) }
+        then = isDown ? was.down(to) : was.desk(to, theirs, peer.self.disk.held.length, ownedBy(self, to).length)
+      if (action.kind === 'offer')
+        return { did: did.offered(to), was: then, fitted: true, weight: Math.min(8, 1 + 2 * theirs) }
+      const range = rangeInHand(self) ?? 0,
+        gave = { did: did.gave(range, to, own), weight: 7 }
+      if (hasOneRange(self)) return { ...gave, was: (isHotSpot(self) ? was.hotSpot : was.onlyOne)(to), fitted: false }
+      if (range === hotRange(self) && !isGoodTaker(self, to)) return { ...gave, was: was.hot(to), fitted: false }
+      return { ...gave, was: then, fitted: !isDown && theirs <= own }
     }
     case 'take':
     case 'confirm': {
@@ -99,11 +100,13 @@ function surprise({ believed, was }: HindsightWords, self: Self, truth: Above): 
     [longest, shortest] = [running[0], running.at(-1)],
     own = lineOf(self).length
   if (longest !== undefined && shortest !== undefined && waitingAt(longest) >= LONG_LINE) {
-    const weight = 30 + 6 * waitingAt(longest)
-    if (own === 0)
-      return { headline: [believed.calm, was.line(longest.self.id, waitingAt(longest))], weight: Math.min(80, weight) }
+    const weight = Math.min(80, 30 + 6 * waitingAt(longest))
+    if (self.requests.length === 0)
+      return { headline: [believed.calm, was.line(longest.self.id, waitingAt(longest))], weight }
+    if (longest.self.id === self.id && hasOneRange(self))
+      return { headline: [believed.hotSpot(own), was.neededMore], weight }
     if (longest.self.id === self.id && waitingAt(shortest) === 0)
-      return { headline: [believed.line(own), was.free(shortest.self.id)], weight: Math.min(80, weight) }
+      return { headline: [believed.line(own), was.free(shortest.self.id)], weight }
   }
   const [stale] = misplaced(self, truth)
   return stale === undefined

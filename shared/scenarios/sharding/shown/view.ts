@@ -2,11 +2,12 @@ import type { Scenario } from '../../../sim/model/scenario.ts'
 import type { PeerView, StudentView, Told } from '../../../sim/model/shown/screen.ts'
 import type { Letter, NodeId, OpenRequest } from '../../../sim/model/types.ts'
 import { heardView } from '../../last-heard.ts'
-import { isHandFree } from '../actions/in-hand.ts'
+import { rangeInHand } from '../actions/giving.ts'
+import { isComing, isHandFree } from '../actions/in-hand.ts'
 import { endsMove } from '../actions/letters.ts'
-import { askedOf, hasOffered, hotRange, isSilent, lineOf } from '../load.ts'
+import { askedOf, hasOffered, hasOneRange, hotRange, isCrowded, isHotSpot, isSilent, lineOf } from '../load.ts'
 import { shouldGive, shouldHelp } from '../rules.ts'
-import { newsIn, nextHop, ownedBy, rangeOf, takenOf, timeOf } from '../state.ts'
+import { RANGES, newsIn, nextHop, ownedBy, rangeOf, takenOf, timeOf } from '../state.ts'
 import type { Message, Operation, Self, Sharding } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
 
@@ -17,22 +18,42 @@ const peerView = (self: Self, peer: NodeId, say: Say): PeerView => ({
   patienceMs: timeOf(self, 'silenceMs'),
 })
 
+/** For so long an own offer of help is the news, in ms. */
+const JUST_OFFERED_MS = 5_000
+
+/** What the own desk has to bear; null where it keeps up. */
+function strainOf(self: Self, say: Say): string | null {
+  const hot = hasOneRange(self) ? null : hotRange(self),
+    asked = self.disk.held.reduce((sum, { range }) => sum + askedOf(self, range), 0)
+  if (hot !== null) return say.hot(hot, askedOf(self, hot), asked)
+  if (isCrowded(self)) return say.crowded
+  return self.memory.crowdedAtMs === null ? null : say.wasCrowded
+}
+
 /** The facts that matter most now; never what to do about them. */
 function nowOf(self: Self, say: Say): Pick<StudentView, 'now' | 'nowAbout'> {
-  const { disk, memory } = self,
-    { hand } = memory
-  if (hand !== null) return { now: hand.holds === 'help' ? say.helpWhom : say.giveWhom(hand.holds) }
+  const { disk, memory, clockMs } = self,
+    { hand, ownOffer } = memory
+  if (hand?.holds === 'help') return { now: say.helpWhom }
+  if (hand !== null) return { now: (hasOneRange(self) ? say.giveOnlyOne : say.giveWhom)(hand.holds) }
+  if (ownOffer !== null && clockMs - ownOffer.atMs < JUST_OFFERED_MS) return { now: say.offered(ownOffer.to) }
   if (disk.leaving !== null) return { now: say.onItsWay(disk.leaving.shard.range, disk.leaving.to) }
-  const hot = hotRange(self),
-    asked = disk.held.reduce((sum, { range }) => sum + askedOf(self, range), 0),
-    helper = self.peers.find(peer => hasOffered(self, peer) && !isSilent(self, peer)),
-    facts = [
-      hot !== null ? say.hot(hot, askedOf(self, hot), asked) : memory.crowdedAtMs === null ? null : say.crowded,
-      helper === undefined ? null : say.offers(helper),
-    ].filter(one => one !== null)
+  if (isHotSpot(self)) return { now: say.hotSpot }
+  const helper = self.peers.find(peer => hasOffered(self, peer) && !isSilent(self, peer)),
+    facts = [strainOf(self, say), helper === undefined ? null : say.offers(helper)].filter(one => one !== null)
   if (facts.length > 0) return { now: facts.join(' '), ...(shouldGive(self) ? { nowAbout: 'pick' } : {}) }
+  const coming = RANGES.find(range => isComing(self, range))
+  if (coming !== undefined) return { now: say.isComing(coming) }
   if (shouldHelp(self)) return { now: disk.held.length === 0 ? say.noRange : say.hasRoom, nowAbout: 'volunteer' }
+  if (ownOffer !== null && clockMs - ownOffer.atMs < timeOf(self, 'calmMs'))
+    return { now: say.nothingCame(ownOffer.to) }
   return { now: disk.held.length === 0 ? say.noRange : say.keepsUp }
+}
+
+/** No rule asks to keep a range, so the rules cannot give this hint. */
+function hintOf(self: Self, say: Say): Pick<StudentView, 'hint'> {
+  if (hasOneRange(self) && rangeInHand(self) !== null) return { hint: `${say.goBack} ${say.keepIt}` }
+  return isHotSpot(self) && isHandFree(self) && !RANGES.some(range => isComing(self, range)) ? { hint: say.keepIt } : {}
 }
 
 const view = (self: Self, say: Say): StudentView => ({
@@ -46,6 +67,7 @@ const view = (self: Self, say: Say): StudentView => ({
   peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, say)])),
   ring: null,
   ...nowOf(self, say),
+  ...hintOf(self, say),
 })
 
 function tellLetter(self: Self, { from, message, atMs }: Letter<Message>, say: Say): Told {

@@ -22,10 +22,18 @@ const screen = {
     ranges.length === 0 ? 'no range' : `${ranges.length === 1 ? 'range' : 'ranges'} ${ranges.join(' ')}`,
   plate: { ranges: 'Your ranges', line: 'In line' },
   giveWhom: (range: number): string => `Give range ${range} to whom?`,
+  giveOnlyOne: (range: number): string => `Range ${range} is all you have. Give it, or go back?`,
+  hotSpot: 'Your only range is hot. A move only moves the line.',
+  keepIt:
+    'Keep your only range: at any desk its line is as long, and nobody serves it on the way. Only a copy or a finer split would help, and you have neither here.',
+  goBack: 'Go back.',
+  offered: (peer: string): string => `You offered help to ${peer}. It may send a range.`,
+  nothingCame: (peer: string): string => `You offered help to ${peer}. No range has come yet.`,
   helpWhom: 'Offer help to whom? Who seems busiest?',
   onItsWay: (range: number, to: string): string => `Range ${range} is on its way to ${to}. Its customers wait.`,
   hot: (range: number, asked: number, all: number): string => `Range ${range} is hot: ${asked} of ${all} customers.`,
   crowded: 'Your desk does not keep up.',
+  wasCrowded: 'Your line was long a moment ago.',
   offers: (peer: string): string => `${peer} offers help.`,
   noRange: 'You own no range, so your desk is free.',
   hasRoom: 'Your desk has room.',
@@ -54,8 +62,10 @@ const drawing = {
   left: 'left',
   comes: 'comes',
   sent: (to: string, count: number): string => `sent to ${to} ${times(count)}, no word yet`,
-  desk: (waiting: number, ms: number): string =>
-    waiting === 0 ? 'Nobody waits at your desk' : `Your desk: ${waiting} in line, ${secondsText(ms)}`,
+  desk: (waiting: number, ms: number): string => `Your desk: ${waiting} in line, ${secondsText(ms)}`,
+  nobody: 'Nobody waits at your desk',
+  notHere: (count: number): string => `${count} ${count === 1 ? 'waits' : 'wait'} for a range that you do not serve`,
+  wouldHelp: 'Only a copy or a finer split would help',
   summary: (own: readonly { range: number; asked: number }[]): string =>
     own.length === 0
       ? 'You own none of the ten ranges.'
@@ -65,7 +75,8 @@ const drawing = {
 const keys = {
   range: 'Range',
   pick: 'Give a range',
-  give: (range: number): string => `Give ${range}`,
+  give: (range: number): string => `Give range ${range}`,
+  onlyOne: 'your only one',
   asked: (count: number): string => (count === 0 ? 'not asked lately' : `asked ${times(count)}`),
   handOver: 'Hand it over',
   to: (peer: string): string => `to ${peer}`,
@@ -152,7 +163,7 @@ export const english = {
   facts,
   hindsight,
   figures: {
-    p95: 'Waiting, p95',
+    p95: 'Wait of the slowest 5% (p95)',
     busiest: 'Busiest desk',
     hops: 'Hops a customer',
     recovery: 'Until all ranges answer',

@@ -19,10 +19,18 @@ export const spanish: ShardingWords = {
       ranges.length === 0 ? 'sin rangos' : `${ranges.length === 1 ? 'rango' : 'rangos'} ${ranges.join(' ')}`,
     plate: { ranges: 'Tus rangos', line: 'En cola' },
     giveWhom: range => `¿A quién das el rango ${range}?`,
+    giveOnlyOne: range => `Solo tienes el rango ${range}. ¿Lo das o vuelves atrás?`,
+    hotSpot: 'Tu único rango está caliente. Darlo solo mueve la cola.',
+    keepIt:
+      'Quédate tu único rango: su cola es igual en cualquier ventanilla, y nadie lo atiende mientras viaja. Solo ayudaría copiarlo o partirlo más, y aquí no se puede.',
+    goBack: 'Vuelve atrás.',
+    offered: peer => `Ofreciste ayuda a ${peer}. Quizá envíe un rango.`,
+    nothingCame: peer => `Ofreciste ayuda a ${peer}. Aún no llega ningún rango.`,
     helpWhom: '¿A quién ayudas? ¿Quién parece más ocupado?',
     onItsWay: (range, to) => `El rango ${range} va de camino a ${to}. Sus clientes esperan.`,
     hot: (range, asked, all) => `El rango ${range} está caliente: ${asked} de ${all} clientes.`,
     crowded: 'Tu ventanilla no da abasto.',
+    wasCrowded: 'Tu cola era larga hace un momento.',
     offers: peer => `${peer} ofrece ayuda.`,
     noRange: 'No tienes rangos: tu ventanilla está libre.',
     hasRoom: 'Tu ventanilla tiene sitio.',
@@ -49,8 +57,10 @@ export const spanish: ShardingWords = {
     left: 'salió',
     comes: 'viene',
     sent: (to, count) => `enviado a ${to} ${times(count)}, sin aviso`,
-    desk: (waiting, ms) =>
-      waiting === 0 ? 'Nadie espera en tu ventanilla' : `Tu ventanilla: ${waiting} en cola, ${secondsText(ms)}`,
+    desk: (waiting, ms) => `Tu ventanilla: ${waiting} en cola, ${secondsText(ms)}`,
+    nobody: 'Nadie espera en tu ventanilla',
+    notHere: count => `${count} ${count === 1 ? 'espera' : 'esperan'} por un rango que no atiendes`,
+    wouldHelp: 'Solo ayudaría copiarlo o partirlo más',
     summary: own =>
       own.length === 0
         ? 'No tienes ninguno de los diez rangos.'
@@ -59,7 +69,8 @@ export const spanish: ShardingWords = {
   keys: {
     range: 'Rango',
     pick: 'Dar un rango',
-    give: range => `Dar el ${range}`,
+    give: range => `Dar rango ${range}`,
+    onlyOne: 'tu único rango',
     asked: count => (count === 0 ? 'nadie lo pide' : `pedido ${times(count)}`),
     handOver: 'Entregarlo',
     to: peer => `a ${peer}`,
@@ -153,7 +164,7 @@ export const spanish: ShardingWords = {
   facts,
   hindsight,
   figures: {
-    p95: 'Espera, p95',
+    p95: 'Espera del 5% más lento (p95)',
     busiest: 'Ventanilla más ocupada',
     hops: 'Saltos por cliente',
     recovery: 'Hasta que responden todos los rangos',

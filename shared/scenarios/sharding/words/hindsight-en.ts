@@ -29,11 +29,16 @@ export const hindsight = {
     gave: (range: number, to: string): string => `You sent range ${range} to ${to}.`,
     calm: 'Nobody waited at your desk.',
     line: (count: number): string => `${count} waited at your desk.`,
+    hotSpot: (count: number): string => `${count} waited for your only range.`,
   },
   was: {
     down: (node: string): string => `${node} was not running.`,
-    desk: (node: string, waiting: number, ranges: number): string =>
-      `${node} owned ${rangeCount(ranges)}, and ${waited(waiting)} there.`,
+    desk: (node: string, waiting: number, ranges: number, onMap: number): string =>
+      `${node} owned ${rangeCount(ranges)}${onMap === ranges ? '' : ` (your map said ${onMap})`}, and ${waited(waiting)} there.`,
+    onlyOne: (to: string): string => `It was your only range: the work only moved to ${to}.`,
+    hotSpot: (to: string): string => `It was your only range: the line only moved to ${to}.`,
+    hot: (to: string): string => `It was hot, and took its line to ${to}. Give a cool one.`,
+    neededMore: 'It needed a copy or a split.',
     line: (node: string, count: number): string => `At ${node}, ${waited(count)}.`,
     free: (node: string): string => `The desk of ${node} was free.`,
     unserved: 'It was the newest copy.',

@@ -28,10 +28,16 @@ export const hindsight: HindsightWords = {
     gave: (range, to) => `Enviaste el rango ${range} a ${to}.`,
     calm: 'Nadie esperaba en tu ventanilla.',
     line: count => `En tu ventanilla ${waited(count)}.`,
+    hotSpot: count => `${count} esperaban tu único rango.`,
   },
   was: {
     down: node => `${node} no estaba en marcha.`,
-    desk: (node, waiting, ranges) => `${node} tenía ${rangeCount(ranges)}, y allí ${waited(waiting)}.`,
+    desk: (node, waiting, ranges, onMap) =>
+      `${node} tenía ${rangeCount(ranges)}${onMap === ranges ? '' : ` (tu mapa decía ${onMap})`}, y allí ${waited(waiting)}.`,
+    onlyOne: to => `Era tu único rango: el trabajo solo pasó a ${to}.`,
+    hotSpot: to => `Era tu único rango: la cola solo pasó a ${to}.`,
+    hot: to => `Estaba caliente y se llevó su cola a ${to}. Da uno frío.`,
+    neededMore: 'Había que copiarlo o partirlo.',
     line: (node, count) => `En ${node} ${waited(count)}.`,
     free: node => `La ventanilla de ${node} estaba libre.`,
     unserved: 'Era la copia más nueva.',

@@ -99,6 +99,8 @@ export interface StudentView {
   nowAbout?: string
   /** Actions between which `now` asks to choose: their keys are yellow alike, so that none looks right. */
   nowBetween?: readonly string[]
+  /** A hint that takes the place of the rules' sentences, where those would say nothing or mislead. */
+  hint?: string
   /** The peer that an action would go to if the student picks none; absent: the one last heard to lead. */
   aim?: NodeId | null
   /** Beside the stage, below the customers; where nobody asks for anything, in their place. */

@@ -10,12 +10,19 @@ import type { Reply } from '../../../../shared/scenarios/sharding/types.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { Served } from '../../../../shared/sim/model/shown/counterfactual.ts'
+import { draws } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
 import { inSpanish } from '../in-spanish.ts'
 
 const sharding = scenarios['sharding']!,
   copying = await sharding.counterfactual!.load(),
-  plan: RoundPlan = { seed: 1, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }
+  plan: RoundPlan = {
+    seed: 1,
+    nodes: 5,
+    durationMs: draws({ test: 150_000, soak: 300_000 }),
+    rules: 'good',
+    chaos: 'default',
+  }
 
 function played(mission: Scenario): { facts: Fact[]; served: Served } {
   const facts: Fact[] = [],
@@ -51,7 +58,12 @@ test('[COPY-2] the fork has the seed and the faults of its round, and rounds add
 })
 
 test('[COPY-3] the round is what its students did, and bots play the fork: copies beat a class that moved nothing', () => {
-  const { recording } = sit(sharding, { seed: plan.seed, seats: [0, 1, 2, 3, 4], slips: 'idle' }),
+  const { recording } = sit(sharding, {
+      seed: plan.seed,
+      durationMs: plan.durationMs,
+      seats: [0, 1, 2, 3, 4],
+      slips: 'idle',
+    }),
     { round, fork } = runThrough(counterfactualSteps(sharding, copying, [recording]))
   expect(fork).toEqual(copied.served)
   expect([round.right < fork.right, fork.right < moved.served.right]).toEqual([true, true])

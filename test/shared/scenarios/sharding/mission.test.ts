@@ -1,59 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { deskOf } from '../../../../client/model/student/actions.ts'
-import { faults } from '../../../../shared/faults/index.ts'
-import { settingsFor } from '../../../../shared/recording/header.ts'
 import { playRound } from '../../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { lineOf } from '../../../../shared/scenarios/sharding/load.ts'
 import { rangeOf } from '../../../../shared/scenarios/sharding/state.ts'
 import type { Reply, Self } from '../../../../shared/scenarios/sharding/types.ts'
-import { nodeIds } from '../../../../shared/sim/create.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { RecordedAction } from '../../../../shared/sim/model/inputs.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { start } from '../../../../shared/sim/simulation.ts'
+import { B, E, sharding, students } from './students.ts'
 
-const sharding = scenarios['sharding']!,
-  NOTHING_PICKED = { letter: null, request: null, taken: null, last: null },
-  B = 1,
-  E = 4
-
-/** A cluster of students at L2, twenty seconds into a round in which nobody has pressed a key. */
-function students(nodes = 5) {
-  const facts: Fact[] = [],
-    playedBy = nodeIds(nodes).map(() => 'student' as const),
-    sim = start(
-      { scenario: sharding, faults, sink: fact => facts.push(fact) },
-      3,
-      settingsFor(sharding, 3, nodes, 300_000, 'L2', playedBy),
-    )
-  const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms),
-    act = (seat: number, action: RecordedAction): void =>
-      sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action })
-  wait(20_000)
-  return {
-    facts,
-    wait,
-    act,
-    self: (seat: number) => sim.self(seat) as Self,
-    keys(seat: number): string[] {
-      const { dock, cards } = deskOf(sharding, sim.self(seat), 'L2', NOTHING_PICKED, null)
-      return [...dock, ...cards.flatMap(card => card.choices)].map(({ number, label }) => `${number} ${label}`)
-    },
-    give(range: number): void {
-      act(B, { kind: 'pick', range: String(range) })
-      act(B, { kind: 'give', to: 'E' })
-    },
-    /** E answers the last copy that it got. */
-    answer(kind: 'take' | 'confirm'): void {
-      const copy = facts.findLast(one => one.kind === 'delivered' && one.body.kind === 'move')
-      act(E, { kind, letter: copy?.kind === 'delivered' ? copy.message : '' })
-    },
-    fail(type: 'power-cut' | 'crash', node: string): void {
-      sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: type, type, params: { nodes: [node] }, durationMs: 2_000 })
-    },
-  }
-}
 const broken = (facts: readonly Fact[]): string[] => facts.flatMap(one => (one.kind === 'breached' ? one.claim : []))
 const answersFor = (facts: readonly Fact[], range: number): string[] =>
   facts.flatMap(one => (one.kind === 'replied' && rangeOf(one.reply as Reply) === range ? one.node : []))
@@ -62,7 +15,11 @@ describe('two presses make a sentence', () => {
   test('[SHARD-10] first a range, then a peer, each under its own number; Back takes it back', () => {
     const { keys, act } = students(),
       first = keys(B)
-    expect(first).toEqual([expect.stringMatching(/^1 Give \d$/), expect.stringMatching(/^2 Give \d$/), '3 Offer help'])
+    expect(first).toEqual([
+      expect.stringMatching(/^1 Give range \d$/),
+      expect.stringMatching(/^2 Give range \d$/),
+      '3 Offer help',
+    ])
     act(B, { kind: 'pick', range: '3' })
     expect(keys(B)).toEqual(['3 Back', '4 to A', '5 to C', '6 to D', '7 to E'])
     act(B, { kind: 'put-back' })
