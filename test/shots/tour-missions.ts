@@ -6,7 +6,7 @@ import { takeUp } from '../e2e/student/played-so-far.ts'
 import { sit } from '../shared/reveal/students.ts'
 import type { Walk } from './tour-class.ts'
 
-/** Seeds among which a student at A has had every role. */
+/** Seeds among which a student who practises has had every role. */
 const SEEDS = 12
 /** By then the mission's plan is at work; at L3 figures have grown. */
 const FROM_MS = { L1: 70_000, L2: 70_000, L3: 280_000 } as const
@@ -35,7 +35,7 @@ function moments(mission: Scenario, level: Level & keyof typeof FROM_MS): Map<st
     const { recording, things } = sit(mission, {
       seed,
       level,
-      seats: [0],
+      seats: [mission.practiceSeat ?? 0],
       onFact: (_, sim) => void (role = sim.world.nodes[0]?.self.role),
     })
     const asked = things[0]?.find(({ what, atMs }) => what === 'decision' && atMs >= FROM_MS[level])

@@ -19,12 +19,17 @@ export async function reveal(walk: Walk): Promise<void> {
   }
 }
 
-/** A round of a student at A, and a time from which nothing new comes before a bet does. */
+/** A round of practice, and a time from which nothing new comes before a bet does. */
 function quietSpell(mission: Scenario): { recording: Recording; fromMs: SimMs } | null {
   // Where every seat has its first customer early, it is between two bets of somebody who plays well.
   for (const slips of ['idle', 0] as const)
     for (let seed = 1; seed <= 60; seed++) {
-      const { recording, things } = sit(mission, { seed, seats: [0], durationMs: 120_000, slips }),
+      const { recording, things } = sit(mission, {
+          seed,
+          seats: [mission.practiceSeat ?? 0],
+          durationMs: 120_000,
+          slips,
+        }),
         own = [{ what: 'bet', atMs: 0 }, ...(things[0] ?? []).slice(0, slips === 'idle' ? 2 : Infinity)],
         from = own.find(({ what }, at) => {
           const [bet, next] = own.slice(at + 1)
@@ -37,7 +42,7 @@ function quietSpell(mission: Scenario): { recording: Recording; fromMs: SimMs } 
 
 /** A whole round, with some slips. */
 async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<void> {
-  const { recording } = sit(mission, { seed: 10, seats: [0], slips: 2 }),
+  const { recording } = sit(mission, { seed: 10, seats: [mission.practiceSeat ?? 0], slips: 2 }),
     quiet = quietSpell(mission),
     calm = await visit('/solo'),
     page = await visit('/solo')

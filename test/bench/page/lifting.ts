@@ -77,7 +77,12 @@ export async function liftingTimes(missions: readonly Scenario[]): Promise<strin
     }
     for (const mission of missions) {
       const page = await visit('/solo')
-      await takeUp(page, mission, sit(mission, { seed: 1, seats: [0] }).recording, ROUND_MS - 1_000)
+      await takeUp(
+        page,
+        mission,
+        sit(mission, { seed: 1, seats: [mission.practiceSeat ?? 0] }).recording,
+        ROUND_MS - 1_000,
+      )
       await page.locator('.stage canvas').waitFor()
       await page.getByRole('button', { name: 'End', exact: true }).focus()
       note(`${mission.id} in practice`, await timeLifting(page, () => page.keyboard.press('Enter')))

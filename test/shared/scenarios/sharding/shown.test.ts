@@ -42,7 +42,7 @@ test('[SHARD-30] of an only range that is hot, screen, hint and end say that no 
   expect(screenOf(cluster, A).hints).toEqual([expect.stringMatching(/^Go back/)])
   for (const to of self(A).peers) {
     const give = { kind: 'give', to }
-    expect(sharding.allows(self(A), { on: 'alarm', name: 'picked' }, give)).toBe(false)
+    expect(sharding.allows(self(A), { on: 'alarm', name: 'picked', dueMs: 0 }, give)).toBe(false)
     expect(sharding.hindsight!.review(self(A), give, truthOf(sim))).toMatchObject({
       was: `It was your only range: the line only moved to ${to}.`,
       fitted: false,
@@ -74,11 +74,10 @@ test('[SHARD-32] a line that has shrunk is not called long', () => {
 })
 
 test('[SHARD-33] where the own map was behind, the end gives both counts', () => {
-  const { sim, self, give } = students()
+  const { sim, self, give } = students(),
+    offer = { kind: 'offer', to: 'B' }
   give(3)
-  expect(sharding.hindsight!.review(self(A), { kind: 'offer', to: 'B' }, truthOf(sim))?.was).toContain(
-    'B owned 4 ranges (your map said 5)',
-  )
+  expect(sharding.hindsight!.review(self(A), offer, truthOf(sim))?.was).toContain('B owned 4 ranges (your map said 5)')
 })
 
 test('[SHARD-34] who practises alone has most ranges, in a cluster of any size', () => {
