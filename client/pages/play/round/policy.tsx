@@ -64,7 +64,7 @@ export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Sea
           })}
         </div>
       )}
-      {!isCharted(seat) && <RecentFigures game={game} seat={seat} />}
+      {!hasFiguresAside(seat) && <RecentFigures game={game} seat={seat} />}
     </div>
   )
 }
@@ -73,11 +73,11 @@ const RecentFigures = ({ game: { student, dials }, seat }: { game: Game; seat: S
   <MissionFigures scenario={seat.scenario} values={student.recentFigures.value} before={dials.before.value} />
 )
 
-/** Whether the stage shows a chart of the cluster. It needs the height, so the figures stand beside it. */
-export const isCharted = ({ scenario, level }: Seat): boolean => level === 'L3' && scenario.chart !== undefined
+/** Whether L3's figures stand beside the stage: a drawing or a chart on it needs the height. */
+export const hasFiguresAside = ({ scenario, level }: Seat): boolean => level === 'L3' && scenario.drawing !== undefined
 
-/** The figures beside a chart, in the place of the customers. */
-export const Costs = ({ game, seat }: { game: Game; seat: Seat }) => (
+/** The figures beside the stage, in the place of the customers. */
+export const FiguresAside = ({ game, seat }: { game: Game; seat: Seat }) => (
   <section class="side side-right" aria-label={texts.clusterFigures}>
     <h2 class="side-head">{texts.clusterFigures}</h2>
     <RecentFigures game={game} seat={seat} />

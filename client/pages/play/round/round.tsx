@@ -20,7 +20,7 @@ import type { Game } from '../../../model/student/game.ts'
 import { Explained, Glossed, Meanings } from './glossed.tsx'
 import { Inbox } from './inbox.tsx'
 import { QuestionSheet, pressAnswer } from './question.tsx'
-import { Costs, isCharted } from './policy.tsx'
+import { FiguresAside, hasFiguresAside } from './policy.tsx'
 import { Requests } from './requests.tsx'
 import { RuleSheet } from './rule-card.tsx'
 import { Scores } from './scores.tsx'
@@ -179,7 +179,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
     asked = isAskedAt(seat.scenario, nodes, self.id, self.roles),
     told = useMemo(() => inRole(seat.scenario, self.role), [seat.scenario, self.role]),
     framed = seat.scenario.drawing !== undefined,
-    charted = isCharted(seat)
+    figuresAside = hasFiguresAside(seat)
   const openRules = useMemo(() => () => setRulesOpen(true), [])
   useKeys(event => {
     if (watched !== true) hearKey(event, game, desk, openRules)
@@ -237,7 +237,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
                 scenario={seat.scenario}
                 self={self}
                 request={desk.tickets.find(({ hot }) => hot)?.request ?? null}
-                charted={charted ? student.chart.value : undefined}
+                charted={seat.level === 'L3' ? student.chart.value : undefined}
               />
             )}
             {crashed ? <Crashed game={game} speed={lobby.paused ? 0 : lobby.speed} /> : <OwnClock game={game} />}
@@ -264,8 +264,8 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
           )}
           <Dock game={game} desk={desk} seat={seat} clockMs={self.clockMs} crashed={crashed} />
         </main>
-        {charted ? (
-          <Costs game={game} seat={seat} />
+        {figuresAside ? (
+          <FiguresAside game={game} seat={seat} />
         ) : (
           <Requests
             game={game}
