@@ -15,7 +15,7 @@ export const texts = {
     stopped: 'Your node did not run.',
   },
   sight: {
-    at: (time: string): string => `At ${time} the most was hidden from you.`,
+    at: (time: string): string => `At ${time} you knew least of what was true.`,
     atEnd: 'Your last map, and the truth.',
     cut: (since: string, lost: number): string =>
       lost === 0
