@@ -227,7 +227,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
       const touched = await tablet.newPage()
       await touched.goto(page.url())
       await touched.getByRole('button', { name: 'Yes, I am' }).click()
-      await touched.locator('.plate .term').first().tap()
+      await touched.locator('.plate [data-term="term"]').first().tap()
       await touched.locator('.meanings').getByText('A numbered period').waitFor()
       await touched.locator('.now').tap()
       await touched.locator('.meanings').waitFor({ state: 'detached' })

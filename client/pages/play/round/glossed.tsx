@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { Fragment } from 'preact'
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 
 export type Glossary = { readonly [term: string]: string }
 interface Part {
@@ -103,7 +103,8 @@ const unlessFocused = (now: Explaining | null): Explaining | null => (now?.of ==
 export function Meanings() {
   const [shown, setShown] = useState<Explaining | null>(null),
     box = useRef<HTMLDivElement>(null)
-  useEffect(() => {
+  // Before a term can be touched, not a frame later.
+  useLayoutEffect(() => {
     const stops = new AbortController(),
       listen = { signal: stops.signal, capture: true }
     document.addEventListener(
