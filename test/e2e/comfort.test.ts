@@ -226,7 +226,8 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     try {
       const touched = await tablet.newPage()
       await touched.goto(page.url())
-      await touched.getByRole('button', { name: 'Yes, I am' }).click()
+      // No click: a mouse that rests where the stage comes to lie would put the meaning away.
+      await touched.getByRole('button', { name: 'Yes, I am' }).tap()
       await touched.locator('.plate [data-term="term"]').first().tap()
       await touched.locator('.meanings').getByText('A numbered period').waitFor()
       await touched.locator('.now').tap()
