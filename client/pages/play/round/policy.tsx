@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import { meets } from '../../../../shared/analysis/figures.ts'
 import { RECENT_MS } from '../../../../shared/analysis/recent-figures.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
@@ -77,10 +78,11 @@ const RecentFigures = ({ game: { student, dials }, seat }: { game: Game; seat: S
 export const hasFiguresAside = ({ scenario, level }: Seat): boolean => level === 'L3' && scenario.drawing !== undefined
 
 /** The figures beside the stage, in the place of the customers. */
-export const FiguresAside = ({ game, seat }: { game: Game; seat: Seat }) => (
+export const FiguresAside = ({ game, seat, children }: { game: Game; seat: Seat; children: ComponentChildren }) => (
   <section class="side side-right" aria-label={texts.clusterFigures}>
     <h2 class="side-head">{texts.clusterFigures}</h2>
     <RecentFigures game={game} seat={seat} />
+    {children}
   </section>
 )
 

@@ -265,7 +265,9 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
           <Dock game={game} desk={desk} seat={seat} clockMs={self.clockMs} crashed={crashed} />
         </main>
         {figuresAside ? (
-          <FiguresAside game={game} seat={seat} />
+          <FiguresAside game={game} seat={seat}>
+            {aside?.()}
+          </FiguresAside>
         ) : (
           <Requests
             game={game}
