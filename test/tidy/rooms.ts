@@ -7,6 +7,7 @@ import type { SourceFile } from './source-file.ts'
  */
 const stacks: { readonly [folder: string]: readonly (readonly string[])[] } = {
   'shared/': [
+    ['lesson'],
     ['report', 'reveal'],
     ['wire', 'shrink', 'export'],
     ['analysis', 'fork'],

@@ -14,7 +14,8 @@ const ASSETS_KEPT_S = 31_536_000
 const STEPS_UP_MAX = 20
 /** Addresses that nobody types. */
 const FOR_PROGRAMS = /^\/(?:api|assets|matchmake)(?:\/|$)/i
-const PAGE = /^\/(?:(play|host|wall|lab|solo|preflight|privacy|styleguide)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
+const PAGE =
+  /^\/(?:(play|host|wall|lab|solo|cards|sheet|marks|homework|preflight|privacy|styleguide)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 
 /** Whether a path means something to this server already, so that the server cannot stand below it. */
 export const isTaken = (path: string): boolean => FOR_PROGRAMS.test(path) || PAGE.test(path)
