@@ -1,0 +1,22 @@
+import './sheets.css'
+import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
+import { sheetWords } from '../../localized/sheets.ts'
+import { OriginContext } from './parts/origin.tsx'
+import { sheetView } from './views.ts'
+
+/** The body of a worksheet, to write in. `work` is from `beginWork` or `readWork`; `onChange` hears each keystroke. */
+export function SheetForm({ work, onChange }: { work: SheetWork; onChange: (work: SheetWork) => void }) {
+  const { Form } = sheetView(work.sheet)
+  return (
+    <OriginContext.Provider value={work.from}>
+      <div class="ws-form">
+        <Form
+          given={work.given}
+          answers={work.answers}
+          words={sheetWords(work.sheet)}
+          onChange={answers => onChange({ ...work, answers })}
+        />
+      </div>
+    </OriginContext.Provider>
+  )
+}

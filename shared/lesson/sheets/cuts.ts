@@ -1,0 +1,23 @@
+import type { FactOf } from '../../sim/model/facts.ts'
+import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import type { OwnRound } from './worksheet.ts'
+
+/** A time in which nothing passed between two sides. `far`: the nodes that the student's node could not reach. */
+export interface Cut {
+  fromMs: SimMs
+  untilMs: SimMs
+  far: NodeId[]
+}
+
+/** The partitions of a round, in order. One that never healed lasts to the last fact. */
+export function cutsOf({ header, facts, node }: OwnRound): Cut[] {
+  const endsMs = new Map(facts.flatMap(fact => (fact.kind === 'fault-ended' ? [[fact.because[0], fact.atMs]] : [])))
+  return facts
+    .filter((fact): fact is FactOf<'fault-started'> => fact.kind === 'fault-started' && fact.type === 'partition')
+    .map(({ n, atMs, links }) => ({
+      fromMs: atMs,
+      untilMs: endsMs.get(n) ?? facts.at(-1)?.atMs ?? atMs,
+      far: header.nodes.filter(peer => links.some(([from, to]) => from === node && to === peer)),
+    }))
+    .filter(({ far }) => far.length > 0)
+}

@@ -1,0 +1,35 @@
+import { and, secondsText } from '../../../i18n/format.ts'
+import type { ExplainWords } from './en.ts'
+
+export const words: ExplainWords = {
+  task: 'Explica la diferencia con un producto que conozcas. Usa 200 palabras como mucho.',
+  rubric: {
+    minimum: 'Los dos términos están bien usados.',
+    target: 'Dice qué da cada uno, y qué cuesta, en este producto.',
+    excellent: 'Dice qué ve quien lee una copia atrasada, o cuándo no serviría repartir.',
+  },
+  counts: {
+    terms: ({ have, want }) => `${have} de ${want} términos usados`,
+    words: ({ have, want }) =>
+      have > want ? `${have} palabras: ${have - want} de más` : `${have} de ${want} palabras como mucho`,
+    product: ({ isMet }) => (isMet ? 'hay un producto' : 'falta el producto'),
+  },
+  example: {
+    product: 'Un servicio de fotos',
+    text: 'Un servicio de fotos guarda cada foto en tres máquinas. Si una muere, quedan dos copias, y los lectores se reparten entre ellas. Pero cada foto nueva hay que copiarla tres veces. Eso es replicación. Todas las fotos juntas no caben en una máquina. Así que las de los usuarios de la A a la M están en un grupo de máquinas, y las demás en otro. Eso es fragmentación. Da espacio, no seguridad: sin copias, una máquina muerta se llevaría sus fotos. Por eso el servicio hace las dos cosas.',
+  },
+  product: 'El producto',
+  productHint: 'Una tienda, un chat, un juego ...',
+  text: 'Tu explicación',
+  textHint: '¿Qué copia, y por qué? ¿Qué reparte, y por qué? Usa las palabras «replicación» y «fragmentación».',
+  copies: nodes => `Cada uno de los ${nodes} nodos tenía una copia de todas las claves.`,
+  read: ms => `Una lectura normal tardó ${secondsText(ms, 'short', ',')}.`,
+  write: ms => `Una escritura normal tardó ${secondsText(ms, 'short', ',')}.`,
+  cut: (outOfReach, nodes) =>
+    `En un corte, ${outOfReach} de las ${nodes} copias ${outOfReach === 1 ? 'quedó' : 'quedaron'} fuera de alcance.`,
+  shards: (nodes, ranges) => `${nodes} nodos se repartían ${ranges} rangos de claves, sin copias.`,
+  unserved: ranges =>
+    ranges.length === 0
+      ? 'Ningún cliente esperó en vano.'
+      : `Hubo clientes que esperaron en vano por ${ranges.length === 1 ? 'el rango' : 'los rangos'} ${and(ranges, 'y')}.`,
+}

@@ -1,0 +1,42 @@
+import { addTime, newSteps, percentileMs } from '../../../scenarios/percentiles.ts'
+import type { Operation } from '../../../scenarios/sharding/types.ts'
+import type { RequestId } from '../../../sim/model/types.ts'
+import { cutsOf } from '../cuts.ts'
+import type { OwnRound } from '../worksheet.ts'
+import type { Given } from './shape.ts'
+
+/** A range of `sharding` is the first digit of its keys. */
+const RANGES = 10
+
+/** The median time until an answer of this kind, in ms. */
+function usualMs({ facts }: OwnRound, kind: 'value' | 'stored'): number | null {
+  const times = newSteps()
+  for (const fact of facts) if (fact.kind === 'replied' && fact.reply.kind === kind) addTime(times, fact.tookMs)
+  return percentileMs(times, 50)
+}
+
+function copiesOf(round: OwnRound): Given | null {
+  const [readMs, writeMs] = [usualMs(round, 'value'), usualMs(round, 'stored')],
+    [worst] = cutsOf(round).toSorted((a, b) => b.far.length - a.far.length)
+  if (readMs === null && writeMs === null) return null
+  const cut = worst === undefined ? null : { atMs: worst.fromMs, outOfReach: worst.far.length }
+  return { kind: 'copies', nodes: round.header.nodes.length, readMs, writeMs, cut }
+}
+
+function shardsOf({ header, facts }: OwnRound): Given | null {
+  const asked = new Map<RequestId, number>(),
+    firstMs = new Map<number, number>()
+  for (const fact of facts) {
+    if (fact.kind === 'asked' || fact.kind === 'requested')
+      asked.set(fact.request, Number((fact.operation as Operation).key[0]))
+    const range = fact.kind === 'expired' || fact.kind === 'unreached' ? asked.get(fact.request) : undefined
+    if (range !== undefined && !firstMs.has(range)) firstMs.set(range, fact.atMs)
+  }
+  if (asked.size === 0) return null
+  const unserved = [...firstMs].map(([range, atMs]) => ({ range, atMs })).toSorted((a, b) => a.range - b.range)
+  return { kind: 'shards', nodes: header.nodes.length, ranges: RANGES, unserved }
+}
+
+/** What copies or shards gave and cost in a round; null where no customer came. */
+export const givenOf = (round: OwnRound): Given | null =>
+  round.header.scenario === 'sharding' ? shardsOf(round) : copiesOf(round)

@@ -1,0 +1,29 @@
+import { isWritten, wordCount } from '../prose.ts'
+import { atLeast } from '../worksheet.ts'
+import type { Worksheet } from '../worksheet.ts'
+import type { ExplainWords } from './en.ts'
+import { givenOf } from './given.ts'
+import { answersShape, givenShape, WORDS_MAX } from './shape.ts'
+import type { Answers, Given } from './shape.ts'
+
+/** The two terms by their stems, in both languages: a student may write in another one than the page speaks. */
+const TERMS = [/r[eé]plic/i, /shard|partition|partici[oó]n|fragment/i]
+
+/** Replication against sharding, in 200 words. */
+export const explain: Worksheet<Given, Answers, ExplainWords> = {
+  id: 'explain',
+  givenShape,
+  answersShape,
+  exampleGiven: { kind: 'copies', nodes: 5, readMs: 6_000, writeMs: 11_000, cut: { atMs: 60_000, outOfReach: 3 } },
+  given: givenOf,
+  blank: () => ({ product: '', text: '' }),
+  count(_given, { product, text }) {
+    const words = wordCount(text)
+    return [
+      atLeast('terms', TERMS.filter(term => term.test(text)).length, TERMS.length, 'minimum'),
+      { code: 'words', have: words, want: WORDS_MAX, isMet: words > 0 && words <= WORDS_MAX, level: 'minimum' },
+      atLeast('product', Number(isWritten(product)), 1, 'target'),
+    ]
+  },
+  words: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+}

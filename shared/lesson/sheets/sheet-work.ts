@@ -1,0 +1,97 @@
+import { z } from 'zod'
+import { isFilledBy, SHEET_IDS } from './ids.ts'
+import type { SheetId } from './ids.ts'
+import { sheetOf } from './registry.ts'
+import { nodeId, typed, whole } from './shapes.ts'
+import { RUBRIC_LEVELS } from './worksheet.ts'
+import type { Count, OwnRound, RubricLevel } from './worksheet.ts'
+
+/** No sheet is longer as JSON, in characters, whatever its shapes let through. */
+export const SHEET_CHARS_MAX = 16_000
+const NAME_CHARS_MAX = 64
+
+const originShape = z.strictObject({
+  mission: typed(NAME_CHARS_MAX),
+  /** The server's id of the recording; null for a round that was played in the browser. */
+  recording: z
+    .string()
+    .regex(/^[\w-]{1,64}$/)
+    .nullable(),
+  cluster: typed(NAME_CHARS_MAX),
+  round: whole(1_000_000),
+  node: nodeId,
+})
+/** The round that a sheet is about, and the student's node in it. */
+export type Origin = z.infer<typeof originShape>
+
+/**
+ * A sheet as it is saved and handed in. What was given is part of it: a later round changes nothing, and the lecturer
+ * sees what the student saw. `from`: null where the example's data were given.
+ */
+export interface SheetWork {
+  sheet: SheetId
+  from: Origin | null
+  given: unknown
+  answers: unknown
+}
+
+/**
+ * A sheet with nothing written on it: about a round, or about the example's data where there is no round, or it is of
+ * another mission, or it has too little. `recording`: the server's id of that round.
+ */
+export function beginWork(id: SheetId, round: OwnRound | null = null, recording: string | null = null): SheetWork {
+  const sheet = sheetOf(id),
+    given = round !== null && isFilledBy(id, round.header.scenario) ? sheet.given(round) : null
+  if (round === null || given === null)
+    return { sheet: id, from: null, given: sheet.exampleGiven, answers: sheet.blank(sheet.exampleGiven) }
+  const { header, node } = round,
+    cluster = header.cluster.slice(0, NAME_CHARS_MAX)
+  return {
+    sheet: id,
+    from: { mission: header.scenario, recording, cluster, round: header.round, node },
+    given,
+    answers: sheet.blank(given),
+  }
+}
+
+/** Whether nothing is written on a sheet. */
+export const isBlank = ({ sheet, given, answers }: SheetWork): boolean =>
+  JSON.stringify(answers) === JSON.stringify(sheetOf(sheet).blank(given))
+
+const frameShape = z.strictObject({
+  sheet: z.enum(SHEET_IDS),
+  from: originShape.nullable(),
+  given: z.unknown(),
+  answers: z.unknown(),
+})
+
+export type ReadWork = { ok: true; work: SheetWork } | { ok: false; error: string }
+
+function refused(part: string, { issues: [first] }: z.ZodError): ReadWork {
+  const place = [part, ...(first?.path ?? []).map(String)].join('.')
+  return { ok: false, error: `This is no worksheet: ${place}: ${first?.message ?? ''}`.slice(0, 200) }
+}
+
+/** Reads a sheet that comes from outside, as parsed JSON. `error` names the first field that is wrong. Never throws. */
+export function readWork(value: unknown): ReadWork {
+  const frame = frameShape.safeParse(value)
+  if (!frame.success) return refused('work', frame.error)
+  const { givenShape, answersShape } = sheetOf(frame.data.sheet),
+    given = givenShape.safeParse(frame.data.given),
+    answers = answersShape.safeParse(frame.data.answers)
+  if (!given.success) return refused('given', given.error)
+  if (!answers.success) return refused('answers', answers.error)
+  const work = { ...frame.data, given: given.data, answers: answers.data }
+  return JSON.stringify(work).length > SHEET_CHARS_MAX
+    ? { ok: false, error: `This is too long for a worksheet: expected at most ${SHEET_CHARS_MAX} characters.` }
+    : { ok: true, work }
+}
+
+/** All that can be counted on a sheet. */
+export const countsOf = ({ sheet, given, answers }: SheetWork): Count[] => sheetOf(sheet).count(given, answers)
+
+/** The highest level that the counts do not rule out; null where the minimum lacks something. It is no mark. */
+export function levelWithinReach(counts: readonly Count[]): RubricLevel | null {
+  const lacking = RUBRIC_LEVELS.findIndex(level => counts.some(count => count.level === level && !count.isMet))
+  return lacking < 0 ? 'excellent' : (RUBRIC_LEVELS[lacking - 1] ?? null)
+}
