@@ -6,8 +6,9 @@ import { proxyFault } from './proxy-fault.ts'
 
 /**
  * What came of it, or a sentence that says why nothing did. `gone`: the server has nothing by this name, or no more.
+ * `passing`: the server did not say no; it is away or busy, and the same may work later.
  */
-export type Asked<T> = { ok: true; value: T } | { ok: false; reason: string; gone: boolean }
+export type Asked<T> = { ok: true; value: T } | { ok: false; reason: string; gone: boolean; passing?: true }
 
 export interface Question {
   method?: 'GET' | 'POST' | 'PUT' | 'DELETE'
@@ -32,7 +33,7 @@ export async function askServer<T>(
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     })
     const fault = await proxyFault(answer)
-    if (fault !== null) return { ok: false, reason: fault, gone: false }
+    if (fault !== null) return { ok: false, reason: fault, gone: false, passing: true }
     const text = await answer.text()
     // Our own server's answer, of the type that it is written with.
     const said = text === '' ? null : (JSON.parse(text) as T & { error?: string })
@@ -42,8 +43,9 @@ export async function askServer<T>(
           ok: false,
           reason: inOwnWords(said?.error ?? texts.link.noAnswerTry),
           gone: answer.status === REFUSED.noClass,
+          ...(answer.status >= 500 || answer.status === REFUSED.tooMany ? { passing: true } : {}),
         }
   } catch {
-    return { ok: false, reason: texts.link.noAnswerTry, gone: false }
+    return { ok: false, reason: texts.link.noAnswerTry, gone: false, passing: true }
   }
 }
