@@ -1,12 +1,10 @@
 import { addTime, newSteps, percentileMs } from '../../../scenarios/percentiles.ts'
+import { RANGES } from '../../../scenarios/sharding/state.ts'
 import type { Operation } from '../../../scenarios/sharding/types.ts'
 import type { RequestId } from '../../../sim/model/types.ts'
 import { cutsOf } from '../cuts.ts'
 import type { OwnRound } from '../worksheet.ts'
 import type { Given } from './shape.ts'
-
-/** A range of `sharding` is the first digit of its keys. */
-const RANGES = 10
 
 /** The median time until an answer of this kind, in ms. */
 function usualMs({ facts }: OwnRound, kind: 'value' | 'stored'): number | null {
@@ -34,7 +32,7 @@ function shardsOf({ header, facts }: OwnRound): Given | null {
   }
   if (asked.size === 0) return null
   const unserved = [...firstMs].map(([range, atMs]) => ({ range, atMs })).toSorted((a, b) => a.range - b.range)
-  return { kind: 'shards', nodes: header.nodes.length, ranges: RANGES, unserved }
+  return { kind: 'shards', nodes: header.nodes.length, ranges: RANGES.length, unserved }
 }
 
 /** What copies or shards gave and cost in a round; null where no customer came. */

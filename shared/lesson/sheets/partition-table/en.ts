@@ -1,0 +1,67 @@
+import { and, capital, ofNeeded } from '../../../i18n/format.ts'
+import type { SheetWords } from '../worksheet.ts'
+import { holdersOf } from './shape.ts'
+import type { Answers, Code, Kind, State } from './shape.ts'
+
+const common: SheetWords<Answers, Code> = {
+  task: 'Four moments of a cut. Mark each row, and say how you would repair it, or why nobody has to.',
+  rubric: {
+    minimum: 'Four different states, each with a mark.',
+    target: 'Each repair would work, and says who does it and when.',
+    excellent: 'One row says what a read during the repair returns, or which of two repairs must come first.',
+  },
+  counts: {
+    marked: ({ have, want }) => `${ofNeeded(have, want)} states marked`,
+    explained: ({ have, want }) => `${ofNeeded(have, want)} with a repair or a reason`,
+  },
+  example: {
+    rows: [
+      { state: '', mark: 'safe', how: 'Every read asks 3 copies, so it meets A, B or D and returns 4. The next write brings C and E up to date.' },
+      { state: '', mark: 'repair', how: 'Somebody may have read 9, so it must not be taken back. When the cut ends, C stores it on two more disks.' },
+      { state: '', mark: 'repair', how: 'When the cut ends, the first reader takes the higher version and writes it back before it answers. The other write is lost.' },
+      { state: '', mark: 'repair', how: 'C sends 7 to a third node as soon as it can. Until then a read that asks A, B and D misses it, and returns 4.' },
+    ],
+  },
+}
+
+/** What a row shows, in a sentence or two. What stands between stars is stressed. `own`: the reader's node. */
+function tell(state: State, own: string | null): string {
+  const name = (node = ''): string => (node === own ? 'you' : node),
+    names = (nodes: readonly string[]): string => and(nodes.map(name)),
+    { about, other, isRefused } = state,
+    { have, lack } = holdersOf(state),
+    [value, otherValue] = [about.value, other?.value].map(one => `*${one ?? 'nothing'}*`),
+    stored = `${name(about.by)} told the customer: *stored*.`,
+    unserved = isRefused ? `${name(about.by)} told the customer: *failed*.` : 'the customer got *no answer*.',
+    only = `only ${names(have)} had ${value}.`
+  const sentences: { [kind in Kind]: string[] } = {
+    behind: [`${names(have)} had ${value}; ${names(lack)} did not yet.`, stored],
+    'too-few': [only, stored],
+    'old-read': [`${value} was already confirmed.`, `${name(other?.by)} answered a later read with ${otherValue}.`],
+    'half-done': [only, unserved],
+    rivals: [`${name(about.by)} wrote ${value}, ${name(other?.by)} wrote ${otherValue}.`, 'neither write knew of the other.'],
+    'done-untold': [`${names(have)} had ${value}.`, unserved],
+    'under-way': [`so far ${only}`, 'the customer was still waiting.'],
+    nowhere: [`${name(about.by)} had to write ${value}, but no disk took it.`, unserved],
+    healed: ['the cut had just ended.', `${names(have)} had ${value}; ${names(lack)} still did not.`],
+  }
+  return sentences[state.kind].map(capital).join(' ')
+}
+
+export const words = {
+  ...common,
+  tell,
+  marks: { safe: 'Safe to leave', repair: 'To be repaired' },
+  row: (n: number) => `Row ${n}`,
+  how: 'How, or why not?',
+  howHint: 'How, or why not? One sentence. Enter goes on.',
+  change: 'change',
+  cut: 'the cut',
+  healed: 'healed',
+  copy: (node: string, value: string | null) => `${node} has ${value ?? 'nothing'}`,
+  add: 'Add a state of your own',
+  state: 'Your state',
+  stateHint: 'Who has what, and what did the customer hear?',
+  remove: 'remove this row',
+}
+export type PartitionWords = typeof words

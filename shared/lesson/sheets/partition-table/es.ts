@@ -1,0 +1,61 @@
+import { and, capital, ofNeeded } from '../../../i18n/format.ts'
+import type { PartitionWords } from './en.ts'
+import { holdersOf } from './shape.ts'
+import type { Kind, State } from './shape.ts'
+
+function tell(state: State, own: string | null): string {
+  const name = (node = ''): string => (node === own ? 'tu nodo' : node),
+    names = (nodes: readonly string[]): string => and(nodes.map(name), 'y'),
+    { about, other, isRefused } = state,
+    { have, lack } = holdersOf(state),
+    [value, otherValue] = [about.value, other?.value].map(one => `*${one ?? 'nada'}*`),
+    stored = `${name(about.by)} dijo al cliente: *guardado*.`,
+    unserved = isRefused ? `${name(about.by)} dijo al cliente: *falló*.` : 'el cliente se quedó *sin respuesta*.',
+    only = `${value} solo estaba en ${names(have)}.`
+  const sentences: { [kind in Kind]: string[] } = {
+    behind: [`${value} estaba en ${names(have)}; en ${names(lack)} aún no.`, stored],
+    'too-few': [only, stored],
+    'old-read': [`${value} ya estaba confirmado.`, `${name(other?.by)} respondió ${otherValue} a una lectura posterior.`],
+    'half-done': [only, unserved],
+    rivals: [`${name(about.by)} escribió ${value}, ${name(other?.by)} escribió ${otherValue}.`, 'ninguna escritura sabía de la otra.'],
+    'done-untold': [`${value} estaba en ${names(have)}.`, unserved],
+    'under-way': [`de momento ${only}`, 'el cliente seguía esperando.'],
+    nowhere: [`${name(about.by)} debía escribir ${value}, pero no llegó a ningún disco.`, unserved],
+    healed: ['el corte acababa de terminar.', `${value} estaba en ${names(have)}; en ${names(lack)} todavía no.`],
+  }
+  return sentences[state.kind].map(capital).join(' ')
+}
+
+export const words: PartitionWords = {
+  task: 'Cuatro momentos de un corte. Marca cada fila, y di cómo la repararías, o por qué no hace falta.',
+  rubric: {
+    minimum: 'Cuatro estados distintos, cada uno con su marca.',
+    target: 'Cada reparación funcionaría, y dice quién la hace y cuándo.',
+    excellent: 'Una fila dice qué devuelve una lectura durante la reparación, o cuál de dos reparaciones va primero.',
+  },
+  counts: {
+    marked: ({ have, want }) => `${ofNeeded(have, want, 'de')} estados marcados`,
+    explained: ({ have, want }) => `${ofNeeded(have, want, 'de')} con reparación o motivo`,
+  },
+  example: {
+    rows: [
+      { state: '', mark: 'safe', how: 'Toda lectura pide 3 copias, así que da con A, B o D y devuelve 4. La siguiente escritura pone al día a C y E.' },
+      { state: '', mark: 'repair', how: 'Alguien puede haber leído 9, así que no se puede retirar. Al acabar el corte, C lo guarda en dos discos más.' },
+      { state: '', mark: 'repair', how: 'Al acabar el corte, el primero que lee toma la versión más alta y la reescribe antes de responder. La otra escritura se pierde.' },
+      { state: '', mark: 'repair', how: 'C envía 7 a un tercer nodo en cuanto puede. Hasta entonces, una lectura que pregunte a A, B y D no lo ve, y devuelve 4.' },
+    ],
+  },
+  tell,
+  marks: { safe: 'Puede quedar así', repair: 'Hay que repararlo' },
+  row: n => `Fila ${n}`,
+  how: '¿Cómo, o por qué no?',
+  howHint: '¿Cómo, o por qué no? Una frase. Con Intro sigues.',
+  change: 'cambiar',
+  cut: 'el corte',
+  healed: 'unido',
+  copy: (node, value) => (value === null ? `${node} no tiene nada` : `${node} tiene ${value}`),
+  add: 'Añadir un estado tuyo',
+  state: 'Tu estado',
+  stateHint: '¿Quién tiene qué, y qué oyó el cliente?',
+  remove: 'quitar esta fila',
+}

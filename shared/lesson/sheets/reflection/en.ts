@@ -1,0 +1,47 @@
+import { secondsText } from '../../../i18n/format.ts'
+import type { SheetWords } from '../worksheet.ts'
+import type { Answers, Code, Question } from './shape.ts'
+
+const common: SheetWords<Answers, Code> = {
+  task: 'Choose one question. Answer it with one example from your round or your own work, in 50 to 150 words.',
+  rubric: {
+    minimum: 'An answer with a reason.',
+    target: 'A concrete example, and what the choice costs.',
+    excellent: 'Says what would change the answer.',
+  },
+  counts: {
+    question: ({ isMet }) => (isMet ? 'a question is chosen' : 'no question chosen yet'),
+    words: ({ have, want, isMet }) =>
+      isMet ? `${have} words` : have < want ? `${have} of at least ${want} words` : `${have} words: ${have - want} too many`,
+  },
+  example: {
+    question: 'order',
+    text: 'Our shop sent "paid" and "shipped" from two services. The mail program took them as they came, and some buyers read "shipped" first. It never happened in tests, where both ran on one machine. I would give each message the number of the order\'s last step, and hold back a message until the step before it is there.',
+  },
+}
+
+const questions: { [question in Question]: string } = {
+  weaken: 'A new feature opens worldwide: which promise do you weaken first, always right, always there, or fast?',
+  notice: 'A cut begins and no alarm rings: how could you notice before customers do?',
+  'old-value': 'Where does an old value do no harm, and where is it dangerous?',
+  order: 'Where did your program need an order that nobody had promised?',
+  measure: 'A new service with copies starts tomorrow: what do you measure first?',
+}
+
+export const words = {
+  ...common,
+  questions,
+  question: 'Your question',
+  text: 'Your answer',
+  textHint: 'What happened, why, and what would you do?',
+  moment: 'The most expensive moment',
+  breach: 'A promise broke:',
+  left: (node: string) => `A customer waited at ${node}, and left without an answer.`,
+  was: {
+    running: (node: string) => `What ${node} had last heard from the others:`,
+    paused: (node: string) => `${node} stood still. What it had last heard from the others:`,
+    crashed: (node: string) => `${node} was down. What it had last heard from the others:`,
+  },
+  ago: (ms: number | null) => (ms === null ? 'nothing yet' : `${secondsText(ms, 'running')} ago`),
+}
+export type ReflectionWords = typeof words

@@ -1,0 +1,39 @@
+import { secondsText } from '../../../i18n/format.ts'
+import type { ReflectionWords } from './en.ts'
+
+export const words: ReflectionWords = {
+  task: 'Elige una pregunta. Respóndela con un ejemplo de tu ronda o de tu propio trabajo, en 50 a 150 palabras.',
+  rubric: {
+    minimum: 'Una respuesta con un motivo.',
+    target: 'Un ejemplo concreto, y lo que cuesta la decisión.',
+    excellent: 'Dice qué cambiaría la respuesta.',
+  },
+  counts: {
+    question: ({ isMet }) => (isMet ? 'hay una pregunta elegida' : 'falta elegir la pregunta'),
+    words: ({ have, want, isMet }) =>
+      isMet ? `${have} palabras` : have < want ? `${have} de al menos ${want} palabras` : `${have} palabras: ${have - want} de más`,
+  },
+  example: {
+    question: 'order',
+    text: 'Nuestra tienda enviaba «pagado» y «enviado» desde dos servicios. El programa de correo los tomaba según llegaban, y algunos compradores leían primero «enviado». Nunca pasó en las pruebas, donde los dos corrían en una sola máquina. Yo daría a cada mensaje el número del último paso del pedido, y retendría un mensaje hasta que llegue el paso anterior.',
+  },
+  questions: {
+    weaken: 'Una función nueva se abre en todo el mundo: ¿qué promesa rebajas primero, siempre correcta, siempre disponible o rápida?',
+    notice: 'Empieza un corte y no suena ninguna alarma: ¿cómo podrías notarlo antes que los clientes?',
+    'old-value': '¿Dónde no hace daño un valor viejo, y dónde es peligroso?',
+    order: '¿Dónde necesitó tu programa un orden que nadie había prometido?',
+    measure: 'Mañana arranca un servicio nuevo con copias: ¿qué mides primero?',
+  },
+  question: 'Tu pregunta',
+  text: 'Tu respuesta',
+  textHint: '¿Qué pasó, por qué, y qué harías tú?',
+  moment: 'El momento más caro',
+  breach: 'Se rompió una promesa:',
+  left: node => `Un cliente esperó en ${node}, y se fue sin respuesta.`,
+  was: {
+    running: node => `Lo último que ${node} había oído de los demás:`,
+    paused: node => `${node} estaba parado. Lo último que había oído de los demás:`,
+    crashed: node => `${node} estaba caído. Lo último que había oído de los demás:`,
+  },
+  ago: ms => (ms === null ? 'nada aún' : `hace ${secondsText(ms, 'running', ',')}`),
+}

@@ -1,0 +1,31 @@
+import { z } from 'zod'
+import { NODE_IDS } from '../../../sim/model/types.ts'
+import { nodeId, timeMs, typed } from '../shapes.ts'
+
+export const QUESTIONS = ['weaken', 'notice', 'old-value', 'order', 'measure'] as const
+export type Question = (typeof QUESTIONS)[number]
+
+export const WORDS_MIN = 50
+export const WORDS_MAX = 150
+/** Room for half as many words again: who wrote too much is told so, and cuts it by themselves. */
+export const TEXT_CHARS_MAX = 1_800
+
+export const givenShape = z.strictObject({
+  atMs: timeMs,
+  what: z.discriminatedUnion('kind', [
+    z.strictObject({ kind: z.literal('breach'), mission: typed(64), claim: typed(64) }),
+    /** A customer gave up. `at`: the node at which they waited. */
+    z.strictObject({ kind: z.literal('left'), at: nodeId }),
+  ]),
+  /** The student's node, and how it was. */
+  node: nodeId,
+  was: z.enum(['running', 'paused', 'crashed']),
+  /** How long before that moment a message of each peer had last arrived; null for never. */
+  heard: z.array(z.strictObject({ peer: nodeId, agoMs: timeMs.nullable() })).max(NODE_IDS.length),
+})
+export type Given = z.infer<typeof givenShape>
+
+export const answersShape = z.strictObject({ question: z.enum(QUESTIONS).nullable(), text: typed(TEXT_CHARS_MAX) })
+export type Answers = z.infer<typeof answersShape>
+
+export type Code = 'question' | 'words'

@@ -1,0 +1,37 @@
+import { wordCount } from '../prose.ts'
+import { atLeast } from '../worksheet.ts'
+import type { Worksheet } from '../worksheet.ts'
+import type { ReflectionWords } from './en.ts'
+import { givenOf } from './given.ts'
+import { answersShape, givenShape, WORDS_MAX, WORDS_MIN } from './shape.ts'
+import type { Answers, Given } from './shape.ts'
+
+/** One of five questions, answered with an example. */
+export const reflection: Worksheet<Given, Answers, ReflectionWords> = {
+  id: 'reflection',
+  givenShape,
+  answersShape,
+  exampleGiven: {
+    atMs: 98_000,
+    what: { kind: 'left', at: 'C' },
+    node: 'C',
+    was: 'running',
+    heard: [
+      { peer: 'A', agoMs: 39_000 },
+      { peer: 'B', agoMs: 41_000 },
+      { peer: 'D', agoMs: 38_000 },
+      { peer: 'E', agoMs: 2_000 },
+    ],
+  },
+  given: givenOf,
+  blank: () => ({ question: null, text: '' }),
+  count(_given, { question, text }) {
+    const have = wordCount(text),
+      isMet = have >= WORDS_MIN && have <= WORDS_MAX
+    return [
+      atLeast('question', Number(question !== null), 1, 'minimum'),
+      { code: 'words', have, want: have > WORDS_MAX ? WORDS_MAX : WORDS_MIN, isMet, level: 'minimum' },
+    ]
+  },
+  words: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+}
