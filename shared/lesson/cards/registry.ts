@@ -1,0 +1,246 @@
+import type { Part } from '../../scenarios/place.ts'
+import { CARD_IDS } from './ids.ts'
+import type { CardId } from './ids.ts'
+
+/** The parts of the lesson: those that have missions, between an opening and an outlook. */
+export type CardPart = 'basics' | Part | 'further'
+
+/** Where a card belongs, and all that a page must know to name it or to lead to it without loading the deck. */
+export interface CardPlace {
+  part: CardPart
+  /** How long it takes in class, its question included. */
+  minutes: number
+  /** The missions that it is for, by id. */
+  missions: readonly string[] | 'all'
+  en: CardPlaceWords
+  es: CardPlaceWords
+}
+
+export interface CardPlaceWords {
+  title: string
+  /** The terms that it explains, as the glossary of a mission or of the lesson spells them. */
+  terms: readonly string[]
+}
+
+/** All cards. The words and the picture of each are in the folder of its part, in `deck/`. */
+export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
+  definition: {
+    part: 'basics',
+    minutes: 3,
+    missions: ['heartbeat'],
+    en: { title: 'What is a distributed system?', terms: ['distributed system', 'partial failure'] },
+    es: { title: '¿Qué es un sistema distribuido?', terms: ['sistema distribuido', 'fallo parcial'] },
+  },
+  illusions: {
+    part: 'basics',
+    minutes: 2,
+    missions: 'all',
+    en: { title: 'Four illusions', terms: ['partial failure'] },
+    es: { title: 'Cuatro ilusiones', terms: ['fallo parcial'] },
+  },
+  silence: {
+    part: 'failure',
+    minutes: 2,
+    missions: ['heartbeat', 'election'],
+    en: { title: 'What silence tells', terms: ['timeout', 'suspect', 'one-way link', 'heartbeat'] },
+    es: { title: 'Qué dice el silencio', terms: ['espera', 'sospechar', 'enlace de un sentido', 'latido'] },
+  },
+  'slow-or-dead': {
+    part: 'failure',
+    minutes: 3,
+    missions: ['heartbeat'],
+    en: {
+      title: 'Slow or dead?',
+      terms: ['failure detector', 'detection time', 'accuracy', 'completeness', 'timeout'],
+    },
+    es: {
+      title: '¿Lento o muerto?',
+      terms: ['detector de fallos', 'tiempo de detección', 'acierto', 'completitud', 'espera'],
+    },
+  },
+  failures: {
+    part: 'failure',
+    minutes: 3,
+    missions: ['heartbeat'],
+    en: {
+      title: 'Four kinds of failure',
+      terms: ['crash failure', 'omission failure', 'timing failure', 'Byzantine failure'],
+    },
+    es: {
+      title: 'Cuatro clases de fallo',
+      terms: ['fallo por caída', 'fallo por omisión', 'fallo de tiempo', 'fallo bizantino'],
+    },
+  },
+  'replication-sharding': {
+    part: 'replication',
+    minutes: 3,
+    missions: ['quorum-store', 'sharding'],
+    en: { title: 'Replication and sharding', terms: ['replica', 'replication', 'shard', 'sharding', 'range'] },
+    es: {
+      title: 'Replicación y fragmentación',
+      terms: ['réplica', 'replicación', 'fragmento', 'fragmentación', 'rango'],
+    },
+  },
+  'copy-or-split': {
+    part: 'replication',
+    minutes: 3,
+    missions: ['sharding', 'quorum-store'],
+    en: { title: 'Copy or split?', terms: ['replication lag', 'hot spot', 'hot', 'rebalancing'] },
+    es: { title: '¿Copiar o partir?', terms: ['retraso de réplica', 'punto caliente', 'caliente', 'reequilibrio'] },
+  },
+  cap: {
+    part: 'consistency',
+    minutes: 4,
+    missions: ['cap', 'quorum-store'],
+    en: { title: 'CAP: the bank and the chat', terms: ['CAP', 'partition', 'linearizable', 'available'] },
+    es: { title: 'CAP: el banco y el chat', terms: ['CAP', 'partición', 'corte', 'linealizable', 'disponible'] },
+  },
+  degrade: {
+    part: 'consistency',
+    minutes: 3,
+    missions: ['cap'],
+    en: { title: 'What goes on in a cut', terms: ['partition', 'degrade', 'reconcile', 'eventual consistency'] },
+    es: {
+      title: 'Qué sigue en un corte',
+      terms: ['partición', 'corte', 'degradar', 'reconciliar', 'consistencia eventual'],
+    },
+  },
+  clocks: {
+    part: 'time',
+    minutes: 3,
+    missions: ['logical-clocks', 'quorum-store'],
+    en: { title: 'Clocks disagree', terms: ['happened before', 'clock skew'] },
+    es: { title: 'Los relojes discrepan', terms: ['sucedió antes', 'desfase de relojes'] },
+  },
+  lamport: {
+    part: 'time',
+    minutes: 3,
+    missions: ['logical-clocks'],
+    en: { title: 'Lamport clocks', terms: ['Lamport clock', 'happened before', 'stamp'] },
+    es: { title: 'Relojes de Lamport', terms: ['reloj de Lamport', 'sucedió antes', 'sello'] },
+  },
+  vectors: {
+    part: 'time',
+    minutes: 3,
+    missions: ['logical-clocks'],
+    en: { title: 'Vector clocks', terms: ['vector', 'concurrent'] },
+    es: { title: 'Relojes vectoriales', terms: ['vector', 'concurrentes'] },
+  },
+  ladder: {
+    part: 'coordination',
+    minutes: 3,
+    missions: ['election'],
+    en: { title: 'Merge, lease or agree', terms: ['majority', 'lease', 'consensus'] },
+    es: { title: 'Unir, dar permiso o acordar', terms: ['mayoría', 'permiso', 'consenso'] },
+  },
+  quorum: {
+    part: 'coordination',
+    minutes: 3,
+    missions: ['quorum-store', 'election'],
+    en: { title: 'Quorums', terms: ['quorum', 'replica', 'write back'] },
+    es: { title: 'Quórums', terms: ['quórum', 'réplica', 'reescribir'] },
+  },
+  lease: {
+    part: 'coordination',
+    minutes: 3,
+    missions: ['election'],
+    en: { title: 'Leases', terms: ['lease', 'timeout'] },
+    es: { title: 'Permisos (leases)', terms: ['permiso', 'espera'] },
+  },
+  fencing: {
+    part: 'coordination',
+    minutes: 3,
+    missions: ['election'],
+    en: { title: 'Fencing tokens', terms: ['lease', 'fencing token'] },
+    es: { title: 'Números de barrera', terms: ['permiso', 'número de barrera'] },
+  },
+  idempotency: {
+    part: 'coordination',
+    minutes: 3,
+    missions: ['exactly-once'],
+    en: { title: 'Idempotency', terms: ['acknowledge', 'idempotent', 'idempotency key'] },
+    es: { title: 'Idempotencia', terms: ['confirmar', 'idempotente', 'clave de idempotencia'] },
+  },
+  backpressure: {
+    part: 'coordination',
+    minutes: 2,
+    missions: ['exactly-once', 'latency-budget'],
+    en: { title: 'Backpressure', terms: ['backpressure', 'load shedding'] },
+    es: { title: 'Contrapresión', terms: ['contrapresión', 'descarte de carga'] },
+  },
+  'circuit-breaker': {
+    part: 'coordination',
+    minutes: 2,
+    missions: ['latency-budget'],
+    en: { title: 'Circuit breakers', terms: ['circuit breaker'] },
+    es: { title: 'Disyuntores', terms: ['disyuntor', 'cortacircuitos'] },
+  },
+  tail: {
+    part: 'observability',
+    minutes: 3,
+    missions: ['latency-budget', 'quorum-store'],
+    en: { title: 'The slowest answer', terms: ['p99', 'fan-out', 'tail latency', 'hedged request'] },
+    es: { title: 'La respuesta más lenta', terms: ['p99', 'abanico', 'latencia de cola', 'petición de respaldo'] },
+  },
+  'measure-first': {
+    part: 'observability',
+    minutes: 2,
+    missions: ['heartbeat'],
+    en: { title: 'What to measure first', terms: ['detection time', 'p99', 'replication lag'] },
+    es: { title: 'Qué medir primero', terms: ['tiempo de detección', 'p99', 'retraso de réplica'] },
+  },
+  loop: {
+    part: 'observability',
+    minutes: 2,
+    missions: ['election'],
+    en: { title: 'The loop of recovery', terms: ['failure detector', 'majority', 'reconcile'] },
+    es: { title: 'El ciclo de recuperación', terms: ['detector de fallos', 'mayoría', 'reconciliar'] },
+  },
+  truetime: {
+    part: 'further',
+    minutes: 3,
+    missions: ['logical-clocks'],
+    en: { title: 'Spanner and TrueTime', terms: ['clock skew', 'commit wait'] },
+    es: { title: 'Spanner y TrueTime', terms: ['desfase de relojes', 'espera de confirmación'] },
+  },
+  crdt: {
+    part: 'further',
+    minutes: 3,
+    missions: ['cap'],
+    en: { title: 'CRDTs', terms: ['concurrent', 'CRDT', 'eventual consistency'] },
+    es: { title: 'Los CRDT', terms: ['concurrentes', 'CRDT', 'consistencia eventual'] },
+  },
+  kafka: {
+    part: 'further',
+    minutes: 3,
+    missions: ['exactly-once'],
+    en: { title: 'Exactly once in Kafka', terms: ['idempotent', 'fencing token', 'exactly once'] },
+    es: { title: 'Exactamente una vez en Kafka', terms: ['idempotente', 'número de barrera', 'exactamente una vez'] },
+  },
+  dynamo: {
+    part: 'further',
+    minutes: 3,
+    missions: ['quorum-store'],
+    en: { title: 'Dynamo’s cart', terms: ['version', 'quorum', 'reconcile'] },
+    es: { title: 'El carrito de Dynamo', terms: ['versión', 'quórum', 'reconciliar'] },
+  },
+}
+
+/** The parts, in the order of the deck. */
+export const CARD_PARTS: readonly CardPart[] = [...new Set(CARD_IDS.map(id => cardPlaces[id].part))]
+
+/** The cards of a part, in the order of the deck. */
+export const cardsOfPart = (part: CardPart): CardId[] => CARD_IDS.filter(id => cardPlaces[id].part === part)
+
+/** The cards that are for a mission: first its own, then those for every mission. */
+export const cardsOfMission = (mission: string): CardId[] => [
+  ...CARD_IDS.filter(id => {
+    const { missions } = cardPlaces[id]
+    return missions !== 'all' && missions.includes(mission)
+  }),
+  ...CARD_IDS.filter(id => cardPlaces[id].missions === 'all'),
+]
+
+/** The cards that explain a term of a glossary; none for a word that is no term. */
+export const cardsOfTerm = (term: string, language: 'en' | 'es'): CardId[] =>
+  CARD_IDS.filter(id => cardPlaces[id][language].terms.includes(term))
