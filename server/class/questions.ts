@@ -1,8 +1,17 @@
 import { foreseen } from '../../shared/seat/prediction.ts'
-import { answerAfter, ask, closeQuestion, dismissQuestion } from '../../shared/classroom/questions.ts'
+import {
+  answerAfter,
+  ask,
+  closeQuestion,
+  dismissQuestion,
+  markAnswer,
+  voteAgain,
+} from '../../shared/classroom/asking/questions.ts'
 import { seatOf } from '../../shared/classroom/seats.ts'
-import type { Answer, Commanded, Question } from '../../shared/classroom/class-record.ts'
-import type { AskedQuestion } from '../../shared/wire/messages.ts'
+import type { Commanded } from '../../shared/classroom/class-record.ts'
+import { disclosureOf } from '../../shared/classroom/asking/question.ts'
+import type { Answer, Answers, Disclosure, Question, RightAnswer } from '../../shared/classroom/asking/question.ts'
+import type { AskedQuestion, Votes } from '../../shared/wire/question.ts'
 import { change, changeUnseen } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { Kept } from './record-store.ts'
@@ -12,7 +21,7 @@ import type { Asked, Logged } from '../round/round-log.ts'
 /** Instructors see answers come in, at most this often, in wall ms. */
 const TALLY_WALL_MS = 500
 
-/** An answer after a round that waits for its turn to be written. */
+/** An answer outside of a round that waits for its turn to be written. */
 interface Waiting {
   given: { question: number } & Answer
   readonly kept: Promise<Kept>
@@ -21,8 +30,8 @@ type Viewer = { role: 'host' } | { role: 'wall' } | { role: 'student'; id: strin
 
 /**
  * Freeze and ask: a question on all screens while the world stands still. The question is in the class's record;
- * answers are inputs of the recordings, so that a restart finds them, and the replay shows who foresaw what. After a
- * round they are in the class's record. Bots do not answer.
+ * answers are inputs of the recordings, so that a restart finds them, and the replay shows who foresaw what. Outside
+ * of a round they are in the class's record. Bots do not answer.
  */
 export class Questions {
   readonly #context: ClassContext
@@ -39,18 +48,21 @@ export class Questions {
   }
 
   /** Freezes the round, if one runs, and opens a question. */
-  async ask(by: Commanded, text: string, options: readonly string[]): Promise<string | null> {
+  async ask(
+    by: Commanded,
+    { text, options, right }: Pick<Question, 'text' | 'options' | 'right'>,
+  ): Promise<string | null> {
     const context = this.#context
     const { round, record } = context
-    const n = (record.questions ?? 0) + 1
-    const wrong = ask(record, { n, text, options })
+    const wanted = { text, options, ...(right === undefined ? {} : { right }) }
+    const wrong = ask(record, { n: (record.questions ?? 0) + 1, ...wanted })
     if (!wrong.ok) return wrong.reason
     // Unsigned: were it noted as done here, a kill before the question is kept would lose the question.
     if (round !== null && round.running) await round.pause(null)
     const refusal = await change(
       context,
       by,
-      before => ask(before, { n: (before.questions ?? 0) + 1, text, options }),
+      before => ask(before, { n: (before.questions ?? 0) + 1, ...wanted }),
       () => {
         this.#answers.clear()
       },
@@ -59,9 +71,31 @@ export class Questions {
     return refusal
   }
 
-  /** Ends the asking: from now on everybody sees the tally. */
-  async close(by: Commanded): Promise<string | null> {
-    return this.#changed(await changeUnseen(this.#context, by, closeQuestion))
+  /** Ends the vote, and shows the class so much of it. */
+  async close(by: Commanded, shows?: Disclosure): Promise<string | null> {
+    return this.#changed(await changeUnseen(this.#context, by, record => closeQuestion(record, shows)))
+  }
+
+  /** Calls the second vote. */
+  async voteAgain(by: Commanded): Promise<string | null> {
+    const refusal = await changeUnseen(
+      this.#context,
+      by,
+      record => voteAgain(record, Object.fromEntries(this.#answers)),
+      () => {
+        this.#answers.clear()
+      },
+    )
+    return this.#changed(refusal)
+  }
+
+  /** Marks the right answer. Students are sent nothing, unless they are shown the answer already. */
+  async mark(by: Commanded, right: RightAnswer | null): Promise<string | null> {
+    const wasShown = this.#context.record.question?.shows === 'answer'
+    const refusal = await changeUnseen(this.#context, by, record => markAnswer(record, right))
+    if (wasShown) return this.#changed(refusal)
+    this.#tellHosts()
+    return refusal
   }
 
   async dismiss(by: Commanded): Promise<string | null> {
@@ -123,7 +157,7 @@ export class Questions {
     return null
   }
 
-  /** An answer after a round: whoever is here gives one, with a seat or without. */
+  /** An answer outside of a round: whoever is here gives one, with a seat or without. */
   async #answerAfter(id: string, given: { question: number } & Answer): Promise<string | null> {
     const waiting = this.#waiting.get(id),
       turn = waiting ?? this.#keep(id, given)
@@ -181,55 +215,49 @@ export class Questions {
   }
 
   /**
-   * The question as somebody may see it; null when nothing is asked. While it is open only instructors see what others
-   * think.
+   * The question as somebody may see it; null when nothing is asked. What others think, and what is right, only
+   * instructors see before they show it.
    */
   seenBy(viewer: Viewer): AskedQuestion | null {
-    const { question, clusters } = this.#context.record
+    const { record, here } = this.#context,
+      { question } = record
     if (question === undefined) return null
-    const { n, text, options, open } = question,
-      mayCount = viewer.role === 'host' || !open,
-      given = this.#given(question)
-    const at = viewer.role === 'student' ? seatOf(this.#context.record, viewer.id) : null
-    const own =
-      (viewer.role === 'student' ? given.get(viewer.id) : undefined) ??
-      (at === null ? undefined : given.get(`${at.cluster}.${at.seat}`)) ??
-      null
-    const here =
+    const { n, text, options, open, first, right = null } = question,
+      shows = disclosureOf(question),
+      sees = viewer.role === 'host' ? 'answer' : shows
+    const at = viewer.role === 'student' ? seatOf(record, viewer.id) : null
+    const vote = (answers: Answers): Pick<AskedQuestion, 'tally' | 'own'> => ({
+      tally: sees === 'nothing' ? null : votesOf(answers, options),
+      own:
+        (viewer.role === 'student' ? answers[viewer.id] : undefined) ??
+        (at === null ? undefined : answers[`${at.cluster}.${at.seat}`]) ??
+        null,
+    })
+    const given = question.answers ?? Object.fromEntries(this.#answers),
+      answered = Object.keys(given).length,
+      { tally, own } = vote(given)
+    const present =
       question.answers !== undefined
-        ? this.#context.here.size
-        : clusters.flatMap(({ seats }) => seats).filter(who => who !== null && this.#context.here.has(who)).length
+        ? here.size
+        : record.clusters.flatMap(({ seats }) => seats).filter(who => who !== null && here.has(who)).length
     return {
       n,
       text,
       options,
       open,
-      tally: mayCount ? this.#tally(question) : null,
+      shows,
+      tally,
       own,
+      first: first === undefined ? null : vote(first),
+      right: sees === 'answer' ? right : null,
       // Answers of those who left count too.
-      asked: Math.max(here, given.size),
-      answered: viewer.role === 'student' && open ? (own === null ? 0 : 1) : given.size,
+      asked: Math.max(present, answered),
+      answered: viewer.role === 'student' && open ? (own === null ? 0 : 1) : answered,
     }
   }
 
-  /** What was answered so far: in a round by cluster and seat, after it by student. */
-  #given({ answers }: Question): ReadonlyMap<string, Answer> {
-    return answers === undefined ? this.#answers : new Map(Object.entries(answers))
-  }
-
-  #tally(question: Question): NonNullable<AskedQuestion['tally']> {
-    const given = [...this.#given(question).values()]
-    return question.options.map((_, option) => {
-      const sure = given.filter(one => one.option === option).map(one => one.confidence)
-      return {
-        count: sure.length,
-        confidence: sure.length === 0 ? null : Math.round(sure.reduce((sum, one) => sum + one, 0) / sure.length),
-      }
-    })
-  }
-
   tellAll(): void {
-    for (const page of this.#context.connections.hosts.values()) this.tellHost(page)
+    this.#tellHosts()
     for (const id of this.#context.connections.students.keys()) this.tellStudent(id)
   }
 
@@ -247,10 +275,14 @@ export class Questions {
     this.#context.connections.students.get(id)?.send('question', { question: this.seenBy({ role: 'student', id }) })
   }
 
+  #tellHosts(): void {
+    this.#context.connections.toHosts('question', { question: this.seenBy({ role: 'host' }) })
+  }
+
   #tellHostsSoon(): void {
     this.#telling ??= setTimeout(() => {
       this.#telling = null
-      this.#context.connections.toHosts('question', { question: this.seenBy({ role: 'host' }) })
+      this.#tellHosts()
     }, TALLY_WALL_MS)
   }
 
@@ -259,4 +291,15 @@ export class Questions {
     if (this.#telling !== null) clearTimeout(this.#telling)
     this.#telling = null
   }
+}
+
+function votesOf(answers: Answers, options: readonly string[]): Votes {
+  const given = Object.values(answers)
+  return options.map((_, option) => {
+    const sure = given.filter(one => one.option === option).map(one => one.confidence)
+    return {
+      count: sure.length,
+      confidence: sure.length === 0 ? null : Math.round(sure.reduce((sum, one) => sum + one, 0) / sure.length),
+    }
+  })
 }

@@ -93,7 +93,8 @@ export function startRound(
       }
     }),
   }
-  return yes(noteSeats({ ...record, phase: 'round', round, playing }, turns))
+  const { question: _asked, ...rest } = record
+  return yes(noteSeats({ ...rest, phase: 'round', round, playing }, turns))
 }
 
 /** round -> debrief, once every cluster has ended. */

@@ -4,6 +4,7 @@ import { FIRST_MISSION, scenarios } from '../scenarios/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { Phase } from './phase.ts'
+import type { Question } from './asking/question.ts'
 
 /**
  * The record of a class: who is in it, in which phase it is, and which rounds it has played. It holds all that is
@@ -34,9 +35,9 @@ export interface ClassRecord {
   keys?: { coHash: string; wallHash: string }
   /** Who sat where in the latest rounds, the oldest first; absent: from before this was noted. */
   seatings?: readonly Seating[]
-  /** How many questions were asked so far; absent: none. */
+  /** How many votes were called so far; absent: none. */
   questions?: number
-  /** What is asked in the round that is played, or after it; absent: nothing. */
+  /** What the class is asked; absent: nothing. */
   question?: Question
   /** Whether students and the wall see scores while they play. */
   scoresLive?: boolean
@@ -67,24 +68,6 @@ export interface SetUp {
   minutes?: number | undefined
   sameLuck?: boolean | undefined
   chosen?: { readonly [name: string]: number } | undefined
-}
-
-/**
- * `n` counts the questions of the class. `open`: it may be answered; then its tally is shown to all. In a round answers
- * are inputs of the recordings. After it there is none that could take them: they stand here, by student.
- */
-export interface Question {
-  n: number
-  text: string
-  options: readonly string[]
-  open: boolean
-  answers?: { readonly [student: string]: Answer }
-}
-
-/** `option`: its place among the options. `confidence`: in percent. */
-export interface Answer {
-  option: number
-  confidence: number
 }
 
 /** `seats`: the student's id, or null for a bot's seat. */

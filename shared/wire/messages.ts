@@ -7,6 +7,8 @@ import type { CaughtHow, PlacedBet } from '../sim/model/inputs.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs } from '../sim/model/types.ts'
 import type { Badge } from '../sim/model/shown/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
+import type { Disclosure, RightAnswer } from '../classroom/asking/question.ts'
+import type { AskedQuestion } from './question.ts'
 import type { Refused } from './refused.ts'
 
 /**
@@ -110,10 +112,14 @@ export type HostCommand =
   | { kind: 'shared-laptops'; allowed: boolean }
   /** One line on a student's screen; `student` null: on all of them. */
   | { kind: 'message'; student: string | null; text: string }
-  /** In a round: freezes the world and asks everybody. */
-  | { kind: 'ask'; text: string; options: readonly string[] }
-  /** Ends the asking: from now on everybody sees the tally, until `dismiss`. The world stands still until `resume`. */
-  | { kind: 'close-question' }
+  /** Asks everybody, in any phase; a round is frozen until `resume`. `right` is told to instructors alone. */
+  | { kind: 'ask'; text: string; options: readonly string[]; right?: RightAnswer }
+  /** Ends the vote, or shows more of one that has ended, until `dismiss`. `shows` absent: the votes. */
+  | { kind: 'close-question'; shows?: Disclosure }
+  /** Calls a second vote on the same question. The class sees the first one only beside it. */
+  | { kind: 'vote-again' }
+  /** Marks the right answer of the question that is asked; null: none is right. */
+  | { kind: 'mark-answer'; right: RightAnswer | null }
   /** Takes the question off all screens. */
   | { kind: 'dismiss' }
   /** Whether students and the wall see safety and p99 while they play, or only after the round. */
@@ -218,27 +224,6 @@ export interface CockpitCluster {
   marks: readonly SimMs[]
 }
 
-/** A question to the class. It may be answered while it is open. */
-export interface AskedQuestion {
-  /** Counts up in a class. */
-  n: number
-  text: string
-  options: readonly string[]
-  open: boolean
-  /**
-   * For each option: how many chose it, and their mean confidence in percent. The instructor sees it at any time, all
-   * others once it is closed.
-   */
-  tally: readonly { count: number; confidence: number | null }[] | null
-  /** How many were asked, and how many have answered. */
-  asked: number
-  answered: number
-  /** A student: their own answer, if there is one. */
-  own: { option: number; confidence: number } | null
-}
-export const QUESTION_LENGTH_MAX = 160
-export const OPTION_LENGTH_MAX = 60
-export const OPTIONS_MAX = 5
 export const NOTICE_LENGTH_MAX = 160
 
 /** Values of a mission's figures, by their ids; null while there is nothing to say. */

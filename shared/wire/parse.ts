@@ -3,7 +3,9 @@ import { planErrorWords } from '../describe/plan-errors.ts'
 import { fewFields, FIELDS_MAX } from '../chaos/bounded-shapes.ts'
 import { readPlan } from '../chaos/validate-plan.ts'
 import type { ChaosPlan } from '../chaos/plan.ts'
-import { NOTICE_LENGTH_MAX, OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX, SPEEDS } from './messages.ts'
+import { NOTICE_LENGTH_MAX, SPEEDS } from './messages.ts'
+import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX, WHY_LENGTH_MAX } from './question.ts'
+import { DISCLOSURES } from '../classroom/asking/question.ts'
 import { ROUND_MINUTES_MAX, STAND_IN_S, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
 import type { HostCommand, JoinOptions, ToServer } from './messages.ts'
 import { KEEPS } from './keeping.ts'
@@ -46,11 +48,11 @@ function isJson(value: unknown, depth = 0): value is Json {
  * One line of words: not empty, trimmed, without control characters, line ends, and what turns the direction of the
  * words beside it.
  */
-const line = (most: number) =>
+const line = (most: number, least = 1) =>
   z
     .string()
     .transform(text => text.replace(/[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu, ' ').trim())
-    .pipe(z.string().min(1).max(most))
+    .pipe(z.string().min(least).max(most))
 const json = z.custom<Json>(value => isJson(value), 'must be plain JSON')
 
 const plan = z.unknown().transform((value, context): ChaosPlan => {
@@ -59,6 +61,12 @@ const plan = z.unknown().transform((value, context): ChaosPlan => {
   context.addIssue({ code: 'custom', message: planErrorWords(read.error) })
   return z.NEVER
 })
+
+const option = z
+  .int()
+  .min(0)
+  .max(OPTIONS_MAX - 1)
+const rightAnswer = z.strictObject({ option, why: line(WHY_LENGTH_MAX, 0) })
 
 const command = z.discriminatedUnion('kind', [
   z.strictObject({
@@ -120,8 +128,11 @@ const command = z.discriminatedUnion('kind', [
     kind: z.literal('ask'),
     text: line(QUESTION_LENGTH_MAX),
     options: z.array(line(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
+    right: rightAnswer.exactOptional(),
   }),
-  z.strictObject({ kind: z.literal('close-question') }),
+  z.strictObject({ kind: z.literal('close-question'), shows: z.enum(DISCLOSURES).exactOptional() }),
+  z.strictObject({ kind: z.literal('vote-again') }),
+  z.strictObject({ kind: z.literal('mark-answer'), right: rightAnswer.nullable() }),
   z.strictObject({ kind: z.literal('dismiss') }),
   z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
   z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
@@ -145,10 +156,7 @@ const messages = {
   answer: z.strictObject({
     seq,
     question: z.int().min(1).max(999).nullable(),
-    option: z
-      .int()
-      .min(0)
-      .max(OPTIONS_MAX - 1),
+    option,
     confidence: z.int().min(0).max(100),
   }),
   act: z.strictObject({ seq, action }),

@@ -118,6 +118,8 @@ const COMMANDS: readonly object[] = [
   { kind: 'message', student: null, text: 'Hello' },
   { kind: 'ask', text: 'Who?', options: ['A', 'B'] },
   { kind: 'close-question' },
+  { kind: 'vote-again' },
+  { kind: 'mark-answer', right: { option: 1, why: 'It was cut off.' } },
   { kind: 'dismiss' },
   { kind: 'scores', live: true },
   { kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 5 },

@@ -53,7 +53,7 @@ const speakers = [
   ].map(name => `server/${name}.ts`),
   'shared/seat/action.ts',
   'shared/classroom/class-record.ts',
-  'shared/classroom/questions.ts',
+  'shared/classroom/asking/questions.ts',
   'shared/classroom/names.ts',
   'shared/wire/parse.ts',
 ]

@@ -3,7 +3,8 @@ import type { QualityTold, Score } from '../../../shared/analysis/public-figures
 import type { Moment } from '../../../shared/recording/seat-replay.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { ClockMs, Level, Self, Shape } from '../../../shared/sim/model/types.ts'
-import type { AskedQuestion, FiguresTold, ToClient } from '../../../shared/wire/messages.ts'
+import type { FiguresTold, ToClient } from '../../../shared/wire/messages.ts'
+import type { AskedQuestion } from '../../../shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
 /** The node as its student knows it, since its last step. */

@@ -113,6 +113,10 @@ export const sentences: Sayings = {
   'A round starts from the briefing.': 'Una ronda empieza desde las instrucciones.',
   'A question is open already. Close it first.': 'Ya hay una pregunta abierta. Ciérrala antes.',
   'Two answers are the same. Make them different.': 'Dos respuestas son iguales. Hazlas distintas.',
+  'The right answer must be one of the answers.': 'La respuesta correcta debe ser una de las respuestas.',
+  'Mark the right answer first.': 'Marca antes la respuesta correcta.',
+  'The class has voted twice. Ask a new question.': 'La clase ya ha votado dos veces. Haz otra pregunta.',
+  'The class has seen the answer. Ask a new question.': 'La clase ya ha visto la respuesta. Haz otra pregunta.',
   'No question is open.': 'No hay ninguna pregunta abierta.',
   'The disk of the server is full. Make room there, then press Go on.':
     'El disco del servidor está lleno. Haz sitio y pulsa Seguir.',

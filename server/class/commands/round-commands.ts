@@ -41,6 +41,8 @@ type RoundCommand = Exclude<
       | 'message'
       | 'ask'
       | 'close-question'
+      | 'vote-again'
+      | 'mark-answer'
       | 'dismiss'
       | 'scores'
       | 'stand-in'

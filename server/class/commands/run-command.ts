@@ -55,7 +55,7 @@ export async function runCommand(
           record.students.map(({ id }) => id).filter(id => context.here.has(id)),
         ),
       )
-      // What was asked about the last round is over with it.
+      // What was asked in the phase before is over with it.
       if (wasAsked && refusal === null) context.questions.tellAll()
       return refusal
     }
@@ -70,9 +70,14 @@ export async function runCommand(
     case 'message':
       return message(context, command.student, command.text)
     case 'ask':
-      return context.questions.ask(by, command.text, command.options)
+      return context.questions.ask(by, command)
     case 'close-question':
-      return context.questions.close(by)
+      return context.questions.close(by, command.shows)
+    case 'vote-again':
+      // The first vote of a round is known only once that round has been read.
+      return (context.record.phase === 'round' ? context.residency.refusal : null) ?? context.questions.voteAgain(by)
+    case 'mark-answer':
+      return context.questions.mark(by, command.right)
     case 'dismiss':
       return context.questions.dismiss(by)
     case 'scores':
@@ -111,7 +116,8 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
   if (context.quota.refusal !== null) return context.quota.refusal
   const unfit = chaos && context.record.phase === 'briefing' ? unfitPlan(context.record) : null
   if (unfit !== null) return unfit
-  const sameSeed = context.newSeed()
+  const sameSeed = context.newSeed(),
+    wasAsked = context.record.question !== undefined
   const refusal = await change(
     context,
     by,
@@ -131,6 +137,7 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
       return createRecordings(context, playing)
     },
   )
+  if (wasAsked && refusal === null) context.questions.tellAll()
   const { playing } = context.record
   if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
   const round = context.begin(playing)

@@ -29,10 +29,6 @@ describe('freeze and ask', () => {
   test("[ASK-1] the world stands still, answers count once each, and nobody sees the others' before it is closed", async () => {
     const { host, students } = await classOf(served.url, 3)
     const [ann, bob, cyd] = students as [TestPage, TestPage, TestPage]
-    expect(await host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] })).toEqual({
-      ok: false,
-      reason: 'No round is being played.',
-    })
     await startRound(host, 3)
     expect(await host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'A'] })).toMatchObject({ ok: false })
     await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))

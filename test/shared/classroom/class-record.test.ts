@@ -5,7 +5,7 @@ import { brief, choosePlan, closeClass, debrief, setUp, startRound } from '../..
 import { formClusters, freeSeat, seatOf, takeSeat } from '../../../shared/classroom/seats.ts'
 import { joinClass, removeStudent, renameStudent } from '../../../shared/classroom/students.ts'
 import type { Change, ClassRecord } from '../../../shared/classroom/class-record.ts'
-import { answerAfter, ask, closeQuestion } from '../../../shared/classroom/questions.ts'
+import { answerAfter, ask, closeQuestion } from '../../../shared/classroom/asking/questions.ts'
 import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '../../../shared/classroom/round-length.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
@@ -160,7 +160,9 @@ describe('the record of a class', () => {
       round = must(startRound(briefing, named(briefing), true, new Set())),
       over = must(debrief(round))
     const question = { n: 1, text: 'Who led?', options: ['A', 'B'] }
-    expect(refusal(ask(briefing, question))).toBe('No round is being played.')
+    expect(refusal(ask(must(closeClass(over)), question))).toBe('This class has ended.')
+    // What was asked in the briefing is over when the round starts.
+    expect(must(startRound(must(ask(briefing, question)), named(briefing), true, new Set())).question).toBeUndefined()
     // In a round answers are the recordings' business.
     expect(must(ask(round, question)).question).toEqual({ ...question, open: true })
     expect(refusal(answerAfter(must(ask(round, question)), 's0', 1, { option: 0, confidence: 50 }))).toBe(

@@ -11,7 +11,7 @@ import type { PlanStep } from '../../../../shared/sim/model/plan.ts'
 import type { ActionSpec, Rule, Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { NodeEvent, Self, Shape } from '../../../../shared/sim/model/types.ts'
 import { LEVELS } from '../../../../shared/sim/model/types.ts'
-import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '../../../../shared/wire/messages.ts'
+import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '../../../../shared/wire/question.ts'
 import { playWild } from '../../sim/wild.ts'
 import { draws } from '../../../draws.ts'
 
