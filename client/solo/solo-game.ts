@@ -1,23 +1,23 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { headerOf, settingsFor } from '../../shared/recording/header.ts'
+import { headerOf } from '../../shared/recording/header.ts'
 import { recordInputs } from '../../shared/recording/play-headless.ts'
 import { toldAt, watchQuality } from '../../shared/analysis/decisions/decision-quality.ts'
 import type { Recording } from '../../shared/recording/format.ts'
-import { simulatedMs } from '../../shared/classroom/round-length.ts'
+import { roundAlone } from '../../shared/recording/round-alone.ts'
+import type { AloneChoice } from '../../shared/recording/round-alone.ts'
 import { watchEarned } from '../../shared/analysis/earned.ts'
 import { foldScore, newScore, publicScoreOf } from '../../shared/analysis/score.ts'
 import { watchTrials } from '../../shared/analysis/trials.ts'
 import { nodeIds } from '../../shared/sim/create.ts'
 import type { FactOf } from '../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
-import type { Level, PlayedBy, Settings } from '../../shared/sim/model/types.ts'
+import type { Settings } from '../../shared/sim/model/types.ts'
 import type { QualityTold, Score } from '../../shared/analysis/public-figures.ts'
 import { texts } from '../texts/solo.ts'
 import { localGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
 import type { PlayedSoFar } from '../link/room/local-link.ts'
-import { missionSteps } from '../../shared/chaos/mission-plan.ts'
 import type { DiaryEntry } from '../../shared/reveal/diaries.ts'
 import type { Hidden, Undealt } from './hidden-idea.ts'
 import type { PlanStep } from '../../shared/sim/model/plan.ts'
@@ -26,16 +26,10 @@ import { watchDiaries } from '../../shared/reveal/diaries.ts'
 
 /** Practice alone: any mission, against bots, of whom one may hold a wrong idea. */
 
-export interface SoloChoice {
+export interface SoloChoice extends AloneChoice {
   mission: Scenario
-  level: Level
-  nodes: number
-  minutes: number
-  seed: number
   chaos: boolean
   hidden: boolean
-  /** The student's role; where the mission has no such role, the seed deals. */
-  role?: string | undefined
   /** What the try before earned on the same network. */
   before?: number | undefined
   /** A round of a class once more: the student's seat, and the settings and faults that it had. */
@@ -63,18 +57,13 @@ const seatOf = ({ mission, hidden, again }: SoloChoice): number =>
 
 /** The round that a choice stands for, with bots at all seats but the page's. */
 export function undealtOf(choice: SoloChoice): Undealt {
-  const { mission, level, nodes, seed, minutes, chaos, role, again } = choice,
-    durationMs = simulatedMs(mission, level, minutes),
-    playedBy = nodeIds(nodes).map((_, seat): PlayedBy => (seat === seatOf(choice) ? 'student' : 'bot')),
-    turn = playedBy.findIndex((_, seat) => role !== undefined && mission.cast?.(nodeIds(nodes), seat)['A'] === role)
+  const { mission, seed, chaos, again } = choice,
+    { settings, steps } = roundAlone(mission, choice, seatOf(choice))
   return {
     scenario: mission,
     seed,
-    settings:
-      again === undefined
-        ? { ...settingsFor(mission, seed, nodes, durationMs, level, playedBy), ...(turn < 0 ? {} : { turn }) }
-        : { ...again.settings, playedBy },
-    steps: again?.steps ?? (chaos ? missionSteps(mission, seed, durationMs) : []),
+    settings: again === undefined ? settings : { ...again.settings, playedBy: settings.playedBy },
+    steps: again?.steps ?? (chaos ? steps : []),
   }
 }
 

@@ -198,17 +198,22 @@ export function localLink(
     if (waitMs < Infinity) timer = setTimeout(pump, Math.min(timerMsMost, Math.max(0, Math.ceil(waitMs))))
   }
 
-  const submit = (input: Now): void => {
-    run()
+  const putNow = (input: Now): void => {
     if (!sim.world.ended) put({ ...input, atMs: sim.world.nowMs } as Input)
     pump()
+  }
+
+  const submit = (input: Now): void => {
+    run()
+    putNow(input)
   }
 
   const act = (action: SentAction): Answer => {
     run()
     const read = actionOf({ scenario, sim }, seat, action)
     if (!read.ok) return { ok: false, reason: read.refusal }
-    submit({ kind: 'act', seat, action: read.action })
+    // In the very millisecond in which it was read: whoever checks a homework reads it there again.
+    putNow({ kind: 'act', seat, action: read.action })
     return { ok: true }
   }
 

@@ -1,0 +1,113 @@
+import type { SentAction } from '../../../seat/action.ts'
+import { assert, unreachable } from '../../../sim/model/assert.ts'
+import type { Field } from '../../../sim/model/fields.ts'
+import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Json, NodeId } from '../../../sim/model/types.ts'
+import { MOVES_MAX } from '../play.ts'
+import type { Move } from '../play.ts'
+import type { BitReader, BitWriter } from './bits.ts'
+
+/**
+ * A student's moves as bits. The mission's own fields say what follows an action, so no name is written, and a new
+ * mission needs nothing here. There are no bits for a fault, a seat or another node: a code cannot speak of them.
+ */
+
+/** Moves lie some seconds apart: 2^11 ms. */
+const GAP_ORDER = 11
+const COUNT_ORDER = 4
+/** A number that is set lies somewhere in its range, mostly a few steps from the usual one. */
+const STEPS_ORDER = 2
+const STAMP_ORDER = 3
+
+/** The letter and the request that were answered last: the next ones are written as their distance from these. */
+type Latest = { letter: number; request: number }
+
+function numberOf(value: Json): number {
+  assert(typeof value === 'number', 'a move that was played has a number here')
+  return value
+}
+
+function writeField(out: BitWriter, field: Field, value: Json, nodes: readonly NodeId[], latest: Latest): void {
+  switch (field.type) {
+    case 'letter':
+    case 'request':
+      out.signed(numberOf(value) - latest[field.type], 1)
+      latest[field.type] = numberOf(value)
+      return
+    case 'peer':
+    case 'choice': {
+      const options: readonly Json[] = field.type === 'peer' ? nodes : field.options
+      return out.oneOf(options.indexOf(value), options.length)
+    }
+    case 'integer': {
+      const distance = numberOf(value) - field.usual,
+        isOnStep = distance % field.step === 0
+      out.flag(isOnStep)
+      return out.signed(isOnStep ? distance / field.step : distance, STEPS_ORDER)
+    }
+    case 'stamp':
+      assert(Array.isArray(value), 'a stamp is a list')
+      for (const number of value as readonly Json[]) out.natural(numberOf(number), STAMP_ORDER)
+      return
+    case 'durable':
+      return assert(value === true, "a student's actions are durable")
+    default:
+      return unreachable(field)
+  }
+}
+
+function readField(from: BitReader, field: Field, nodes: readonly NodeId[], latest: Latest): Json {
+  switch (field.type) {
+    case 'letter':
+    case 'request':
+      latest[field.type] += from.signed(1)
+      return latest[field.type]
+    case 'peer':
+      return from.oneOf(nodes)
+    case 'choice':
+      return from.oneOf(field.options)
+    case 'integer':
+      return field.usual + (from.flag() ? field.step : 1) * from.signed(STEPS_ORDER)
+    case 'stamp':
+      return Array.from({ length: nodes.length + 1 }, () => from.natural(STAMP_ORDER))
+    case 'durable':
+      return true
+    default:
+      return unreachable(field)
+  }
+}
+
+/** Writes moves that were played in this mission among these nodes. Throws `AssertionFailed` for others. */
+export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Scenario, nodes: readonly NodeId[]): void {
+  const kinds = Object.keys(mission.actions),
+    latest = { letter: 0, request: 0 }
+  out.natural(moves.length, COUNT_ORDER)
+  for (const [place, { atMs, action }] of moves.entries()) {
+    const spec = mission.actions[action.kind]
+    assert(spec !== undefined, `mission ${mission.id} has no action ${action.kind}`)
+    out.natural(atMs - (moves[place - 1]?.atMs ?? 0), GAP_ORDER)
+    out.oneOf(kinds.indexOf(action.kind), kinds.length)
+    for (const [name, field] of Object.entries(spec.fields)) {
+      const value = action[name]
+      // Only where the machine fills in may a field be left open.
+      if (spec.fill === undefined) assert(value !== undefined, `${action.kind} needs its ${name}`)
+      else out.flag(value !== undefined)
+      if (value !== undefined) writeField(out, field, value, nodes, latest)
+    }
+  }
+}
+
+/** Reads them, in the order of their times. Whether they can be played is not asked here. Throws `Unreadable`. */
+export function readMoves(from: BitReader, mission: Scenario, nodes: readonly NodeId[]): Move[] {
+  const specs = Object.entries(mission.actions),
+    latest = { letter: 0, request: 0 }
+  let atMs = 0
+  return Array.from({ length: from.count(MOVES_MAX, COUNT_ORDER) }, () => {
+    atMs += from.natural(GAP_ORDER)
+    const [kind, spec] = from.oneOf(specs),
+      action: SentAction = { kind }
+    for (const [name, field] of Object.entries(spec.fields))
+      if (spec.fill === undefined || from.flag()) action[name] = readField(from, field, nodes, latest)
+    return { atMs, action }
+  })
+}
