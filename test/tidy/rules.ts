@@ -48,6 +48,7 @@ const filesMax = 15
 /** Folders in which one looks nothing up, or whose files a program finds there. */
 const crowded: ReadonlyMap<string, string> = new Map([
   ['client/texts', 'one file a page, and the same in each language'],
+  ['client/texts/en', 'the same'],
   ['client/texts/es', 'the same, and the sentences of the server'],
 ])
 

@@ -1,0 +1,85 @@
+import { useEffect, useState } from 'preact/hooks'
+import { readCode } from '../../../shared/classroom/class-code.ts'
+import { HeldList } from '../../components/class/held-list.tsx'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { Notice, Segmented, TopBar, spaced } from '../../components/index.ts'
+import type { Access } from '../../link/api/work.ts'
+import { showAddress } from '../../link/page/history-entry.ts'
+import { pathTo } from '../../link/page/paths.ts'
+import { heldClass } from '../../link/storage/held-classes.ts'
+import { texts } from '../../texts/marks.ts'
+import type { Tab, TabProps } from './tab.ts'
+import { tabs } from './tabs.ts'
+import { useClassWork } from './use-class-work.ts'
+
+const allTabs: Readonly<Record<string, Tab>> = tabs
+const tabIds = Object.keys(allTabs)
+
+/** The class of the address, with the key that this browser holds; one that keeps nothing has it behind the `#`. */
+function accessInAddress(): Access | null {
+  const code = readCode(new URLSearchParams(location.search).get('class') ?? ''),
+    key = code === null ? '' : (heldClass(code)?.secret ?? location.hash.slice(1))
+  return code === null || key === '' ? null : { code, key }
+}
+
+/** What a class has handed in, for its instructors. */
+export function App() {
+  const [access] = useState(accessInAddress)
+  if (access !== null) return <OfClass access={access} />
+  return (
+    <div class="marks">
+      <TopBar left={<b>{texts.title}</b>} />
+      <main class="marks-plain">
+        <h1>{texts.noKey.title}</h1>
+        <p>{texts.noKey.words}</p>
+        <HeldList page={pathTo('/host')} />
+      </main>
+    </div>
+  )
+}
+
+function OfClass({ access }: { access: Access }) {
+  const { work, trouble, refresh } = useClassWork(access),
+    [tabId, setTabId] = useState(() => {
+      const asked = new URLSearchParams(location.search).get('tab')
+      return tabIds.find(id => id === asked) ?? tabIds[0] ?? ''
+    })
+  useEffect(() => {
+    const address = new URL(location.href)
+    address.searchParams.set('tab', tabId)
+    showAddress(address)
+  }, [tabId])
+  return (
+    <div class="marks">
+      <TopBar
+        left={
+          <h1 class="marks-title">
+            {texts.title} <span class="quiet">{work?.title}</span> <span class="mono quiet">{spaced(access.code)}</span>
+          </h1>
+        }
+        right={
+          <Segmented
+            label={texts.tabs.label}
+            value={tabId}
+            onChange={setTabId}
+            options={Object.entries(allTabs).map(([value, { label }]) => ({ value, label }))}
+          />
+        }
+      />
+      {trouble !== null && (
+        <div class="marks-trouble" role="alert">
+          <Notice kind="error">{trouble}</Notice>
+        </div>
+      )}
+      <main class="marks-tab" aria-busy={work === null && trouble === null}>
+        {work !== null && <OpenTab key={tabId} id={tabId} access={access} work={work} refresh={refresh} />}
+      </main>
+    </div>
+  )
+}
+
+function OpenTab({ id, ...props }: TabProps & { id: string }) {
+  // In an object: a function that is put into a state would be called.
+  const loaded = useLoaded(() => allTabs[id]?.load().then(Shown => ({ Shown })), [id])
+  return loaded === null ? null : <loaded.Shown {...props} />
+}

@@ -1,0 +1,7 @@
+import { texts } from '../../texts/marks.ts'
+import type { Tab } from './tab.ts'
+
+/** The tabs, in the order of the bar. A key stands in the address: `/marks?class=CODE&tab=KEY`. */
+export const tabs = {
+  students: { label: texts.tabs.students, load: async () => (await import('./students/students-tab.tsx')).StudentsTab },
+} as const satisfies Record<string, Tab>
