@@ -1,4 +1,5 @@
 import type { ChaosPlan } from '../chaos/plan.ts'
+import type { Exercise } from './exercises.ts'
 import type { Seating } from './seatings.ts'
 import { FIRST_MISSION, scenarios } from '../scenarios/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
@@ -34,6 +35,8 @@ export interface ClassRecord {
   keys?: { coHash: string; wallHash: string }
   /** Who sat where in the latest rounds, the oldest first; absent: from before this was noted. */
   seatings?: readonly Seating[]
+  /** The homework that was set, the oldest first; absent: none. */
+  exercises?: readonly Exercise[]
   /** How many questions were asked so far; absent: none. */
   questions?: number
   /** What is asked in the round that is played, or after it; absent: nothing. */

@@ -1,23 +1,34 @@
-import type { Level } from '../sim/model/types.ts'
+import type { Exercise } from '../classroom/exercises.ts'
+import { occasionOf } from './work.ts'
+import type { Item } from './work.ts'
 
-/** Homework as the server keeps it with a class. What a solution is, only pages know: `shared/lesson/homework`. */
+/** Homework between page and server. It is handed in as pieces of work: one for its round, one for each worksheet. */
 
-/** What a lecturer chooses. `minutes`: by the wall's clock. `sheets`: worksheets that follow the round, by their ids. */
-export interface ExerciseAsked {
-  mission: string
-  level: Level
-  nodes: number
-  minutes: number
-  seed: number
-  /** Absent where all nodes are alike. */
-  role?: string | undefined
-  sheets: readonly string[]
-  /** The end of the last day where the lecturer lives, in ms since 1970. What comes later is taken, and is late. */
-  dueAtMs: number
+/** The content of this item is a code (`shared/lesson/homework/code`), without worksheets. */
+export const roundItemOf = ({ id, mission }: Exercise): Item => ({
+  kind: 'round',
+  name: mission,
+  occasion: occasionOf({ homework: id }),
+})
+
+export const sheetItemOf = ({ id }: Exercise, sheet: string): Item => ({
+  kind: 'sheet',
+  name: sheet,
+  occasion: occasionOf({ homework: id }),
+})
+
+/**
+ * A number that the server tells only to one student and to the instructors, for one exercise. In a code it shows from
+ * whose seat that comes, which a typed name cannot.
+ */
+export type Pass = number
+
+/** For whoever has its address. `title`: of the class. `own`: null unless the token of a seat was shown. */
+export interface OpenedExercise {
+  title: string
+  exercise: Exercise
+  own: { name: string; pass: Pass } | null
 }
 
-/** One that is set. Its address names `id`, which the server draws, and nothing else of it. */
-export interface Exercise extends ExerciseAsked {
-  id: string
-  setAtMs: number
-}
+/** For an instructor: the pass of each student for one exercise, by their id. */
+export type Passes = { readonly [student: string]: Pass }

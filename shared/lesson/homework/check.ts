@@ -1,8 +1,9 @@
 import { AssertionFailed } from '../../sim/model/assert.ts'
-import { claimOf, readSolution } from './code/solution.ts'
+import { claimOf, durationMsOf, readSolution } from './code/solution.ts'
 import type { Solution, Task, Unread } from './code/solution.ts'
 import { playSteps } from './play.ts'
 import type { Impossible, Outcome } from './play.ts'
+import type { Found } from './result.ts'
 
 /** A code is checked by playing it again. What it says of its own result is compared, and never used. */
 
@@ -23,7 +24,7 @@ export interface Accepted {
 export type Checked = Accepted | { ok: false; refusal: CodeRefusal; name: string | null }
 
 /** Checks one code that is for one of `tasks`, in steps as small as those of `playSteps`. */
-export function* checkSteps(code: string, tasks: readonly Task[]): Generator<void, Checked> {
+export function* checkSteps(code: string, tasks: readonly Task[]): Generator<void, Checked, void> {
   const read = readSolution(code, tasks)
   if (!read.ok) return { ...read, name: null }
   const { task, solution } = read,
@@ -40,3 +41,12 @@ export function* checkSteps(code: string, tasks: readonly Task[]): Generator<voi
     return { ok: false, refusal: { code: 'runaway' }, name }
   }
 }
+
+/** What is kept of an accepted code. */
+export const foundIn = ({ task, solution, outcome: { earned, offered, agreed } }: Accepted): Found => ({
+  earned,
+  offered,
+  agreed,
+  played: Math.floor((100 * solution.endMs) / durationMsOf(task)),
+  madeAtMs: solution.madeAtMs,
+})

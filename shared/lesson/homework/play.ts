@@ -68,7 +68,11 @@ export const seatIn = (mission: Scenario): number => mission.practiceSeat ?? 0
  * Plays a try, as the student's page did: each move passes the gate that a key passes there. Each `next()` plays at
  * most one move or one second. `endMs` must lie within the round. Throws `AssertionFailed` for a flood of facts.
  */
-export function* playSteps(mission: Scenario, exercise: AloneChoice, { moves, endMs }: Try): Generator<void, Played> {
+export function* playSteps(
+  mission: Scenario,
+  exercise: AloneChoice,
+  { moves, endMs }: Try,
+): Generator<void, Played, void> {
   const seat = seatIn(mission),
     { seed } = exercise,
     { settings, steps } = roundAlone(mission, exercise, seat),
@@ -88,7 +92,7 @@ export function* playSteps(mission: Scenario, exercise: AloneChoice, { moves, en
     sim.submit(input)
     plan.took(input)
   }
-  function* runTo(atMs: SimMs): Generator<void, void> {
+  function* runTo(atMs: SimMs): Generator<void, void, void> {
     do {
       const toMs = Math.min(atMs, sim.world.nowMs + SLICE_MS)
       runPlanned(sim, leaders, plan, Math.min(settings.durationMs, toMs + 1), put)

@@ -4,7 +4,8 @@ import { nodeIds } from '../../../sim/create.ts'
 import { hashOnce } from '../../../sim/engine/hash.ts'
 import type { Scenario } from '../../../sim/model/scenario.ts'
 import { SIM_VERSION } from '../../../sim/simulation.ts'
-import type { Exercise } from '../../../wire/homework.ts'
+import type { Exercise } from '../../../classroom/exercises.ts'
+import type { Pass } from '../../../wire/homework.ts'
 import type { Outcome, Try } from '../play.ts'
 import { BitReader, BitWriter, Unreadable } from './bits.ts'
 import { LETTERS_MAX, unwrap, wrap } from './letters.ts'
@@ -19,7 +20,7 @@ const PRINT_BITS = 32
 /** Minutes since 1970 fit into so many bits until the year 2097. */
 const MINUTE_BITS = 26
 const MINUTE_MS = 60_000
-export const PASS_BITS = 32
+const PASS_BITS = 32
 
 /** An exercise with its mission. */
 export interface Task {
@@ -30,8 +31,8 @@ export interface Task {
 export interface Solution extends Try {
   /** As the student typed it, or as their seat has it. */
   name: string
-  /** What the server gave to the holder of a seat for this exercise, and to nobody else; null without a seat. */
-  pass: number | null
+  /** Null without a seat. */
+  pass: Pass | null
   /** When the code was made, to the minute, by a clock that the student can set: in ms since 1970. */
   madeAtMs: number
   /** What the student's page saw come of the moves; of the digest a hash. */
@@ -49,11 +50,13 @@ export const claimOf = ({ earned, digest }: Pick<Outcome, 'earned' | 'digest'>):
   print: hashOnce(digest),
 })
 
-/** All of an exercise but its last day, which the lecturer may move. */
+/** All that makes an exercise the one that it is: its last day may be moved. */
 const printOf = ({ id, mission, level, nodes, minutes, seed, role, sheets }: Exercise): number =>
   hashOnce(JSON.stringify([id, mission, level, nodes, minutes, seed, role ?? null, sheets]))
 
-const durationMsOf = ({ exercise, mission }: Task): number => simulatedMs(mission, exercise.level, exercise.minutes)
+/** How long its whole round is, in simulated ms. */
+export const durationMsOf = ({ exercise, mission }: Task): number =>
+  simulatedMs(mission, exercise.level, exercise.minutes)
 
 /** The code of a solution. Throws `AssertionFailed` for moves that are not of this mission. */
 export function codeOf(task: Task, { name, pass, madeAtMs, claimed, moves, endMs, sheets }: Solution): string {
