@@ -28,12 +28,13 @@ const phaserParts: Record<string, boolean> = {
 }
 
 /**
- * Parts that Phaser only looks up when something is drawn with them: filters, noise, tile maps, lights. The stage has
- * none of these.
+ * Parts that Phaser only looks up when something is drawn with them: filters, noise, tile maps, lights, textures
+ * that are drawn into or come from files. The stage has none of these.
  */
 const phaserUnused = new RegExp(
   `phaser/src/(${[
     'filters/',
+    'textures/(DynamicTexture\\.js|parsers/(?!index|Canvas|Image))',
     'renderer/webgl/renderNodes/(filters/Filter|submitter/Submitter(Sprite|Tilemap)GPULayer|BatchHandlerPointLight)',
     'renderer/webgl/shaders/(Filter|Noise|PointLight|SpriteGPULayer|TilemapGPULayer)',
   ].join('|')})`,
@@ -175,6 +176,13 @@ const postcss: CSSOptions['postcss'] = {
  */
 const firstPage = join(client, 'pages/join/main.tsx')
 
+/** What a student waits for next. Of it only `shared/` is kept together: a page's own modules wait for their words. */
+const secondPage = join(client, 'pages/play/main.tsx')
+const isShared = (id: string): boolean => id.startsWith(fileURLToPath(new URL('./shared/', import.meta.url)))
+
+/** Lists of claims and of components do nothing when they are loaded: who takes one from them does not load the rest. */
+const isList = (id: string): boolean => /[\\/](shared[\\/]invariants|client[\\/]components)[\\/]index\.ts$/.test(id)
+
 type Importers = (id: string) => { importers: readonly string[] } | null
 
 /** Whether `from` needs a module to start, by itself or through others. */
@@ -245,6 +253,7 @@ export default defineConfig(({ command }) => ({
       // On a busy machine a first start would be told how long our plugins took.
       checks: { bundlerTimings: false },
       input: pages.map(page => join(client, page)),
+      treeshake: { moduleSideEffects: id => (isList(id) ? false : undefined) },
       output: {
         codeSplitting: {
           groups: [
@@ -252,6 +261,11 @@ export default defineConfig(({ command }) => ({
               debugName: 'first',
               name: (id, context) => (isNeededBy(firstPage, id, one => context.getModuleInfo(one)) ? 'first' : null),
               minShareCount: 2,
+            },
+            {
+              debugName: 'second',
+              name: (id, context) =>
+                isShared(id) && isNeededBy(secondPage, id, one => context.getModuleInfo(one)) ? 'second' : null,
             },
           ],
         },

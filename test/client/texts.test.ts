@@ -8,6 +8,7 @@ import { texts as englishCommon } from '../../client/texts/en/common.ts'
 import { texts as englishCourse } from '../../client/texts/en/course.ts'
 import { texts as englishDirect } from '../../client/texts/en/direct.ts'
 import { texts as englishHost } from '../../client/texts/en/host.ts'
+import { texts as englishJoin } from '../../client/texts/en/join.ts'
 import { texts as englishLab } from '../../client/texts/en/lab.ts'
 import { texts as englishSolo } from '../../client/texts/en/solo.ts'
 import { texts as englishPlay } from '../../client/texts/en/play.ts'
@@ -21,6 +22,7 @@ import { texts as spanishCommon } from '../../client/texts/es/common.ts'
 import { texts as spanishCourse } from '../../client/texts/es/course.ts'
 import { texts as spanishDirect } from '../../client/texts/es/direct.ts'
 import { texts as spanishHost } from '../../client/texts/es/host.ts'
+import { texts as spanishJoin } from '../../client/texts/es/join.ts'
 import { texts as spanishLab } from '../../client/texts/es/lab.ts'
 import { texts as spanishSolo } from '../../client/texts/es/solo.ts'
 import { texts as spanishPlay } from '../../client/texts/es/play.ts'
@@ -142,6 +144,7 @@ describe.each([
   ['common', englishCommon, spanishCommon],
   ['course', englishCourse, spanishCourse],
   ['solo', englishSolo, spanishSolo],
+  ['join', englishJoin, spanishJoin],
   ['lab', englishLab, spanishLab],
   ['report', englishReport, spanishReport],
   ['preflight', englishPreflight, spanishPreflight],

@@ -11,7 +11,7 @@ import { keepSeat, keptSeat, wayToPlay } from '../../link/storage/seats.ts'
 import { LANGUAGES, chooseLanguage, language } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '../../texts/join.ts'
 import { Art } from './art.tsx'
 import { TeachForm } from './teach-form.tsx'
 import { inOwnWords } from '../../texts/said.ts'
@@ -254,7 +254,7 @@ export function JoinPage({ code }: { code: string }) {
             {teaches ? texts.student : texts.teach}
           </button>{' '}
           <a class="link" href={pathTo('/solo#tutorial')}>
-            {texts.practise.start}
+            {texts.practise}
           </a>{' '}
           <a class="link" href={pathTo('/solo')}>
             {texts.solo}

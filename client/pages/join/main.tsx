@@ -2,7 +2,7 @@ import '../../style/index.css'
 import './join.css'
 import { codeInAddress, keptTheme } from '../../link/storage/seats.ts'
 import { JoinPage } from './join-page.tsx'
-import { texts } from '../../texts/play.ts'
+import { texts } from '../../texts/join.ts'
 import { mount } from '../../components/mount.ts'
 import { ownPath } from '../../link/page/paths.ts'
 

@@ -4,7 +4,7 @@ import { Button } from '../../components/controls.tsx'
 import { HeldList } from '../../components/class/held-list.tsx'
 import { openClass } from '../../link/api/classes.ts'
 import { holdClass } from '../../link/storage/held-classes.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '../../texts/join.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 /**

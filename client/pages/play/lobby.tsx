@@ -8,6 +8,7 @@ import { NodeGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { Rift } from '../../components/stage/rift.tsx'
 import type { IconName } from '../../components/icon.tsx'
+import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 import { Mates } from './mates.tsx'
@@ -105,7 +106,7 @@ export function Practise({ onPart }: { onPart: (part: TutorialPart) => void }) {
   return (
     <div class="practise">
       <Button kind={again ? 'plain' : 'primary'} icon="play" onClick={load}>
-        {again ? texts.practise.again : texts.practise.start}
+        {again ? texts.practise.again : joinTexts.practise}
       </Button>
       <p role="status" class={failed ? undefined : 'practise-note'}>
         {failed ? texts.goneShort : texts.practise.note}

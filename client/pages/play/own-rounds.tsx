@@ -4,6 +4,7 @@ import { Button } from '../../components/controls.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { RoundList } from '../../components/class/round-list.tsx'
 import { keptSeat, seatInAddress } from '../../link/storage/seats.ts'
+import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -30,7 +31,7 @@ export function OwnRounds({
       code={code}
       secret={token}
       before={before}
-      head={<h2>{before === Infinity ? texts.ownRounds : texts.earlierRounds}</h2>}
+      head={<h2>{before === Infinity ? joinTexts.ownRounds : texts.earlierRounds}</h2>}
     >
       {children}
     </RoundList>

@@ -4,6 +4,7 @@ import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { texts as common } from '../../texts/common.ts'
+import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import { Briefing } from './briefing.tsx'
 import { Debrief } from './debrief.tsx'
@@ -50,7 +51,7 @@ function Refused({ game }: { game: Game }) {
         {by === 'full' && (
           <>
             <a class="link" href={pathTo('/solo#tutorial')} target="_blank" rel="noopener">
-              {texts.practise.start}
+              {joinTexts.practise}
             </a>
             <Alone />
           </>

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
+import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 import { Practise, notePractised, usePictureEarly } from './lobby.tsx'
@@ -14,7 +15,7 @@ export function Alone() {
   return (
     <p>
       <a class="link" href={pathTo('/solo')} target="_blank" rel="noopener">
-        {texts.solo}
+        {joinTexts.solo}
       </a>{' '}
       <span class="quiet">{texts.soloNote}</span>
     </p>

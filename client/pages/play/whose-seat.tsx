@@ -1,5 +1,6 @@
 import { Button, FogPanel, Wordmark } from '../../components/index.ts'
 import type { KeptSeat } from '../../link/storage/seats.ts'
+import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 
 interface Props {
@@ -21,7 +22,7 @@ export function WhoseSeat({ carried, own, onTake, onLeave }: Props) {
         <h1>{own === null ? words.title(carried.name) : words.notYours}</h1>
         <p>{own === null ? words.putsOut : words.givesUp(own.name)}</p>
         <Button kind="primary" onClick={onLeave}>
-          {own === null ? words.ownName : texts.back(own.name)}
+          {own === null ? words.ownName : joinTexts.back(own.name)}
         </Button>
         <Button onClick={onTake}>{own === null ? words.take(carried.name) : words.change}</Button>
       </main>

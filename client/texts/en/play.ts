@@ -1,33 +1,9 @@
 import type { Level } from '../../../shared/sim/model/types.ts'
 
-/** What the join page and the student's page say. A mission's own words come from the mission. */
+/** What the student's page says. A mission's own words come from the mission. */
 const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
 
 export const texts = {
-  joinPageTitle: 'Netsplit: join a class',
-  // Join
-  joinTitle: 'You are one machine of five.',
-  joinLead: 'Keep a promise together, on a network that delays, drops and splits.',
-  codeLabel: 'Code on the wall',
-  lookAlike: (letters: string) =>
-    `No code has ${[...letters].join(' or ')}. Codes leave out 0, O, 1, I and L, which look alike.`,
-  otherScript: (letters: string) =>
-    `Your keyboard writes another script (${letters}). Switch it to the letters A to Z.`,
-  codeHint: 'Six letters and figures. Your instructor shows them.',
-  looking: 'Looking for this class.',
-  soon: 'You go in as soon as it is found.',
-  noClass: 'This code has no class. Check the wall.',
-  noAnswer: 'The server does not answer. Check your network; this page tries again.',
-  classOver: 'This class is over.',
-  found: (here: number) =>
-    here === 0 ? 'Nobody is here yet.' : here === 1 ? 'One student is here.' : `${here} students are here.`,
-  nameLabel: 'Your name for today',
-  nameNote: 'made up for you, or type your own',
-  anotherName: 'Another name',
-  join: 'Join the class',
-  needCode: 'Type the code from the wall first.',
-  back: (name: string) => `Back to your seat, ${name}`,
-  backNote: (name: string) => `This browser holds the seat of ${name}.`,
   whoseSeat: {
     title: (name: string) => `Are you ${name}, on another laptop?`,
     putsOut: 'This address leads to one seat. If you take it, the student who plays there is put out.',
@@ -42,17 +18,6 @@ export const texts = {
     back: 'Back to that seat',
     again: 'Try again',
   },
-  somebodyElse: 'I am somebody else',
-  teach: 'I teach: open a class',
-  lab: 'The lab',
-  privacy: 'Privacy',
-  solo: 'Practise alone',
-  teachTitle: 'What do you call your class?',
-  teachHint: 'For example: Distributed systems, day 1',
-  teachOpen: 'Open a class',
-  teachOpening: 'Opening the class',
-  teachNeedsTitle: 'Give the class a name first.',
-  student: 'I am a student: join a class',
 
   // Everywhere in play
   pageTitle: (node: string | null) => (node === null ? 'Netsplit: play' : `${node}, Netsplit`),
@@ -89,7 +54,6 @@ export const texts = {
     inbox: ['Inbox', 'What arrives, when it arrives. If it arrives.'],
   },
   practise: {
-    start: 'Play the 90 seconds',
     again: 'Play the 90 seconds again',
     note: 'Three nodes, by hand: send, wait, doubt, answer. The class does not wait for you.',
   },
@@ -303,7 +267,6 @@ export const texts = {
   questions: 'Talk about it',
   seatKept: 'Your seat is kept.',
   nextRound: 'Your instructor starts the next round.',
-  ownRounds: 'Your rounds',
   earlierRounds: 'Your earlier rounds',
   ended: 'The class is over. Thank you for playing.',
 }

@@ -4,28 +4,6 @@ import type { Words } from '../language.ts'
 const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
 
 export const texts: Words<typeof english> = {
-  joinPageTitle: 'Netsplit: entrar en una clase',
-  // Join
-  joinTitle: 'Eres una máquina de cinco.',
-  joinLead: 'Cumplid juntos una promesa, en una red que retrasa, pierde y se parte.',
-  codeLabel: 'Código del muro',
-  lookAlike: letters =>
-    `Ningún código tiene ${[...letters].join(' ni ')}. Los códigos no usan 0, O, 1, I ni L, que se parecen.`,
-  otherScript: letters => `Tu teclado escribe con otro alfabeto (${letters}). Cámbialo a las letras de la A a la Z.`,
-  codeHint: 'Seis letras y cifras. Las enseña quien dirige la clase.',
-  looking: 'Buscando esta clase.',
-  soon: 'Entras en cuanto aparezca.',
-  noClass: 'Este código no tiene clase. Mira el muro.',
-  noAnswer: 'El servidor no responde. Revisa tu red; la página lo intenta de nuevo.',
-  classOver: 'Esta clase ha terminado.',
-  found: here => (here === 0 ? 'Aún no hay nadie.' : here === 1 ? 'Hay un estudiante.' : `Hay ${here} estudiantes.`),
-  nameLabel: 'Tu nombre para hoy',
-  nameNote: 'inventado para ti; escribe otro si quieres',
-  anotherName: 'Otro nombre',
-  join: 'Entrar en la clase',
-  needCode: 'Escribe primero el código del muro.',
-  back: name => `Volver a tu puesto, ${name}`,
-  backNote: name => `Este navegador guarda el puesto de ${name}.`,
   whoseSeat: {
     title: name => `¿Eres ${name}, en otro portátil?`,
     putsOut: 'Esta dirección lleva a un puesto. Si lo ocupas, la persona que juega allí se queda fuera.',
@@ -40,17 +18,6 @@ export const texts: Words<typeof english> = {
     back: 'Volver a ese puesto',
     again: 'Intentar otra vez',
   },
-  somebodyElse: 'Soy otra persona',
-  teach: 'Doy clase: abrir una clase',
-  lab: 'El laboratorio',
-  privacy: 'Privacidad',
-  solo: 'Practicar a solas',
-  teachTitle: '¿Cómo se llama tu clase?',
-  teachHint: 'Por ejemplo: Sistemas distribuidos, día 1',
-  teachOpen: 'Abrir una clase',
-  teachOpening: 'Abriendo la clase',
-  teachNeedsTitle: 'Pon primero un nombre a la clase.',
-  student: 'Soy estudiante: entrar en una clase',
 
   // Everywhere in play
   pageTitle: node => (node === null ? 'Netsplit: jugar' : `${node}, Netsplit`),
@@ -87,7 +54,6 @@ export const texts: Words<typeof english> = {
     inbox: ['Buzón', 'Lo que llega, cuando llega. Si llega.'],
   },
   practise: {
-    start: 'Juega los 90 segundos',
     again: 'Juega otra vez los 90 segundos',
     note: 'Tres nodos, a mano: enviar, esperar, dudar, responder. La clase no te espera.',
   },
@@ -293,7 +259,6 @@ export const texts: Words<typeof english> = {
   questions: 'Habladlo',
   seatKept: 'Tu puesto se guarda.',
   nextRound: 'Quien dirige empieza la ronda siguiente.',
-  ownRounds: 'Tus rondas',
   earlierRounds: 'Tus rondas anteriores',
   ended: 'La clase ha terminado. Gracias por jugar.',
 }
