@@ -8,12 +8,12 @@ import { otherSide, serve, SERVE, told } from './served.ts'
 import { print } from './table.ts'
 
 /**
- * What the pages cost: their weight, how soon one can type into the join page on a slow laptop, frames a second, and
+ * What the pages cost: how soon one can type into the join page on a slow laptop, frames a second, and
  * memory over a long round. The server is a process of its own. `--memory 60` plays so many minutes at four times the
  * usual pace: an hour takes a quarter of one.
  */
 
-const LIMITS = { joinKb: 100, interactiveMs: 1_500, gameKb: 350, frames: 30, growthMb: 5 }
+const LIMITS = { interactiveMs: 1_500, frames: 30, growthMb: 5 }
 const USAGE = 'Usage: npm run bench -- page [--json] [--memory MINUTES]\n'
 
 if (process.argv.includes(SERVE)) await serve()
@@ -55,7 +55,6 @@ async function measure(args: readonly string[]): Promise<void> {
       { bench: 'page', limits: LIMITS, join, stages: alone, played, memory: kept },
       ['', 'figure', 'limit', ''],
       [
-        row('join page, KB over the wire', join.kb, 1, `${LIMITS.joinKb}`, join.kb <= LIMITS.joinKb),
         row(
           'join page, ms until a letter shows (median)',
           join.interactiveMs,
@@ -65,7 +64,6 @@ async function measure(args: readonly string[]): Promise<void> {
         ),
         row('  the slowest of 7', join.worstMs, 0, `${LIMITS.interactiveMs}`, join.worstMs <= LIMITS.interactiveMs),
         ['  first picture, ms', join.paintedMs.toFixed(0), '', ''],
-        row('the game, KB more', played.gameKb, 1, `${LIMITS.gameKb}`, played.gameKb <= LIMITS.gameKb),
         ['empty page, frames a second', alone.empty.toFixed(1), 'reference', ''],
         ...alone.stages
           .filter(one => one.renderer === 'canvas')

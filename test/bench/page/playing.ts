@@ -5,8 +5,7 @@ import { framesOf, heapMb, open } from './browser.ts'
 import type { Visit } from './browser.ts'
 
 /**
- * Pages of a class that is played: what the game weighs beyond the join page, and how the cockpit of twelve clusters
- * holds up.
+ * Pages of a class that is played: how a student's and the cockpit of twelve clusters hold up.
  */
 
 const CLUSTERS = 12,
@@ -14,26 +13,21 @@ const CLUSTERS = 12,
   WATCHED_MS = 8_000
 
 export interface Played {
-  gameKb: number
   student: { perSecond: number; worstGapMs: number }
   cockpit: { perSecond: number; worstGapMs: number }
   clusters: number
 }
 
 /**
- * Joins through the join page, so that what it has loaded is not loaded again; then all students of twelve clusters but
- * one are bots' and SDK clients.
+ * One student has a page; all others of twelve clusters are SDK clients.
  */
 export async function playing(browser: Browser, url: string): Promise<Played> {
   const { code, secret } = await openAt(url, 'Bench')
   const host = await joinAt(url, code, { role: 'host', secret, device: 'bench' })
   for (let n = 1; n < CLUSTERS * SIZE; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
-  // Before the page comes, or it would load the class's first mission too.
   await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: SIZE }))
   const visit = await open(browser, null)
   await visit.page.goto(`${url}/?code=${code}`)
-  await visit.page.waitForTimeout(1_000)
-  const joinBytes = visit.bytes()
   await visit.page.getByRole('button', { name: 'Join the class' }).click()
   await visit.page.waitForURL(/\/play/)
   await done(host.command({ kind: 'brief' }))
@@ -41,7 +35,6 @@ export async function playing(browser: Browser, url: string): Promise<Played> {
   await until('the round', () => host.lobby.phase === 'round')
   await visit.page.locator('.stage-host canvas').waitFor()
   await visit.page.waitForTimeout(5_000)
-  const gameKb = (visit.bytes() - joinBytes) / 1_024
   const student = await framesOf(visit.page, WATCHED_MS)
   await visit.context.close()
 
@@ -51,7 +44,7 @@ export async function playing(browser: Browser, url: string): Promise<Played> {
   await above.page.waitForTimeout(5_000)
   const cockpit = await framesOf(above.page, WATCHED_MS)
   await above.context.close()
-  return { gameKb, student, cockpit, clusters: CLUSTERS }
+  return { student, cockpit, clusters: CLUSTERS }
 }
 
 /** Simulated times that the host was told, in ms. */

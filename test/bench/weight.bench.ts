@@ -1,0 +1,93 @@
+import type { Browser } from 'playwright-core'
+import { ensureBuilt } from '../../server/tools/build.mjs'
+import { missions } from '../../shared/scenarios/registry.ts'
+import { done, joinAt, openAt } from '../server/harness/classroom.ts'
+import { launch, open } from './page/browser.ts'
+import { otherSide, serve, SERVE, told } from './served.ts'
+import { print } from './table.ts'
+
+/**
+ * What a student's laptop loads until a round is on its screen, in KB over the wire, headers included: the join page,
+ * then the game, which is all that several missions need (the check of linearizability too), and what each mission
+ * adds. In English; nothing is cached.
+ */
+
+const LIMITS_KB = { join: 100, game: 350, mission: 40 }
+const SETTLE_MS = 1_500
+
+type BytesByFile = ReadonlyMap<string, number>
+
+/** Joins a class of its own through the join page, and waits for the stage of its round. */
+async function visit(browser: Browser, url: string, scenario: string): Promise<{ join: number; later: BytesByFile }> {
+  const { code, secret } = await openAt(url, 'Bench')
+  const host = await joinAt(url, code, { role: 'host', secret })
+  // Before the page comes, or it would load the class's first mission too.
+  await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5 }))
+  const { context, page, cdp, bytes } = await open(browser, null)
+  await page.goto(`${url}/?code=${code}`)
+  await page.waitForTimeout(SETTLE_MS)
+  const join = bytes(),
+    files = new Map<string, string>(),
+    later = new Map<string, number>()
+  cdp.on('Network.requestWillBeSent', ({ requestId, request }) => {
+    files.set(requestId, new URL(request.url).pathname.replace(code, 'CODE'))
+  })
+  cdp.on('Network.loadingFinished', ({ requestId, encodedDataLength }) => {
+    const file = files.get(requestId) ?? requestId
+    later.set(file, (later.get(file) ?? 0) + encodedDataLength)
+  })
+  await page.getByRole('button', { name: 'Join the class' }).click()
+  await page.getByText(', meet your node').waitFor()
+  await done(host.command({ kind: 'brief' }))
+  await done(host.command({ kind: 'start', chaos: true }))
+  await page.locator('.stage-host canvas').waitFor()
+  await page.waitForTimeout(SETTLE_MS)
+  await context.close()
+  await done(host.command({ kind: 'end' }))
+  return { join, later }
+}
+
+async function measure(): Promise<void> {
+  ensureBuilt()
+  const child = otherSide(import.meta.url),
+    browser = await launch()
+  try {
+    const url = `http://127.0.0.1:${await told<number>(child)}`,
+      visits: { id: string; join: number; later: BytesByFile }[] = []
+    for (const id of Object.keys(missions)) visits.push({ id, ...(await visit(browser, url, id)) })
+    const isShared = ([file]: [string, number]): boolean => visits.filter(({ later }) => later.has(file)).length > 1,
+      kbOf = (files: Iterable<[string, number]>): number => [...files].reduce((sum, [, size]) => sum + size, 0) / 1_024
+    const results = [
+      { what: 'join page', kb: Math.max(...visits.map(({ join }) => join / 1_024)), limitKb: LIMITS_KB.join },
+      {
+        what: 'the game',
+        kb: kbOf(new Map(visits.flatMap(({ later }) => [...later].filter(isShared)))),
+        limitKb: LIMITS_KB.game,
+      },
+      ...visits.map(({ id, later }) => ({
+        what: id,
+        kb: kbOf([...later].filter(file => !isShared(file))),
+        limitKb: LIMITS_KB.mission,
+      })),
+    ]
+    const most = Math.max(...visits.map(({ later }) => kbOf(later)))
+    print(
+      process.argv.includes('--json'),
+      { bench: 'weight', results },
+      ['', 'KB', 'limit', ''],
+      results.map(({ what, kb, limitKb }) => [
+        what,
+        kb.toFixed(1),
+        String(limitKb),
+        kb <= limitKb ? 'holds' : 'FALLS SHORT',
+      ]),
+      ['', `One round needs ${most.toFixed(1)} KB at most. Its reveal is loaded later, while nobody waits for it.`],
+    )
+    process.exitCode = results.every(({ kb, limitKb }) => kb <= limitKb) ? 0 : 1
+  } finally {
+    await browser.close()
+    child.send('stop')
+  }
+}
+
+await (process.argv.includes(SERVE) ? serve() : measure())
