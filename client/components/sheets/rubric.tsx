@@ -1,6 +1,6 @@
 import './sheets.css'
 import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
-import { countsOf } from '../../../shared/lesson/sheets/sheet-work.ts'
+import { countsOf, markersCountsOf } from '../../../shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
 import { RUBRIC_LEVELS } from '../../../shared/lesson/sheets/worksheet.ts'
 import { sheetWords } from '../../localized/sheets.ts'
@@ -22,12 +22,12 @@ export function Rubric({ sheet }: { sheet: SheetId }) {
   )
 }
 
-/** What can be counted on a sheet, each with whether it is met. */
-export function Counted({ work }: { work: SheetWork }) {
+/** What can be counted on a sheet, each with whether it is met. `isMarking`: and how much of it is right. */
+export function Counted({ work, isMarking = false }: { work: SheetWork; isMarking?: boolean }) {
   const { counts } = sheetWords(work.sheet)
   return (
     <ul class="ws-counted" aria-label={texts.counted}>
-      {countsOf(work).map(count => (
+      {(isMarking ? markersCountsOf(work) : countsOf(work)).map(count => (
         <li key={count.code} class={count.isMet ? 'is-met' : undefined}>
           <span class="ws-box">{count.isMet && <Icon name="check" />}</span>
           <span>{counts[count.code]?.(count)}</span>

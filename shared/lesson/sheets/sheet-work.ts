@@ -42,8 +42,10 @@ export interface SheetWork {
 export function beginWork(id: SheetId, round: OwnRound | null = null, recording: string | null = null): SheetWork {
   const sheet = sheetOf(id),
     given = round !== null && isFilledBy(id, round.header.scenario) ? sheet.given(round) : null
-  if (round === null || given === null)
-    return { sheet: id, from: null, given: sheet.exampleGiven, answers: sheet.blank(sheet.exampleGiven) }
+  if (round === null || given === null) {
+    const ready = sheet.practiceGiven ?? sheet.exampleGiven
+    return { sheet: id, from: null, given: ready, answers: sheet.blank(ready) }
+  }
   const { header, node } = round,
     cluster = header.cluster.slice(0, NAME_CHARS_MAX)
   return {
@@ -89,6 +91,12 @@ export function readWork(value: unknown): ReadWork {
 
 /** All that can be counted on a sheet. */
 export const countsOf = ({ sheet, given, answers }: SheetWork): Count[] => sheetOf(sheet).count(given, answers)
+
+/** The counts, and for a sheet with one right answer how much is right. For who marks, never for the student. */
+export const markersCountsOf = (work: SheetWork): Count[] => [
+  ...countsOf(work),
+  ...(sheetOf(work.sheet).check?.(work.given, work.answers) ?? []),
+]
 
 /** The highest level that the counts do not rule out; null where the minimum lacks something. It is no mark. */
 export function levelWithinReach(counts: readonly Count[]): RubricLevel | null {

@@ -52,6 +52,8 @@ export interface Worksheet<Given = unknown, Answers = unknown, Words extends She
   answersShape: z.ZodType<Answers>
   /** The left half for whoever has no round that fits. */
   exampleGiven: Given
+  /** Where there is one right answer: the left half in its place, since the example shows the answers to its own. */
+  practiceGiven?: Given
   /**
    * The left half from a round of one of the sheet's missions (`ids.ts`); null where the round has too little. Never
    * throws.
@@ -61,6 +63,8 @@ export interface Worksheet<Given = unknown, Answers = unknown, Words extends She
   blank(given: Given): Answers
   /** Never throws for values of the two shapes, even where they do not belong together. */
   count(given: Given, answers: Answers): Count[]
+  /** Where there is one right answer: how much is right. Only for who marks: a student could try until it says yes. */
+  check?(given: Given, answers: Answers): Count[]
   /** A page loads one language. */
   words: { readonly [language in 'en' | 'es']: () => Promise<{ words: Words }> }
 }

@@ -19,7 +19,7 @@ export interface FormProps<Given, Answers, Words> extends PaperProps<Given, Answ
  */
 interface Bodies<Given, Answers, Words> {
   Form: ComponentType<FormProps<Given, Answers, Words>>
-  Paper: ComponentType<PaperProps<Given, Answers, Words>>
+  Paper: ComponentType<PaperProps<Given, Answers, Words> & { isMarking: boolean }>
 }
 
 export interface SheetView extends Bodies<unknown, unknown, SheetWords> {
