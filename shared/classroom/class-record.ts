@@ -1,10 +1,12 @@
 import type { ChaosPlan } from '../chaos/plan.ts'
+import type { Exercise } from './exercises.ts'
 import type { Seating } from './seatings.ts'
 import { FIRST_MISSION, scenarios } from '../scenarios/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { Phase } from './phase.ts'
 import type { Question } from './asking/question.ts'
+import type { Sittings } from './asking/sittings.ts'
 
 /**
  * The record of a class: who is in it, in which phase it is, and which rounds it has played. It holds all that is
@@ -35,10 +37,14 @@ export interface ClassRecord {
   keys?: { coHash: string; wallHash: string }
   /** Who sat where in the latest rounds, the oldest first; absent: from before this was noted. */
   seatings?: readonly Seating[]
+  /** The homework that was set, the oldest first; absent: none. */
+  exercises?: readonly Exercise[]
   /** How many votes were called so far; absent: none. */
   questions?: number
   /** What the class is asked; absent: nothing. */
   question?: Question
+  /** The questions before and after the course; absent: neither time was begun. */
+  survey?: Sittings
   /** Whether students and the wall see scores while they play. */
   scoresLive?: boolean
   /**

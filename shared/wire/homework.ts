@@ -1,0 +1,34 @@
+import type { Exercise } from '../classroom/exercises.ts'
+import { occasionOf } from './work.ts'
+import type { Item } from './work.ts'
+
+/** Homework between page and server. It is handed in as pieces of work: one for its round, one for each worksheet. */
+
+/** The content of this item is a code (`shared/lesson/homework/code`), without worksheets. */
+export const roundItemOf = ({ id, mission }: Exercise): Item => ({
+  kind: 'round',
+  name: mission,
+  occasion: occasionOf({ homework: id }),
+})
+
+export const sheetItemOf = ({ id }: Exercise, sheet: string): Item => ({
+  kind: 'sheet',
+  name: sheet,
+  occasion: occasionOf({ homework: id }),
+})
+
+/**
+ * A number that the server tells only to one student and to the instructors, for one exercise. In a code it shows from
+ * whose seat that comes, which a typed name cannot.
+ */
+export type Pass = number
+
+/** For whoever has its address. `title`: of the class. `own`: null unless the token of a seat was shown. */
+export interface OpenedExercise {
+  title: string
+  exercise: Exercise
+  own: { name: string; pass: Pass } | null
+}
+
+/** For an instructor: the pass of each student for one exercise, by their id. */
+export type Passes = { readonly [student: string]: Pass }
