@@ -35,6 +35,7 @@ import type { MemoryBudget } from './resources/memory-budget.ts'
 import { Residency } from './resources/residency.ts'
 import { RoundLifecycle } from './round-lifecycle.ts'
 import { Scores } from './scores.ts'
+import { Survey } from './survey.ts'
 import { Seats } from './attendance/seats.ts'
 
 /** A page waits at the door for so long while its round is read, in ms. Then it comes in, and is told so. */
@@ -80,6 +81,7 @@ export class ClassSession implements Commandable {
   readonly connections = new Connections()
   readonly allowances = new Allowances()
   readonly questions = new Questions(this)
+  readonly survey = new Survey(this)
   readonly scores = new Scores(this)
   readonly failures = new Failures(this)
   readonly newcomers: Newcomers
@@ -238,6 +240,7 @@ export class ClassSession implements Commandable {
     this.connections.tellNews()
     this.round?.showCockpit(page)
     this.questions.tellHost(page)
+    this.survey.tellHost(page)
     page.send('idle', this.idle.told)
     this.#rounds.tellRecordings()
   }
@@ -271,6 +274,7 @@ export class ClassSession implements Commandable {
     page.send('welcome', { token, student: id, nextSeq: this.log.nextSeq(authorOf(id)) })
     this.seats.show(id)
     if (this.record.question !== undefined) this.questions.enter(id)
+    this.survey.enter(page, token)
     this.scores.tellAnew(id)
     this.#rounds.tellRecordings()
     this.changed()

@@ -55,6 +55,11 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
       assert(who.role === 'student', UNCHECKED)
       return answer(page, seq, () => session.questions.answer(who.id, { author: authorOf(who.id), seq }, given))
     }
+    case 'survey': {
+      const { seq, time, choices } = message.body
+      assert(who.role === 'student', UNCHECKED)
+      return answer(page, seq, () => session.survey.answer(page, time, choices))
+    }
     case 'bet': {
       const { seq, ...placed } = message.body
       assert(who.role === 'student', UNCHECKED)

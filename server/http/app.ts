@@ -8,6 +8,7 @@ import type { Classes } from '../ownership/classes.ts'
 import type { Forwarder } from './forward-to-owner.ts'
 import { onlyKeyShown } from './bearer-keys.ts'
 import { roundRoutes } from './class-rounds.ts'
+import { surveyRoutes } from './class-survey.ts'
 import { KnownNetworks, networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
 import { journal } from '../infra/journal.ts'
@@ -139,6 +140,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   const ports = { classes, store, reader: new RecordingReader(store), failures, json, wallMs }
   recordingRoutes(web, ports)
   roundRoutes(web, ports)
+  surveyRoutes(web, ports)
   shareRoutes(web, ports)
   keepingRoutes(web, ports)
 

@@ -8,7 +8,9 @@ import type { Seed, Json, Level, MessageId, NodeId, SimMs } from '../sim/model/t
 import type { Badge } from '../sim/model/shown/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, RightAnswer } from '../classroom/asking/question.ts'
+import type { SurveyTime } from '../classroom/asking/sittings.ts'
 import type { AskedQuestion } from './question.ts'
+import type { SittingsTold, SurveyTold } from './survey.ts'
 import type { Refused } from './refused.ts'
 
 /**
@@ -38,6 +40,8 @@ export interface ToServer {
    * replaces it. `confidence` in percent.
    */
   answer: { seq: number; question: number | null; option: number; confidence: number }
+  /** A student's answers to the questions before or after the course: an option for each. The first ones count. */
+  survey: { seq: number; time: SurveyTime; choices: readonly number[] }
   /** A student bets. It changes nothing, and is settled after the round. */
   bet: { seq: number } & PlacedBet
   /** The instructor's command. */
@@ -122,6 +126,8 @@ export type HostCommand =
   | { kind: 'mark-answer'; right: RightAnswer | null }
   /** Takes the question off all screens. */
   | { kind: 'dismiss' }
+  /** Opens or closes the questions before or after the course. */
+  | { kind: 'survey'; time: SurveyTime; open: boolean }
   /** Whether students and the wall see safety and p99 while they play, or only after the round. */
   | { kind: 'scores'; live: boolean }
   /** Ends the class for good. */
@@ -175,6 +181,10 @@ export interface ToClient extends ToSeat {
   recordings: { round: number; recordings: { cluster: number; name: string; id: string }[] }
   /** Everybody, on joining and when it changes: what is asked; null: nothing. */
   question: { question: AskedQuestion | null }
+  /** A student, once the questions before and after were begun: on joining, and when it changes. */
+  survey: { survey: SurveyTold | null }
+  /** An instructor, likewise. */
+  sittings: SittingsTold
   /** A student, while scores are live and after a round: the own cluster's figures. */
   score: Score
   /**

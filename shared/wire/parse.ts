@@ -5,6 +5,8 @@ import { readPlan } from '../chaos/validate-plan.ts'
 import type { ChaosPlan } from '../chaos/plan.ts'
 import { NOTICE_LENGTH_MAX, SPEEDS } from './messages.ts'
 import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX, WHY_LENGTH_MAX } from './question.ts'
+import { SURVEY_SIZE_MAX } from './survey.ts'
+import { SURVEY_TIMES } from '../classroom/asking/sittings.ts'
 import { DISCLOSURES } from '../classroom/asking/question.ts'
 import { ROUND_MINUTES_MAX, STAND_IN_S, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
 import type { HostCommand, JoinOptions, ToServer } from './messages.ts'
@@ -134,6 +136,7 @@ const command = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('vote-again') }),
   z.strictObject({ kind: z.literal('mark-answer'), right: rightAnswer.nullable() }),
   z.strictObject({ kind: z.literal('dismiss') }),
+  z.strictObject({ kind: z.literal('survey'), time: z.enum(SURVEY_TIMES), open: z.boolean() }),
   z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
   z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
   z.strictObject({ kind: z.literal('close') }),
@@ -158,6 +161,11 @@ const messages = {
     question: z.int().min(1).max(999).nullable(),
     option,
     confidence: z.int().min(0).max(100),
+  }),
+  survey: z.strictObject({
+    seq,
+    time: z.enum(SURVEY_TIMES),
+    choices: z.array(z.int().min(0).max(SURVEY_SIZE_MAX)).max(SURVEY_SIZE_MAX),
   }),
   act: z.strictObject({ seq, action }),
   play: z.strictObject({ seq }),
@@ -194,6 +202,8 @@ export function parseMessage(type: unknown, body: unknown): Parsed<FromPage> {
       return tagged('bet', check(messages.bet, body))
     case 'answer':
       return tagged('answer', check(messages.answer, body))
+    case 'survey':
+      return tagged('survey', check(messages.survey, body))
     case 'play':
       return tagged('play', check(messages.play, body))
     case 'command':

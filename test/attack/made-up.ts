@@ -119,6 +119,7 @@ const COMMANDS: readonly object[] = [
   { kind: 'ask', text: 'Who?', options: ['A', 'B'] },
   { kind: 'close-question' },
   { kind: 'vote-again' },
+  { kind: 'survey', time: 'before', open: true },
   { kind: 'mark-answer', right: { option: 1, why: 'It was cut off.' } },
   { kind: 'dismiss' },
   { kind: 'scores', live: true },

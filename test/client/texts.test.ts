@@ -56,6 +56,7 @@ const speakers = [
   'shared/seat/action.ts',
   'shared/classroom/class-record.ts',
   'shared/classroom/asking/questions.ts',
+  'shared/lesson/survey/sittings.ts',
   'shared/classroom/names.ts',
   'shared/wire/parse.ts',
 ]

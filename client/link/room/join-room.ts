@@ -50,6 +50,8 @@ const kinds: { readonly [K in keyof ToClient]: true } = {
   looked: true,
   alike: true,
   question: true,
+  survey: true,
+  sittings: true,
   score: true,
   quality: true,
   figures: true,

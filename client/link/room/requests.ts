@@ -2,7 +2,7 @@ import type { ToServer } from '../../../shared/wire/messages.ts'
 import type { Refused } from '../../../shared/wire/refused.ts'
 import { texts } from '../../texts/common.ts'
 
-export type Asking = 'act' | 'play' | 'answer' | 'bet' | 'command'
+export type Asking = 'act' | 'play' | 'answer' | 'survey' | 'bet' | 'command'
 /** `reason`: in the page's language, or what the world has against it. */
 export type Answer = { ok: true } | { ok: false; reason: string | Refused }
 /** Requests without an answer; a page has no need for more, and a dead link must not pile them up. */

@@ -57,6 +57,8 @@ export interface Student {
   /** What the instructor said, in their own words, until it is put away. */
   readonly told: Signal<{ key: number; text: string } | null>
   readonly question: ReadonlySignal<AskedQuestion | null>
+  /** The questions before or after the course, where there is something to do or to see. */
+  readonly survey: ReadonlySignal<ToClient['survey']['survey']>
   /** The cluster's score, where it may be known. */
   readonly score: ReadonlySignal<Score | null>
   /** The mission's figures of the own cluster over the whole round, for when it is over. */
@@ -80,6 +82,7 @@ export interface Student {
         | 'recordings'
         | 'notice'
         | 'question'
+        | 'survey'
         | 'score'
         | 'figures'
         | 'quality'

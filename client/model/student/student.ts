@@ -9,6 +9,7 @@ import type { Moment } from '../../../shared/recording/seat-replay.ts'
 import type { Seen } from '../../../shared/seat/visibility.ts'
 import type { FiguresTold } from '../../../shared/wire/messages.ts'
 import type { AskedQuestion } from '../../../shared/wire/question.ts'
+import type { SurveyTold } from '../../../shared/wire/survey.ts'
 import type { SelfSnapshot } from '../../../shared/seat/messages.ts'
 import { texts } from '../../texts/play.ts'
 import { makeFlights } from './flights.ts'
@@ -41,6 +42,7 @@ export function makeStudent(
     studentId = signal<string | null>(null)
   const told = signal<{ key: number; text: string } | null>(null),
     question = signal<AskedQuestion | null>(null),
+    survey = signal<SurveyTold | null>(null),
     score = signal<Score | null>(null)
   const figures = signal<FiguresTold['values'] | null>(null),
     chart = signal<FiguresTold['chart']>(undefined),
@@ -206,6 +208,9 @@ export function makeStudent(
     question: message => {
       question.value = message.question
     },
+    survey: message => {
+      survey.value = message.survey
+    },
     score: message => {
       score.value = message
     },
@@ -232,6 +237,7 @@ export function makeStudent(
     said,
     told,
     question,
+    survey,
     score,
     figures,
     recentFigures,

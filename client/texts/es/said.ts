@@ -117,6 +117,11 @@ export const sentences: Sayings = {
   'Mark the right answer first.': 'Marca antes la respuesta correcta.',
   'The class has voted twice. Ask a new question.': 'La clase ya ha votado dos veces. Haz otra pregunta.',
   'The class has seen the answer. Ask a new question.': 'La clase ya ha visto la respuesta. Haz otra pregunta.',
+  'The first time is still open. Close it first.': 'La primera vez sigue abierta. Ciérrala antes.',
+  'These questions are closed for good.': 'Estas preguntas están cerradas para siempre.',
+  'These questions are not open.': 'Estas preguntas no están abiertas.',
+  'Choose one answer for each question.': 'Elige una respuesta para cada pregunta.',
+  'Too many have answered these questions.': 'Ya han respondido demasiadas personas a estas preguntas.',
   'No question is open.': 'No hay ninguna pregunta abierta.',
   'The disk of the server is full. Make room there, then press Go on.':
     'El disco del servidor está lleno. Haz sitio y pulsa Seguir.',

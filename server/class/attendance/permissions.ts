@@ -17,6 +17,7 @@ const senders: ReadonlyMap<unknown, Only | null> = new Map(
     play: PLAYER,
     answer: ASKED,
     bet: ASKED,
+    survey: ASKED,
     ping: null,
     resync: null,
   } satisfies Record<keyof ToServer, Only | null>),

@@ -43,6 +43,7 @@ type RoundCommand = Exclude<
       | 'close-question'
       | 'vote-again'
       | 'mark-answer'
+      | 'survey'
       | 'dismiss'
       | 'scores'
       | 'stand-in'

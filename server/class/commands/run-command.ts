@@ -15,6 +15,7 @@ import type { Residency } from '../resources/residency.ts'
 import { change, changeUnseen } from './apply-change.ts'
 import type { Questions } from '../questions.ts'
 import type { Scores } from '../scores.ts'
+import type { Survey } from '../survey.ts'
 import { unfitPlan } from './plan-commands.ts'
 import { letBot, message, move, remove } from './roster.ts'
 import type { Listed } from './roster.ts'
@@ -23,6 +24,7 @@ import { inRound } from './round-commands.ts'
 /** A class as its instructor commands it. */
 export interface Commandable extends Listed, OwnedClass {
   readonly questions: Questions
+  readonly survey: Survey
   readonly scores: Scores
   readonly quota: DiskQuota
   readonly residency: Residency
@@ -80,6 +82,8 @@ export async function runCommand(
       return context.questions.mark(by, command.right)
     case 'dismiss':
       return context.questions.dismiss(by)
+    case 'survey':
+      return context.survey.setOpen(by, command.time, command.open)
     case 'scores':
       return context.scores.setLive(by, command.live)
     case 'stand-in':

@@ -37,6 +37,8 @@ export interface Session {
   readonly plan: ReadonlySignal<ChaosPlan | null>
   /** What the class is asked, with its tally; null when nothing is. */
   readonly question: ReadonlySignal<AskedQuestion | null>
+  /** The questions before and after the course. */
+  readonly sittings: ReadonlySignal<ToClient['sittings']>
   /** The keys of the other links; null for a co-instructor, and before the room has said. */
   readonly links: ReadonlySignal<ToClient['hostWelcome']['links']>
   /** How many names are like that of the student who was last asked about. */
@@ -70,6 +72,7 @@ export function openSession(code: string, secret: string): Session {
     tick = signal(0),
     said = signal<string | null>(null)
   const question = signal<AskedQuestion | null>(null),
+    sittings = signal<ToClient['sittings']>({ before: null, after: null }),
     links = signal<ToClient['hostWelcome']['links']>(null),
     hosts = signal(1),
     idle = signal<readonly IdleSeat[]>([]),
@@ -105,6 +108,9 @@ export function openSession(code: string, secret: string): Session {
     },
     question: message => {
       question.value = message.question
+    },
+    sittings: message => {
+      sittings.value = message
     },
     hostWelcome: message => {
       links.value = message.links
@@ -169,6 +175,7 @@ export function openSession(code: string, secret: string): Session {
     link,
     secret,
     question,
+    sittings,
     links,
     hosts,
     idle,

@@ -34,6 +34,7 @@ const all: { readonly [K in HostCommand['kind']]: (student: string) => Extract<H
   'close-question': () => ({ kind: 'close-question' }),
   'vote-again': () => ({ kind: 'vote-again' }),
   'mark-answer': () => ({ kind: 'mark-answer', right: { option: 0, why: '' } }),
+  survey: () => ({ kind: 'survey', time: 'after', open: true }),
   dismiss: () => ({ kind: 'dismiss' }),
   catch: () => ({ kind: 'catch', cluster: 0, message: 'A>B beat 1 #1', copy: 0, how: 'lose' }),
   'stand-in': () => ({ kind: 'stand-in', afterS: 0 }),
