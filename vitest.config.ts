@@ -1,4 +1,5 @@
 import { globSync, readFileSync } from 'node:fs'
+import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 
 /**
@@ -23,6 +24,12 @@ const drawing = globSync('test/**/*.test.ts').filter(path => /\b(draws|runs)\(/.
  * seldom looks through all modules that it has loaded.
  */
 const execArgv = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--initial-old-space-size=512']
+/**
+ * Node loads the simulation and the server by itself, as it does outside of tests. In Vitest's own loader each call of
+ * an import goes through a getter, and searches take a third longer.
+ */
+const top = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&'),
+  server = { deps: { external: [new RegExp(`^${top}/(shared|server)/`)] } }
 
 export default defineConfig(({ mode }) => {
   if (mode === 'soak') {
@@ -33,6 +40,7 @@ export default defineConfig(({ mode }) => {
         passWithNoTests: true,
         maxWorkers: SOAKS_AT_ONCE,
         execArgv,
+        server,
         projects: [
           { extends: true, test: { name: 'longest', include: longest } },
           {
@@ -52,6 +60,7 @@ export default defineConfig(({ mode }) => {
     test: {
       pool: 'forks',
       execArgv,
+      server,
       // The files of a worker share its modules, its browser, and the time that both take to start.
       isolate: false,
       unstubGlobals: true,
