@@ -1,20 +1,16 @@
 import { watchEarned } from '../analysis/earned.ts'
-import { registry as faults } from '../faults/index.ts'
 import { endOf, inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Served } from '../sim/model/shown/counterfactual.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Settings } from '../sim/model/types.ts'
-import { start } from '../sim/simulation.ts'
+import { playAgain } from './play-again.ts'
 
 /**
  * A fork at a round's first moment, into another design of its mission (`Scenario.counterfactual`). Seed and faults are
  * the round's, so the same customers want the same things. Bots play it: what students did has no meaning there.
  */
-
-/** Simulated ms that one step plays at most. */
-const SLICE_MS = 10_000
 
 const isOfTheWorld = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
 
@@ -24,17 +20,9 @@ function* served(
   settings: Settings,
   inputs: readonly Input[],
 ): Generator<void, Served, void> {
-  const endMs = endOf(recording),
-    earned = watchEarned(scenario, recording.header),
-    sim = start({ scenario, faults, sink: earned.take, undigested: true }, recording.header.seed, settings)
-  let next = 0
-  for (let atMs = 0; atMs < endMs && !sim.world.ended;) {
-    atMs = Math.min(endMs, atMs + SLICE_MS)
-    for (let input = inputs[next]; input !== undefined && input.atMs <= atMs; input = inputs[++next]) sim.submit(input)
-    sim.runUntil(atMs)
-    yield
-  }
-  const { right, wrong } = earned.result(endMs)
+  const earned = watchEarned(scenario, recording.header)
+  yield* playAgain(scenario, recording, [earned], { settings, inputs })
+  const { right, wrong } = earned.result(endOf(recording))
   return { right, wrong }
 }
 

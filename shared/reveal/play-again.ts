@@ -2,9 +2,10 @@ import { registry as faults } from '../faults/index.ts'
 import { start } from '../sim/simulation.ts'
 import { endOf, inputsOf } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
+import type { Input } from '../sim/model/inputs.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
-import type { SimMs } from '../sim/model/types.ts'
+import type { Settings, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
 
 /** So many times a round is looked at, once a second at most. */
@@ -20,16 +21,19 @@ export interface Onlooker {
 
 /**
  * Plays a recording of this version for some onlookers, from 0 to its end, at which they look last. Each `next()` plays
- * until the next look.
+ * until the next look. The last argument plays it with other settings and inputs than its own.
  */
 export function* playAgain(
   scenario: Scenario,
   recording: Recording,
   onlookers: readonly Onlooker[],
+  { settings, inputs }: { settings: Settings; inputs: readonly Input[] } = {
+    settings: recording.header.settings,
+    inputs: inputsOf(recording),
+  },
 ): Generator<void, void, void> {
-  const { seed, settings } = recording.header,
+  const { seed } = recording.header,
     endMs = endOf(recording),
-    inputs = inputsOf(recording),
     apartMs = Math.max(1_000, Math.ceil(endMs / LOOKS))
   const times = new Set([
     ...Array.from({ length: Math.ceil(endMs / apartMs) }, (_, n) => n * apartMs),

@@ -1,6 +1,6 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { usualLimits } from '../usual-limits.ts'
+import { usualLimits } from '../usual/limits.ts'
 
 /** What random plans may do: everything but lies and bent clocks, which alone say when a node tells its news. */
 export const chaosLimits: ChaosLimits = usualLimits

@@ -2,6 +2,7 @@ import { WRONG_COSTS, WRONG_COSTS_MAX } from '../../sim/model/limits.ts'
 import type { Choice, Scenario } from '../../sim/model/scenario.ts'
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
+import { usualPace } from '../usual/pace.ts'
 import { countsOf } from './account.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
@@ -37,8 +38,7 @@ const base: Omit<
   version: 1,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
-  speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
-  latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+  ...usualPace,
   state,
   settled: ['posts'],
   messages: {

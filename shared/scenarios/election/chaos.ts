@@ -1,6 +1,6 @@
 import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
-import { most, usualLimits } from '../usual-limits.ts'
+import { most, usualLimits } from '../usual/limits.ts'
 
 /**
  * What random plans may do here: everything but bending clocks, on which leases rest, and lies, which votes are not

@@ -1,6 +1,7 @@
 import type { Scenario } from '../../sim/model/scenario.ts'
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
+import { usualPace } from '../usual/pace.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { claims } from './claims/index.ts'
@@ -36,8 +37,7 @@ const base: Omit<
   version: 5,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
-  speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
-  latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+  ...usualPace,
   state,
   messages: {
     'ask-vote': { letter: 'R', family: 'ask', name: 'REQUEST_VOTE', about: message => `${message.term}` },

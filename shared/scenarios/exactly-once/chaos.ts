@@ -1,6 +1,6 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { most, usualLimits } from '../usual-limits.ts'
+import { most, usualLimits } from '../usual/limits.ts'
 
 /** What random plans may do here: everything but lies and bent clocks, by which the desk would work faster. */
 export const chaosLimits: ChaosLimits = { ...usualLimits, loss: { ...usualLimits.loss, ...most(90_000) } }

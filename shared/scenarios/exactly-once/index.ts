@@ -1,6 +1,7 @@
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
+import { usualPace } from '../usual/pace.ts'
 import { allows } from './allows.ts'
 import { bankActionsIn } from './bank-actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
@@ -34,8 +35,7 @@ const base: Omit<
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
   cast: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
-  speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
-  latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+  ...usualPace,
   state,
   settled: ['book'],
   messages: {

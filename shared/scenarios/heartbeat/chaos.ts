@@ -1,6 +1,6 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { most, usualLimits } from '../usual-limits.ts'
+import { most, usualLimits } from '../usual/limits.ts'
 
 const { 'slow-node': _slowNode, ...withQuickNodes } = usualLimits
 

@@ -13,6 +13,7 @@ import type { Action, Heartbeat, Self } from './types.ts'
 import { english } from './words/en.ts'
 import type { HeartbeatWords } from './words/en.ts'
 import type { ClockMs } from '../../sim/model/types.ts'
+import { usualPace } from '../usual/pace.ts'
 import { betsIn } from './bets.ts'
 import { diaryIn } from './diary.ts'
 import { hindsightIn } from './hindsight.ts'
@@ -28,8 +29,7 @@ const base: Omit<
   version: 7,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
-  speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
-  latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+  ...usualPace,
   state,
   messages: { beat: { letter: 'H', family: 'beat', name: 'HEARTBEAT', about: message => `${message.beat}` } },
   arrive,

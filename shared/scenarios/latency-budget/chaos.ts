@@ -1,6 +1,6 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { usualLimits } from '../usual-limits.ts'
+import { usualLimits } from '../usual/limits.ts'
 
 /** What random plans may do here: everything but lies and bent clocks, with which no node could keep a deadline. */
 export const chaosLimits: ChaosLimits = usualLimits

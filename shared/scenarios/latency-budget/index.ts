@@ -2,6 +2,7 @@ import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import { isByHand } from '../by-hand.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
+import { usualPace } from '../usual/pace.ts'
 import { actionsIn } from './actions.ts'
 import { betsIn } from './bets.ts'
 import { chaos, chaosLimits } from './chaos.ts'
@@ -36,8 +37,7 @@ const base: Omit<
   usualLevel: 'L3',
   timings,
   parTimings: wellSet,
-  speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
-  latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+  ...usualPace,
   state,
   messages: {
     get: { letter: 'Q', family: 'ask', name: 'GET', about },

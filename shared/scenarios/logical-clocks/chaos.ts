@@ -1,6 +1,6 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { limitsWithBentClocks } from '../usual-limits.ts'
+import { limitsWithBentClocks } from '../usual/limits.ts'
 
 const { 'power-cut': _powerCut, ...withPower } = limitsWithBentClocks
 

@@ -1,6 +1,6 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { limitsWithBentClocks } from '../usual-limits.ts'
+import { limitsWithBentClocks } from '../usual/limits.ts'
 
 /**
  * What random plans may do here: everything but lies. Nothing of what is right rests on clocks, so they may be bent.

@@ -27,6 +27,7 @@ import { tellingIn } from './view.ts'
 import { english } from './words/en.ts'
 import type { QuorumWords } from './words/en.ts'
 import { isByHand } from '../by-hand.ts'
+import { usualPace } from '../usual/pace.ts'
 import { betsIn } from './bets.ts'
 import { diaryIn } from './diary.ts'
 import { hindsightIn } from './hindsight.ts'
@@ -43,8 +44,7 @@ const base: Omit<
   version: 7,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
-  speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
-  latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+  ...usualPace,
   state,
   messages: {
     query: { letter: 'Q', family: 'ask', name: 'QUERY', about: message => message.op },

@@ -1,6 +1,7 @@
 import type { Scenario } from '../../sim/model/scenario.ts'
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
+import { usualPace } from '../usual/pace.ts'
 import { deskActions } from './actions/desk.ts'
 import { givingActions } from './actions/giving.ts'
 import { letterActions } from './actions/letters.ts'
@@ -35,8 +36,7 @@ export function shardingIn(words: ShardingWords): Scenario<Sharding> {
     // B begins with most ranges, in a cluster of any size.
     practiceSeat: 1,
     timings,
-    speed: level => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1),
-    latency: { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
+    ...usualPace,
     state,
     settled: ['taken'],
     messages: {

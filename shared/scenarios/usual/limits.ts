@@ -1,4 +1,4 @@
-import type { ChaosLimits } from '../sim/model/scenario.ts'
+import type { ChaosLimits } from '../../sim/model/scenario.ts'
 
 /** A fault of a random plan lasts from two seconds up to so many ms. */
 export const most = (ms: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, ms] })
