@@ -67,6 +67,9 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
           ...(silentMs > (peer.aliveMs ?? Infinity) ? [] : [texts.alive]),
           texts.heardAgo(secondsText(silentMs, 'running')),
         ]
+  // A low frame has room for the first line only: of a peer that is heard, its note says more than "alive".
+  const inFrame = (note: string): string[] =>
+    silentMs > peer.patienceMs ? [...words.slice(0, 1), note] : [note, ...words.slice(0, 1)]
   return {
     ...base,
     fill: peer.fill,
@@ -74,7 +77,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
     state: 'ok',
     ring: { fraction: freshness },
     freshness,
-    lines: peer.note === null ? words : [...(now.framed === true ? words.slice(0, 1) : words), peer.note],
+    lines: peer.note === null ? words : now.framed === true ? inFrame(peer.note) : [...words, peer.note],
   }
 }
 
