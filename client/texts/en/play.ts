@@ -238,6 +238,8 @@ export const texts = {
   handBack: 'hand back',
   handBackLong: (label: string) => `${label}: let its rule set it again`,
   numbers: 'Your numbers',
+  tried: 'Your cluster has tried',
+  newestFirst: 'newest first',
   clusterFigures: 'Your cluster in figures',
   was: (value: string) => `was ${value}`,
   // Hints

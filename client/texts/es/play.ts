@@ -231,6 +231,8 @@ export const texts: Words<typeof english> = {
   handBack: 'devolver',
   handBackLong: label => `${label}: que su regla lo ponga otra vez`,
   numbers: 'Tus números',
+  tried: 'Tu clúster ha probado',
+  newestFirst: 'lo último, arriba',
   clusterFigures: 'Tu grupo en cifras',
   was: value => `antes ${value}`,
   // Hints

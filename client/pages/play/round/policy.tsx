@@ -5,12 +5,14 @@ import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { FiguresTold } from '../../../../shared/wire/messages.ts'
 import { OpenSlider } from '../../../components/controls.tsx'
 import { Verdict } from '../../../components/verdict.tsx'
+import { ViewPanels } from '../../../components/view-panels.tsx'
 import type { Desk } from '../../../model/student/desk.ts'
 import { settable, valueText } from '../../../model/student/sliders.ts'
 import { figureText, objectiveText } from '../../../model/cluster/figure-words.ts'
 import type { Seat } from '../../../model/student/known.ts'
 import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
+import { RuleCard } from './rule-card.tsx'
 
 /** What there is to do at L3, in a sentence or two. */
 export function policyLine({ scenario }: Seat): { seen: string[]; spoken: string } {
@@ -85,6 +87,23 @@ export const FiguresAside = ({ game, seat, children }: { game: Game; seat: Seat;
     {children}
   </section>
 )
+
+/** At L3 of a mission with a chart, in the place of the letters: the settings that the cluster has left. */
+export function TriedAside({ game, scenario, onRules }: { game: Game; scenario: Scenario; onRules: () => void }) {
+  const told = game.student.chart.value
+  return (
+    <section class="side side-left" aria-label={texts.tried}>
+      <h2 class="side-head">
+        {texts.tried}
+        <span>{texts.newestFirst}</span>
+      </h2>
+      <div class="side-list" tabIndex={0} role="group" aria-label={texts.tried}>
+        {told !== undefined && scenario.chart !== undefined && <ViewPanels panels={[scenario.chart.tried(told)]} />}
+      </div>
+      <RuleCard scenario={scenario} level="L3" onOpen={onRules} />
+    </section>
+  )
+}
 
 interface MissionFiguresProps {
   scenario: Scenario

@@ -20,7 +20,7 @@ import type { Game } from '../../../model/student/game.ts'
 import { Explained, Glossed, Meanings } from './glossed.tsx'
 import { Inbox } from './inbox.tsx'
 import { QuestionSheet, pressAnswer } from './question.tsx'
-import { FiguresAside, hasFiguresAside } from './policy.tsx'
+import { FiguresAside, hasFiguresAside, TriedAside } from './policy.tsx'
 import { Requests } from './requests.tsx'
 import { RuleSheet } from './rule-card.tsx'
 import { Scores } from './scores.tsx'
@@ -221,7 +221,18 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
       <h1 class="sr-only">{texts.youAre(seat.self.id)}</h1>
       {isAsleep && <Asleep game={game} seat={seat} forMs={asleepMs} />}
       <div class="round">
-        <Inbox game={game} desk={desk} scenario={told} level={seat.level} clockMs={self.clockMs} onRules={openRules} />
+        {seat.level === 'L3' && told.chart !== undefined ? (
+          <TriedAside game={game} scenario={told} onRules={openRules} />
+        ) : (
+          <Inbox
+            game={game}
+            desk={desk}
+            scenario={told}
+            level={seat.level}
+            clockMs={self.clockMs}
+            onRules={openRules}
+          />
+        )}
         <main class="centre">
           <div class={framed ? 'world is-framed' : 'world'}>
             <Stage

@@ -1,7 +1,8 @@
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
 import { addTime, newSteps, percentileMs } from '../../percentiles.ts'
-import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
+import { BUDGET_MS, DEADLINE_MS, UNTUNED } from '../timings.ts'
+import type { Policy } from '../timings.ts'
 import { PARTS } from '../types.ts'
 import type { Message, Part } from '../types.ts'
 
@@ -16,6 +17,8 @@ export const PAGES_MAX = 500
 export const PAGES_MIN = 30
 /** Of fewer pages the p99 is only the slowest. */
 export const P99_PAGES_MIN = 100
+/** So many earlier settings are remembered. */
+export const TRIED_MAX = 6
 
 interface Waited {
   ms: number
@@ -33,17 +36,21 @@ export type Spread = {
   missed: number
   missedBy: { [P in Part]: number }
 }
-/** Null where there is no page yet. */
-export type Tail = { now: Spread | null; before: Spread | null }
+/** Settings that a cluster has left, and what came of them. */
+export type Tried = { policy: Policy; pages: number; p99Ms: number }
+/** `now` and `before` are null where there is no page yet. `tried`: the newest first. */
+export type Tail = { now: Spread | null; before: Spread | null; tried: Tried[] }
 
 export interface TailState {
   /** By customer. A page that was asked for under other settings is not among them. */
   open: { [customer: string]: { request: RequestId; node: NodeId; local: number; dueMs: SimMs; missed: Part[] } }
   waited: Waited[]
   before: Spread | null
+  policy: Policy
+  tried: Tried[]
 }
 
-export const newTail = (): TailState => ({ open: {}, waited: [], before: null })
+export const newTail = (): TailState => ({ open: {}, waited: [], before: null, policy: UNTUNED, tried: [] })
 
 function spreadOf(waited: readonly Waited[]): Spread | null {
   const steps = newSteps(),
@@ -91,13 +98,22 @@ export function foldTail(state: TailState, fact: Fact): void {
       if (state.waited.length > PAGES_MAX) state.waited.shift()
       return
     }
-    case 'chosen':
-      if (state.waited.length >= PAGES_MIN) state.before = spreadOf(state.waited)
+    case 'chosen': {
+      const left = state.waited.length < PAGES_MIN ? null : spreadOf(state.waited)
+      if (left !== null) {
+        state.before = left
+        state.tried = [{ policy: state.policy, pages: left.pages, p99Ms: left.p99Ms }, ...state.tried].slice(
+          0,
+          TRIED_MAX,
+        )
+      }
+      state.policy = { ...state.policy, ...fact.values }
       state.waited = []
       state.open = {}
       return
+    }
     default:
   }
 }
 
-export const tailOf = ({ waited, before }: TailState): Tail => ({ now: spreadOf(waited), before })
+export const tailOf = ({ waited, before, tried }: TailState): Tail => ({ now: spreadOf(waited), before, tried })

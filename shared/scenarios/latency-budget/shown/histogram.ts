@@ -1,6 +1,7 @@
 import { inSeconds } from '../../../i18n/format.ts'
 import { box, line, text } from '../../marks.ts'
 import type { Canvas, Chart, Drawing, Mark, Point } from '../../../sim/model/shown/drawing.ts'
+import type { Panel } from '../../../sim/model/shown/screen.ts'
 import { COLUMNS, COLUMN_MS, P99_PAGES_MIN, foldTail, newTail, tailOf } from '../figures/tail.ts'
 import type { Spread, Tail, TailState } from '../figures/tail.ts'
 import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'
@@ -132,6 +133,23 @@ function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
   }
 }
 
+/** Of too few pages the p99 is only the slowest wait, and is marked as a guess. */
+const triedOf = ({ tried }: Tail, { tried: say }: Say): Panel => ({
+  kind: 'table',
+  title: say.title,
+  head: say.head,
+  empty: say.empty,
+  rows: tried.map(({ policy, pages, p99Ms }, at) => ({
+    key: String(at),
+    cells: [
+      `${inSeconds(p99Ms, 'whole')}${pages < P99_PAGES_MIN ? '?' : ''}`,
+      inSeconds(policy.hedgeMs),
+      inSeconds(policy.giveUpMs),
+      String(policy.places),
+    ],
+  })),
+})
+
 /** The histogram of L3, in the words of a language. */
 export const chartIn = (say: Say): Chart<TailState, Tail> => ({
   task: say.task(inSeconds(BUDGET_MS)),
@@ -139,4 +157,5 @@ export const chartIn = (say: Say): Chart<TailState, Tail> => ({
   fold: foldTail,
   told: tailOf,
   draw: (tail, canvas) => draw(tail, canvas, say),
+  tried: tail => triedOf(tail, say),
 })

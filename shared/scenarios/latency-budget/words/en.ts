@@ -72,6 +72,11 @@ const histogram = {
   slowest: (seconds: string): string => `slowest so far: ${seconds} s`,
   objective: (seconds: string): string => `budget ${seconds}`,
   before: 'dashed: the settings before',
+  tried: {
+    title: 'Times in seconds. With ?: under 100 pages.',
+    head: ['p99', 'Ask the other', 'Give up', 'Places'] as readonly string[],
+    empty: 'Change a number. The old settings then stand here, with their p99.',
+  },
   misses: (by: { readonly [P in Part]: number }, missed: number, pages: number): string =>
     `${missed} of ${pages} missed the budget. Late: picture ${by.picture}, text ${by.text}, prices ${by.prices}.`,
 }

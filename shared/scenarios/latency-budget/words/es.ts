@@ -62,6 +62,11 @@ export const spanish: LatencyWords = {
     slowest: seconds => `la más lenta: ${seconds} s`,
     objective: seconds => `meta ${seconds}`,
     before: 'a trazos: ajustes anteriores',
+    tried: {
+      title: 'Tiempos en segundos. Con ?: menos de 100 páginas.',
+      head: ['p99', 'Pedir al otro', 'Desistir', 'Puestos'],
+      empty: 'Cambia un número. Los ajustes anteriores quedan aquí, con su p99.',
+    },
     misses: (by, missed, pages) =>
       `Fallan ${missed} de ${pages}. Con retraso: foto ${by.picture}, texto ${by.text}, precios ${by.prices}.`,
   },

@@ -1,5 +1,6 @@
 import type { Fact } from '../facts.ts'
 import type { Json, NodeId } from '../types.ts'
+import type { Panel } from './screen.ts'
 
 /**
  * A mission's picture of what its node believes, in the middle of the student's stage. It is plain data, so a mission
@@ -95,4 +96,6 @@ export interface Chart<State extends object = object, Told = Json> {
   /** What is sent to the pages, a few times a second: small, plain and without words. */
   told(state: State): Told
   draw(told: Told, canvas: Canvas): Drawing
+  /** Earlier settings and what came of them. It takes the place of the letters, which nobody reads at that pace. */
+  tried(told: Told): Panel
 }

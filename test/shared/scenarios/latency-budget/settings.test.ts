@@ -99,7 +99,7 @@ describe('what is judged', () => {
     after(6 * MINUTE_MS)
     expect(p99Ms()).toBeGreaterThan(BUDGET_MS)
     sets(0, { kind: 'set-hedge', hedgeMs: 8_000 })
-    after(MINUTE_MS)
+    after(3 * MINUTE_MS)
     expect(p99Ms()).toBeNull()
     expect(after(5 * MINUTE_MS).now?.p99Ms).toBe(p99Ms())
     expect(p99Ms()).toBeLessThanOrEqual(BUDGET_MS)
@@ -132,7 +132,7 @@ describe('what is judged', () => {
 describe('the histogram', () => {
   test('has a square for each page, up to a limit, and counts as misses just those beyond the budget', () => {
     const { after } = cluster()
-    expect(after(0)).toEqual({ now: null, before: null })
+    expect(after(0)).toEqual({ now: null, before: null, tried: [] })
     const tail = after(30 * MINUTE_MS),
       { pages, columns, missed, missedBy } = tail.now!,
       { marks } = mission.chart!.draw(tail, CANVASES[0]),
@@ -150,10 +150,26 @@ describe('the histogram', () => {
     sets(0, { kind: 'set-hedge', hedgeMs: 20_000 })
     after(20_000)
     sets(1, { kind: 'set-hedge', hedgeMs: 9_000 })
-    expect(after(1_000)).toEqual({ now: null, before: untuned })
+    expect(after(1_000)).toMatchObject({ now: null, before: untuned })
     const { now, before } = after(10 * MINUTE_MS)
     expect(before).toEqual(untuned)
     expect(now!.p99Ms).toBeLessThan(before!.p99Ms - 10_000)
+  })
+
+  test('settings that were left stand in a table with their p99, but not those that were only passed', () => {
+    const { after, sets } = cluster(),
+      rowsOf = (tail: Tail) => {
+        const panel = mission.chart!.tried(tail)
+        return panel.kind === 'table' ? panel.rows.map(({ cells }) => cells.join(' ')) : null
+      },
+      first = after(8 * MINUTE_MS)
+    expect(rowsOf(first)).toEqual([])
+    sets(0, { kind: 'set-give-up', giveUpMs: 30_000 })
+    after(5_000)
+    sets(1, { kind: 'set-give-up', giveUpMs: 15_000 })
+    after(3 * MINUTE_MS)
+    sets(2, { kind: 'set-line', places: 3 })
+    expect(rowsOf(after(1_000))).toEqual(['15? 40 15 12', `${Math.round(first.now!.p99Ms / 1_000)} 40 50 12`])
   })
 
   test('to give up early buys a low p99, and shows as misses', () => {
