@@ -21,11 +21,11 @@ export interface WantedExercise {
   sheets: readonly string[]
   /** The end of the last day where the lecturer lives, in ms since 1970. What comes later is taken, and is late. */
   dueAtMs: number
-  /** What bots earn in it: the median, and where most of their rounds lie. The lecturer's page reckons it. */
-  par: { total: number; low: number; high: number }
 }
 
 /** Its address names `id`, which the server draws, and nothing else of it: there is nothing in it to edit. */
 export interface Exercise extends WantedExercise {
   id: string
+  /** What bots earn: the median, and where most of their rounds lie. Null until a lecturer's page has reckoned it. */
+  par: { total: number; low: number; high: number } | null
 }

@@ -1,0 +1,161 @@
+import { describe, expect, test } from 'vitest'
+import { qualityOf } from '../../../../shared/analysis/decisions/decision-quality.ts'
+import { foundIn } from '../../../../shared/lesson/homework/check.ts'
+import { BitWriter } from '../../../../shared/lesson/homework/code/bits.ts'
+import type { Bit } from '../../../../shared/lesson/homework/code/bits.ts'
+import { ALPHABET, codesIn, LETTERS_MAX, unwrap, wrap } from '../../../../shared/lesson/homework/code/letters.ts'
+import { codeOf, readSolution } from '../../../../shared/lesson/homework/code/solution.ts'
+import type { Solution } from '../../../../shared/lesson/homework/code/solution.ts'
+import { copiesAmong } from '../../../../shared/lesson/homework/copies.ts'
+import { MOVES_MAX } from '../../../../shared/lesson/homework/play.ts'
+import { resultOf } from '../../../../shared/lesson/homework/result.ts'
+import { inputsOf } from '../../../../shared/recording/format.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { drawBetween } from '../../../../shared/sim/engine/random.ts'
+import type { Level } from '../../../../shared/sim/model/types.ts'
+import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
+
+const rounds: [string, Level][] = [
+  ...Object.keys(scenarios).map((id): [string, Level] => [id, 'L2']),
+  // Stamps that are typed in, and numbers that are set.
+  ['logical-clocks', 'L0'],
+  ['exactly-once', 'L3'],
+]
+
+describe.each(rounds)('the code of a round of %s at %s', (id, level) => {
+  const task = taskOf(id, { level }),
+    { solution, recording, digest } = solve(task),
+    code = codeOf(task, solution)
+
+  test('is short, and plays to the same inputs, digest, result and decision quality', () => {
+    expect(solution.moves.length).toBeGreaterThan(2)
+    expect(code.length).toBeLessThan(300)
+    const checked = check(code, task),
+      [{ offered = 0, agreed = 0 } = {}] = qualityOf(recording, task.mission)
+    expect(checked).toMatchObject({ solution, outcome: { digest, earned: solution.claimed.earned, offered, agreed } })
+    expect(checked.ok && inputsOf(checked.outcome.recording)).toEqual(
+      inputsOf(recording).filter(({ kind }) => kind !== 'bet'),
+    )
+  })
+
+  test('is refused with any one letter changed into any other, left out, doubled, or swapped with the next', () => {
+    const letters = code.replaceAll(' ', ''),
+      changed = letters.split('').flatMap((letter, at) => {
+        const [before, after] = [letters.slice(0, at), letters.slice(at + 1)]
+        return [
+          ...`${ALPHABET}U`.split('').map(other => before + other + after),
+          before + after,
+          before + after.slice(0, 1) + letter + after.slice(1),
+          ...(at === 0 ? [] : [before + letter + letter + after]),
+        ]
+      })
+    expect(changed.filter(one => one !== letters && readSolution(one, [task]).ok)).toEqual([])
+  })
+})
+
+describe('a code on its way', () => {
+  const task = taskOf('election', { sheets: ['explain', 'reflection'] }),
+    solution = { ...solve(task).solution, sheets: ['{"text":"¿Por qué? 分区 🙂\\n"}', ''] },
+    code = codeOf(task, solution)
+  const refusalOf = (text: string, against = task): unknown => {
+    const checked = check(text, against)
+    return checked.ok ? 'accepted' : checked.refusal
+  }
+  const forged = (differs: Partial<Solution>): string => codeOf(task, { ...solution, ...differs })
+
+  test('survives a mail that wraps and quotes it, small letters, and look-alikes, among other codes and chatter', () => {
+    const mailed = code.toLowerCase().replaceAll('0', 'O').replaceAll('1', 'l').replaceAll(/.{17}/g, '$&\u200b\r\n> '),
+      found = codesIn(
+        `Dear Dr Ito, my Netsplit homework:\n> ${mailed}\nRegards\n[10:31] Ben: *${forged({ name: 'Ben' })}*`,
+      )
+    expect(found.map(one => readSolution(one, [taskOf('cap'), task]))).toMatchObject([
+      { solution },
+      { solution: { name: 'Ben' } },
+    ])
+  })
+
+  test('one that lacks its end or its beginning is found and refused, and takes no other with it', () => {
+    expect(codesIn(`${code.slice(0, 60)} ${code} ${code.slice(20)}`).map(one => refusalOf(one))).toEqual([
+      { code: 'cut-off', at: 'end' },
+      'accepted',
+      { code: 'cut-off', at: 'beginning' },
+    ])
+  })
+
+  test('each other damage has its own reason', () => {
+    const { moves, claimed, endMs } = solution,
+      onLetter = moves.findIndex(({ action }) => 'letter' in action),
+      neverCame = moves.map((move, at) =>
+        at === onLetter ? { ...move, action: { ...move.action, letter: 900 } } : move,
+      )
+    expect(refusalOf(code.slice(0, 18) + code.slice(29))).toEqual({ code: 'changed' })
+    expect(refusalOf(code, taskOf('election', { ...task.exercise, seed: 4712 }))).toEqual({ code: 'other-exercise' })
+    expect(refusalOf(code, taskOf('election', { ...task.exercise, id: 'second' }))).toEqual({ code: 'other-exercise' })
+    expect(refusalOf(code, { ...task, mission: { ...task.mission, version: 99 } })).toEqual({ code: 'other-version' })
+    expect(refusalOf(forged({ moves: neverCame }))).toMatchObject({
+      code: 'impossible',
+      move: onLetter + 1,
+      why: { code: 'letter-gone' },
+    })
+    expect(refusalOf(forged({ endMs: (moves.at(-1)?.atMs ?? endMs) - 1 }))).toMatchObject({
+      code: 'impossible',
+      why: null,
+    })
+    expect(refusalOf(forged({ claimed: { ...claimed, earned: claimed.earned + 5 } }))).toEqual({
+      code: 'does-not-follow',
+      claimed: claimed.earned + 5,
+      earned: claimed.earned,
+    })
+    expect(refusalOf(forged({ moves: moves.slice(0, -1) }))).toMatchObject({ code: 'does-not-follow' })
+  })
+
+  test('a round without the faults of the exercise does not follow from its moves', () => {
+    const calm = solve({ ...task, mission: { ...task.mission, chaos: [] } }).solution
+    expect(refusalOf(codeOf(task, calm))).toMatchObject({ code: expect.stringMatching(/impossible|does-not-follow/) })
+  })
+
+  test('hostile bits under a good checksum are refused, whatever they promise', () => {
+    const whole = unwrap(code),
+      bits = whole.ok ? whole.bits : [],
+      endless = new BitWriter()
+    endless.natural(2 ** 38)
+    for (let n = 0; n < 300; n++) {
+      const kept = bits.slice(0, drawBetween(1, 'kept', n, 0, 0, bits.length)),
+        noise = Array.from({ length: 400 }, (_, at): Bit => (drawBetween(1, 'noise', n, at, 0, n % 9) === 0 ? 1 : 0))
+      expect(readSolution(wrap([...kept, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task]).ok).toBe(false)
+    }
+    const [first] = solution.moves
+    expect(refusalOf(forged({ moves: Array.from({ length: MOVES_MAX + 1 }, () => first!) }))).toEqual({
+      code: 'unreadable',
+    })
+    expect(refusalOf(`NSPLIT ${'7'.repeat(LETTERS_MAX + 1)} TILPSN`)).toEqual({ code: 'too-long' })
+  })
+
+  test('a copy shows under another name and with a move left out; two who did nothing are no copies', () => {
+    const own = solution.moves.map(move => ({ ...move, atMs: move.atMs + 137 })),
+      tries = { ana: solution.moves, ben: solution.moves.slice(1), cleo: own, dan: [], eva: [] }
+    expect(Object.fromEntries(copiesAmong(new Map(Object.entries(tries))))).toEqual({
+      ana: ['ben'],
+      ben: ['ana'],
+      cleo: [],
+      dan: [],
+      eva: [],
+    })
+  })
+
+  test("lateness is the server's word, and a code's own clock is only said", () => {
+    const checked = check(code, task)
+    const lateness = (by: 'student' | 'instructor', afterMs: number, madeAfterMs: number): unknown =>
+      checked.ok &&
+      resultOf(task.exercise, {
+        by,
+        atMs: DUE_AT_MS + afterMs,
+        found: { ...foundIn(checked), madeAtMs: DUE_AT_MS + madeAfterMs },
+      }).lateness
+    expect(lateness('student', 0, 999)).toEqual({ is: 'in-time' })
+    expect(lateness('student', 1, -999)).toEqual({ is: 'late', byMs: 1 })
+    expect(lateness('instructor', -1, 999)).toEqual({ is: 'in-time' })
+    expect(lateness('instructor', 999, -1)).toEqual({ is: 'said-in-time' })
+    expect(lateness('instructor', 999, 5)).toEqual({ is: 'late', byMs: 5 })
+  })
+})

@@ -1,0 +1,55 @@
+import type { Exercise } from '../../../../shared/classroom/exercises.ts'
+import { checkSteps } from '../../../../shared/lesson/homework/check.ts'
+import type { Checked } from '../../../../shared/lesson/homework/check.ts'
+import { claimOf, durationMsOf } from '../../../../shared/lesson/homework/code/solution.ts'
+import type { Solution, Task } from '../../../../shared/lesson/homework/code/solution.ts'
+import { seatIn, tryIn } from '../../../../shared/lesson/homework/play.ts'
+import { watchEarned } from '../../../../shared/analysis/earned.ts'
+import type { Recording } from '../../../../shared/recording/format.ts'
+import { missionOf, replay } from '../../../../shared/recording/replay.ts'
+import { runThrough } from '../../../../shared/recording/run-steps.ts'
+import { sit } from '../../reveal/students.ts'
+
+/** Homework as a student solves it. The round is played, and its result reckoned, by nothing of the homework's own. */
+
+export const DUE_AT_MS = Date.UTC(2030, 0, 10)
+
+export function taskOf(id: string, differs: Partial<Exercise> = {}): Task {
+  const mission = missionOf({ scenario: id })
+  return {
+    mission,
+    exercise: {
+      id: 'first',
+      mission: id,
+      level: mission.usualLevel ?? 'L2',
+      nodes: 5,
+      minutes: 2,
+      seed: 4711,
+      sheets: [],
+      dueAtMs: DUE_AT_MS,
+      par: { total: 20, low: 18, high: 22 },
+      ...differs,
+    },
+  }
+}
+
+/** `slips`: as in `Sitting`. */
+export function solve(task: Task, slips = 10): { solution: Solution; recording: Recording; digest: string } {
+  const { mission, exercise } = task,
+    durationMs = durationMsOf(task),
+    { recording } = sit(mission, { ...exercise, seats: [seatIn(mission)], durationMs, slips }),
+    { facts, digest } = replay(recording),
+    earned = watchEarned(mission, recording.header)
+  for (const fact of facts) earned.take(fact)
+  const solution: Solution = {
+    ...tryIn(mission, recording),
+    name: 'Ana Muñoz',
+    pass: 0xffff_ffff,
+    madeAtMs: DUE_AT_MS - 3_600_000,
+    claimed: claimOf({ digest, earned: earned.result(durationMs).total }),
+    sheets: [],
+  }
+  return { solution, recording, digest }
+}
+
+export const check = (code: string, ...tasks: Task[]): Checked => runThrough(checkSteps(code, tasks))
