@@ -3,7 +3,8 @@ import type { QualityTold, Score } from '../../../shared/analysis/public-figures
 import type { Moment } from '../../../shared/recording/seat-replay.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { ClockMs, Level, Self, Shape } from '../../../shared/sim/model/types.ts'
-import type { AskedQuestion, FiguresTold, ToClient } from '../../../shared/wire/messages.ts'
+import type { FiguresTold, ToClient } from '../../../shared/wire/messages.ts'
+import type { AskedQuestion } from '../../../shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
 /** The node as its student knows it, since its last step. */
@@ -56,6 +57,8 @@ export interface Student {
   /** What the instructor said, in their own words, until it is put away. */
   readonly told: Signal<{ key: number; text: string } | null>
   readonly question: ReadonlySignal<AskedQuestion | null>
+  /** The questions before or after the course, where there is something to do or to see. */
+  readonly survey: ReadonlySignal<ToClient['survey']['survey']>
   /** The cluster's score, where it may be known. */
   readonly score: ReadonlySignal<Score | null>
   /** The mission's figures of the own cluster over the whole round, for when it is over. */
@@ -79,6 +82,7 @@ export interface Student {
         | 'recordings'
         | 'notice'
         | 'question'
+        | 'survey'
         | 'score'
         | 'figures'
         | 'quality'
