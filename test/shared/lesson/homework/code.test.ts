@@ -29,7 +29,7 @@ describe.each(rounds)('the code of a round of %s at %s', (id, level) => {
 
   test('is short, and plays to the same inputs, digest, result and decision quality', () => {
     expect(solution.moves.length).toBeGreaterThan(2)
-    expect(code.length).toBeLessThan(300)
+    expect(code.length).toBeLessThan(80 + 15 * solution.moves.length)
     const checked = check(code, task),
       [{ offered = 0, agreed = 0 } = {}] = qualityOf(recording, task.mission)
     expect(checked).toMatchObject({ solution, outcome: { digest, earned: solution.claimed.earned, offered, agreed } })
