@@ -55,7 +55,8 @@ const speakers = [
   ].map(name => `server/${name}.ts`),
   'shared/seat/action.ts',
   'shared/classroom/class-record.ts',
-  'shared/classroom/questions.ts',
+  'shared/classroom/asking/questions.ts',
+  'shared/lesson/survey/sittings.ts',
   'shared/classroom/names.ts',
   'shared/wire/parse.ts',
 ]
