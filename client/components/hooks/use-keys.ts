@@ -8,7 +8,9 @@ export function useKeys(hear: (event: KeyboardEvent) => void): void {
   useLayoutEffect(() => {
     const down = (event: KeyboardEvent): void => {
       const { ctrlKey, altKey, metaKey, repeat, target } = event,
-        isTyped = target instanceof HTMLInputElement && target.type !== 'range' && target.type !== 'radio'
+        isTyped =
+          target instanceof HTMLTextAreaElement ||
+          (target instanceof HTMLInputElement && target.type !== 'range' && target.type !== 'radio')
       if (!(ctrlKey || altKey || metaKey || repeat || isTyped) && document.querySelector('dialog[open]') === null)
         hear(event)
     }

@@ -16,10 +16,26 @@ const common: SheetWords<Answers, Code> = {
   },
   example: {
     rows: [
-      { state: '', mark: 'safe', how: 'Every read asks 3 copies, so it meets A, B or D and returns 4. The next write brings C and E up to date.' },
-      { state: '', mark: 'repair', how: 'Somebody may have read 9, so it must not be taken back. When the cut ends, C stores it on two more disks.' },
-      { state: '', mark: 'repair', how: 'When the cut ends, the first reader takes the higher version and writes it back before it answers. The other write is lost.' },
-      { state: '', mark: 'repair', how: 'C sends 7 to a third node as soon as it can. Until then a read that asks A, B and D misses it, and returns 4.' },
+      {
+        state: '',
+        mark: 'safe',
+        how: 'Every read asks 3 copies, so it meets A, B or D and returns 4. The next write brings C and E up to date.',
+      },
+      {
+        state: '',
+        mark: 'repair',
+        how: 'Somebody may have read 9, so it must not be taken back. When the cut ends, C stores it on two more disks.',
+      },
+      {
+        state: '',
+        mark: 'repair',
+        how: 'When the cut ends, the first reader takes the higher version and writes it back before it answers. The other write is lost.',
+      },
+      {
+        state: '',
+        mark: 'repair',
+        how: 'C sends 7 to a third node as soon as it can. Until then a read that asks A, B and D misses it, and returns 4.',
+      },
     ],
   },
 }
@@ -39,7 +55,10 @@ function tell(state: State, own: string | null): string {
     'too-few': [only, stored],
     'old-read': [`${value} was already confirmed.`, `${name(other?.by)} answered a later read with ${otherValue}.`],
     'half-done': [only, unserved],
-    rivals: [`${name(about.by)} wrote ${value}, ${name(other?.by)} wrote ${otherValue}.`, 'neither write knew of the other.'],
+    rivals: [
+      `${name(about.by)} wrote ${value}, ${name(other?.by)} wrote ${otherValue}.`,
+      'neither write knew of the other.',
+    ],
     'done-untold': [`${names(have)} had ${value}.`, unserved],
     'under-way': [`so far ${only}`, 'the customer was still waiting.'],
     nowhere: [`${name(about.by)} had to write ${value}, but no disk took it.`, unserved],
@@ -57,7 +76,6 @@ export const words = {
   howHint: 'How, or why not? One sentence. Enter goes on.',
   change: 'change',
   cut: 'the cut',
-  healed: 'healed',
   copy: (node: string, value: string | null) => `${node} has ${value ?? 'nothing'}`,
   add: 'Add a state of your own',
   state: 'Your state',

@@ -15,9 +15,15 @@ function tell(state: State, own: string | null): string {
   const sentences: { [kind in Kind]: string[] } = {
     behind: [`${value} estaba en ${names(have)}; en ${names(lack)} aún no.`, stored],
     'too-few': [only, stored],
-    'old-read': [`${value} ya estaba confirmado.`, `${name(other?.by)} respondió ${otherValue} a una lectura posterior.`],
+    'old-read': [
+      `${value} ya estaba confirmado.`,
+      `${name(other?.by)} respondió ${otherValue} a una lectura posterior.`,
+    ],
     'half-done': [only, unserved],
-    rivals: [`${name(about.by)} escribió ${value}, ${name(other?.by)} escribió ${otherValue}.`, 'ninguna escritura sabía de la otra.'],
+    rivals: [
+      `${name(about.by)} escribió ${value}, ${name(other?.by)} escribió ${otherValue}.`,
+      'ninguna escritura sabía de la otra.',
+    ],
     'done-untold': [`${value} estaba en ${names(have)}.`, unserved],
     'under-way': [`de momento ${only}`, 'el cliente seguía esperando.'],
     nowhere: [`${name(about.by)} debía escribir ${value}, pero no llegó a ningún disco.`, unserved],
@@ -39,10 +45,26 @@ export const words: PartitionWords = {
   },
   example: {
     rows: [
-      { state: '', mark: 'safe', how: 'Toda lectura pide 3 copias, así que da con A, B o D y devuelve 4. La siguiente escritura pone al día a C y E.' },
-      { state: '', mark: 'repair', how: 'Alguien puede haber leído 9, así que no se puede retirar. Al acabar el corte, C lo guarda en dos discos más.' },
-      { state: '', mark: 'repair', how: 'Al acabar el corte, el primero que lee toma la versión más alta y la reescribe antes de responder. La otra escritura se pierde.' },
-      { state: '', mark: 'repair', how: 'C envía 7 a un tercer nodo en cuanto puede. Hasta entonces, una lectura que pregunte a A, B y D no lo ve, y devuelve 4.' },
+      {
+        state: '',
+        mark: 'safe',
+        how: 'Toda lectura pide 3 copias, así que da con A, B o D y devuelve 4. La siguiente escritura pone al día a C y E.',
+      },
+      {
+        state: '',
+        mark: 'repair',
+        how: 'Alguien puede haber leído 9, así que no se puede retirar. Al acabar el corte, C lo guarda en dos discos más.',
+      },
+      {
+        state: '',
+        mark: 'repair',
+        how: 'Al acabar el corte, el primero que lee toma la versión más alta y la reescribe antes de responder. La otra escritura se pierde.',
+      },
+      {
+        state: '',
+        mark: 'repair',
+        how: 'C envía 7 a un tercer nodo en cuanto puede. Hasta entonces, una lectura que pregunte a A, B y D no lo ve, y devuelve 4.',
+      },
     ],
   },
   tell,
@@ -52,7 +74,6 @@ export const words: PartitionWords = {
   howHint: '¿Cómo, o por qué no? Una frase. Con Intro sigues.',
   change: 'cambiar',
   cut: 'el corte',
-  healed: 'unido',
   copy: (node, value) => (value === null ? `${node} no tiene nada` : `${node} tiene ${value}`),
   add: 'Añadir un estado tuyo',
   state: 'Tu estado',

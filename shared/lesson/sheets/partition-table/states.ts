@@ -151,7 +151,11 @@ class Watch {
     const cut = this.cuts.findLast(({ untilMs }) => untilMs === this.nowMs)
     for (const { write, version } of this.promised.values()) {
       const holders = this.holders(write)
-      if (holders > 0 && holders < this.nodes.length && !this.copies(write.key).some(copy => isNewer(copy.version, version)))
+      if (
+        holders > 0 &&
+        holders < this.nodes.length &&
+        !this.copies(write.key).some(copy => isNewer(copy.version, version))
+      )
         this.note('healed', write, {}, cut)
     }
   }

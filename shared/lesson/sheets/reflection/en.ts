@@ -12,7 +12,11 @@ const common: SheetWords<Answers, Code> = {
   counts: {
     question: ({ isMet }) => (isMet ? 'a question is chosen' : 'no question chosen yet'),
     words: ({ have, want, isMet }) =>
-      isMet ? `${have} words` : have < want ? `${have} of at least ${want} words` : `${have} words: ${have - want} too many`,
+      isMet
+        ? `${have} words`
+        : have < want
+          ? `${have} of at least ${want} words`
+          : `${have} words: ${have - want} too many`,
   },
   example: {
     question: 'order',

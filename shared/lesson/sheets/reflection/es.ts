@@ -11,14 +11,19 @@ export const words: ReflectionWords = {
   counts: {
     question: ({ isMet }) => (isMet ? 'hay una pregunta elegida' : 'falta elegir la pregunta'),
     words: ({ have, want, isMet }) =>
-      isMet ? `${have} palabras` : have < want ? `${have} de al menos ${want} palabras` : `${have} palabras: ${have - want} de más`,
+      isMet
+        ? `${have} palabras`
+        : have < want
+          ? `${have} de al menos ${want} palabras`
+          : `${have} palabras: ${have - want} de más`,
   },
   example: {
     question: 'order',
     text: 'Nuestra tienda enviaba «pagado» y «enviado» desde dos servicios. El programa de correo los tomaba según llegaban, y algunos compradores leían primero «enviado». Nunca pasó en las pruebas, donde los dos corrían en una sola máquina. Yo daría a cada mensaje el número del último paso del pedido, y retendría un mensaje hasta que llegue el paso anterior.',
   },
   questions: {
-    weaken: 'Una función nueva se abre en todo el mundo: ¿qué promesa rebajas primero, siempre correcta, siempre disponible o rápida?',
+    weaken:
+      'Una función nueva se abre en todo el mundo: ¿qué promesa rebajas primero, siempre correcta, siempre disponible o rápida?',
     notice: 'Empieza un corte y no suena ninguna alarma: ¿cómo podrías notarlo antes que los clientes?',
     'old-value': '¿Dónde no hace daño un valor viejo, y dónde es peligroso?',
     order: '¿Dónde necesitó tu programa un orden que nadie había prometido?',

@@ -1,0 +1,43 @@
+import { clockText } from '../../../../shared/i18n/format.ts'
+import type { PartitionWords } from '../../../../shared/lesson/sheets/partition-table/en.ts'
+import type { State } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
+import { NodeGlyph } from '../../stage/glyphs.tsx'
+import { Rift } from '../../stage/rift.tsx'
+import { NotYours, SeeIt, useOwnNode } from '../parts/origin.tsx'
+
+/** One given row of the partition table: when it was, the copies on both sides of the cut, and what had happened. */
+export function GivenState({ state, words }: { state: State; words: PartitionWords }) {
+  const node = useOwnNode(),
+    own = state.isExample ? null : node,
+    stressed = [state.about.value, state.kind === 'rivals' ? state.other?.value : undefined]
+  const side = (copies: State['far']) =>
+    copies.map(copy => (
+      <span key={copy.node} class="pt-copy" role="img" aria-label={words.copy(copy.node, copy.value)}>
+        <NodeGlyph letter={copy.node} own={copy.node === own} sizePx={48} />
+        <span class={stressed.includes(copy.value) ? 'mono is-stressed' : 'mono'}>{copy.value ?? '–'}</span>
+      </span>
+    ))
+  return (
+    <div class="pt-state">
+      <div class="pt-picture">
+        <p class="pt-when">
+          <small class="mono">{clockText(state.atMs, 'm:ss')}</small>
+          <b class="mono">{state.key}</b>
+          <small>{`R ${state.read}, W ${state.write}`}</small>
+          {state.isExample ? node !== null && <NotYours /> : <SeeIt atMs={state.atMs} />}
+        </p>
+        <div class="pt-copies">
+          {side(state.far)}
+          {state.kind === 'healed' ? <span class="pt-seam" /> : <Rift heightPx={60} label={words.cut} />}
+          {side(state.near)}
+        </div>
+      </div>
+      <p class="pt-told">
+        {words
+          .tell(state, own)
+          .split('*')
+          .map((part, at) => (at % 2 === 0 ? part : <b key={at}>{part}</b>))}
+      </p>
+    </div>
+  )
+}

@@ -1,0 +1,205 @@
+import './partition-table.css'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { PartitionWords } from '../../../../shared/lesson/sheets/partition-table/en.ts'
+import {
+  EMPTY_ROW,
+  HOW_CHARS_MAX,
+  MARKS,
+  ROWS_ADDED_MAX,
+  ROWS_GIVEN,
+  STATE_CHARS_MAX,
+} from '../../../../shared/lesson/sheets/partition-table/shape.ts'
+import type { Answers, Given, Row } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
+import { partitionTable } from '../../../../shared/lesson/sheets/partition-table/sheet.ts'
+import { isWritten } from '../../../../shared/lesson/sheets/prose.ts'
+import { useKeys } from '../../hooks/use-keys.ts'
+import { Icon } from '../../icon.tsx'
+import { Lines, TextField, Tick } from '../parts/fields.tsx'
+import { viewOf } from '../parts/view.ts'
+import type { FormProps, PaperProps } from '../parts/view.ts'
+import { GivenState } from './partition-state.tsx'
+
+const isDone = ({ mark, how }: Row): boolean => mark !== null && isWritten(how)
+
+interface AnswerProps {
+  row: Row
+  isHot: boolean
+  words: PartitionWords
+  onMark: (mark: Row['mark']) => void
+  onHow: (how: string) => void
+  onOpen: () => void
+}
+
+/** The right half of a row. Once it is done and left, it is plain text. */
+function Answer({ row, isHot, words, onMark, onHow, onOpen }: AnswerProps) {
+  if (!isHot && row.mark !== null && isDone(row))
+    return (
+      <div class="pt-answer is-done">
+        <p>
+          <b>
+            <Icon name={row.mark === 'safe' ? 'check' : 'again'} /> {words.marks[row.mark]}.
+          </b>
+          <bdi>{row.how}</bdi>
+        </p>
+        <button type="button" class="link" onClick={onOpen}>
+          {words.change}
+        </button>
+      </div>
+    )
+  return (
+    <div class="pt-answer">
+      <div class="pt-marks">
+        {MARKS.map((mark, at) => (
+          <button
+            key={mark}
+            type="button"
+            class={isHot ? 'key key-hot' : 'key'}
+            aria-pressed={row.mark === mark}
+            aria-keyshortcuts={isHot ? String(at + 1) : undefined}
+            onClick={() => onMark(mark)}
+          >
+            <span class="key-cap" aria-hidden="true">
+              {row.mark === mark ? <Icon name="check" /> : isHot && at + 1}
+            </span>
+            {words.marks[mark]}
+          </button>
+        ))}
+      </div>
+      <TextField
+        label={words.how}
+        isLabelHidden
+        hint={words.howHint}
+        value={row.how}
+        charsMax={HOW_CHARS_MAX}
+        rows={3}
+        onInput={onHow}
+      />
+    </div>
+  )
+}
+
+/** One row is hot: 1 or 2 marks it and leads into its field, and Enter leads on to the next that is not done. */
+function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, Answers, PartitionWords>) {
+  const [hot, setHot] = useState(() => rows.findIndex(row => !isDone(row))),
+    /** A selector for where the keyboard goes once it is drawn. */
+    [focus, setFocus] = useState<{ on: string } | null>(null),
+    table = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (focus !== null) table.current?.querySelector<HTMLElement>(focus.on)?.focus()
+  }, [focus])
+  const set = (at: number, part: Partial<Row>): void =>
+    onChange({ rows: rows.map((row, n) => (n === at ? { ...row, ...part } : row)) })
+  const go = (at: number, part: string): void => {
+    setHot(at)
+    setFocus({ on: at < 0 ? '.pt-row:last-of-type' : `[data-row="${at}"]${part}` })
+  }
+  const markRow = (at: number, mark: Row['mark']): void => {
+    set(at, { mark })
+    go(at, ' .pt-answer textarea')
+  }
+  useKeys(event => {
+    const mark = MARKS[Number(event.key) - 1]
+    if (mark === undefined || rows[hot] === undefined) return
+    event.preventDefault()
+    markRow(hot, mark)
+  })
+  const goOn = (event: KeyboardEvent, at: number): void => {
+    const isPlain = !(event.ctrlKey || event.metaKey || event.shiftKey || event.isComposing)
+    if (event.key !== 'Enter' || !isPlain || !(event.target instanceof HTMLTextAreaElement)) return
+    event.preventDefault()
+    const open = rows.flatMap((row, n) => (isDone(row) ? [] : [n]))
+    go(rows[at]?.mark === null ? at : (open.find(n => n > at) ?? open[0] ?? -1), '')
+  }
+  return (
+    <div class="pt-table" ref={table}>
+      {rows.map((row, at) => {
+        const state = given.states[at]
+        return (
+          <section
+            key={at}
+            class={at === hot ? 'pt-row is-hot' : isDone(row) ? 'pt-row' : 'pt-row is-open'}
+            role="group"
+            aria-label={words.row(at + 1)}
+            data-row={at}
+            tabIndex={-1}
+            onFocusIn={() => isDone(row) || setHot(at)}
+            onKeyDown={event => goOn(event, at)}
+          >
+            <b class="pt-number">{at + 1}</b>
+            {state === undefined ? (
+              <div class="pt-state is-added">
+                <TextField
+                  label={words.state}
+                  hint={words.stateHint}
+                  value={row.state}
+                  charsMax={STATE_CHARS_MAX}
+                  onInput={text => set(at, { state: text })}
+                />
+                <button
+                  type="button"
+                  class="link"
+                  onClick={() => {
+                    onChange({ rows: rows.filter((_, n) => n !== at) })
+                    go(-1, '')
+                  }}
+                >
+                  {words.remove}
+                </button>
+              </div>
+            ) : (
+              <GivenState state={state} words={words} />
+            )}
+            <Answer
+              row={row}
+              isHot={at === hot}
+              words={words}
+              onMark={mark => markRow(at, mark)}
+              onHow={how => set(at, { how })}
+              onOpen={() => go(at, ' .pt-answer textarea')}
+            />
+          </section>
+        )
+      })}
+      {rows.length < ROWS_GIVEN + ROWS_ADDED_MAX && rows.every(({ mark }) => mark !== null) && (
+        <button
+          type="button"
+          class="link"
+          onClick={() => {
+            onChange({ rows: [...rows, EMPTY_ROW] })
+            go(rows.length, ' input')
+          }}
+        >
+          {words.add}
+        </button>
+      )}
+    </div>
+  )
+}
+
+function Paper({ given, answers, words }: PaperProps<Given, Answers, PartitionWords>) {
+  return (
+    <div>
+      {answers.rows.map((row, at) => {
+        const state = given.states[at]
+        return (
+          <div key={at} class="pt-line">
+            <b class="pt-number">{at + 1}</b>
+            {state === undefined ? <Lines text={row.state} lines={3} /> : <GivenState state={state} words={words} />}
+            <div>
+              <div class="pt-ticks">
+                {MARKS.map(mark => (
+                  <Tick key={mark} isTicked={row.mark === mark}>
+                    {words.marks[mark]}
+                  </Tick>
+                ))}
+              </div>
+              <Lines label={words.how} text={row.how} lines={4} />
+            </div>
+          </div>
+        )
+      })}
+    </div>
+  )
+}
+
+export const partitionTableView = viewOf(partitionTable, { Form, Paper })

@@ -1,0 +1,21 @@
+import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
+import type { Occasion } from '../../../shared/wire/work.ts'
+import { pathTo } from './paths.ts'
+
+/** What the address of `/sheet` says. */
+export interface SheetAddress {
+  /** Without it, nothing can be handed in. */
+  code?: string | undefined
+  /** Without it, the list of all. */
+  sheet?: SheetId | undefined
+  /** Without it, the one that the student has begun, or else now. */
+  occasion?: Occasion | undefined
+  /** The round is the one that this tab has handed over (`handOver`). */
+  isHanded?: boolean
+}
+
+export function sheetPath({ code, sheet, occasion, isHanded = false }: SheetAddress): string {
+  const asked = Object.entries({ class: code, sheet, ...occasion, handed: isHanded ? '' : undefined }),
+    search = new URLSearchParams(asked.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])))
+  return pathTo(`/sheet?${search.toString()}`.replace(/\?$/, ''))
+}
