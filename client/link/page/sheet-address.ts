@@ -12,10 +12,14 @@ export interface SheetAddress {
   occasion?: Occasion | undefined
   /** The round is the one that this tab has handed over (`handOver`). */
   isHanded?: boolean
+  /** Which of its questions the class is to answer, from 1. */
+  question?: number | undefined
+  /** When the time for it is over, by this browser's clock, in ms since 1970. It is shown; nothing closes then. */
+  untilMs?: number | undefined
 }
 
-export function sheetPath({ code, sheet, occasion, isHanded = false }: SheetAddress): string {
-  const asked = Object.entries({ class: code, sheet, ...occasion, handed: isHanded ? '' : undefined }),
+export function sheetPath({ code, sheet, occasion, isHanded = false, question, untilMs }: SheetAddress): string {
+  const asked = Object.entries({ class: code, sheet, ...occasion, question, until: untilMs, handed: isHanded ? '' : undefined }),
     search = new URLSearchParams(asked.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])))
   return pathTo(`/sheet?${search.toString()}`.replace(/\?$/, ''))
 }

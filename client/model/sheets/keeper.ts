@@ -36,7 +36,8 @@ export class SheetKeeper {
   readonly handIn = signal<'idle' | 'on-its-way' | 'failed'>('idle')
   /** Whether there is something that the server has not. */
   readonly isAhead = signal(false)
-  private readonly isInBrowser = signal(false)
+  /** Whether the browser has that. */
+  readonly isInBrowser = signal(false)
   readonly kept = computed((): Kept => {
     if (!this.isAhead.value) return (this.head.value?.revision ?? 0) > 0 ? 'server' : 'untouched'
     if (this.remote !== null && this.trouble.value === null && this.rival.value === null) return 'saving'

@@ -59,8 +59,8 @@ export interface Worksheet<Given = unknown, Answers = unknown, Words extends She
    * throws.
    */
   given(round: OwnRound): Given | null
-  /** The answers before anything is written. */
-  blank(given: Given): Answers
+  /** The answers before anything is written. `question`: where it offers several, the one that was set, from 1. */
+  blank(given: Given, question?: number): Answers
   /** Never throws for values of the two shapes, even where they do not belong together. */
   count(given: Given, answers: Answers): Count[]
   /** Where there is one right answer: how much is right. Only for who marks: a student could try until it says yes. */

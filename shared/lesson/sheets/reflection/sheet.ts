@@ -3,7 +3,7 @@ import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import type { ReflectionWords } from './en.ts'
 import { givenOf } from './given.ts'
-import { answersShape, givenShape, WORDS_MAX, WORDS_MIN } from './shape.ts'
+import { answersShape, givenShape, QUESTIONS, WORDS_MAX, WORDS_MIN } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
 
 /** One of five questions, answered with an example. */
@@ -24,7 +24,7 @@ export const reflection: Worksheet<Given, Answers, ReflectionWords> = {
     ],
   },
   given: givenOf,
-  blank: () => ({ question: null, text: '' }),
+  blank: (_given, question = 0) => ({ question: QUESTIONS[question - 1] ?? null, text: '' }),
   count(_given, { question, text }) {
     const have = wordCount(text),
       isMet = have >= WORDS_MIN && have <= WORDS_MAX

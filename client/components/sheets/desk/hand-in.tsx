@@ -1,0 +1,65 @@
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { countsOf, isBlank, levelWithinReach } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import type { OwnHead } from '../../../../shared/wire/work.ts'
+import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
+import { language } from '../../../texts/language.ts'
+import { texts } from '../../../texts/sheet.ts'
+import { KeyButton } from '../../controls.tsx'
+
+const say = texts.handIn
+
+/** When a piece was handed in, and whether it was changed since; '' for one that never was. */
+export function handedWords({ handed, hasDraft }: OwnHead, isAhead = false): string {
+  if (handed === null) return ''
+  const time = new Date(handed.atMs).toLocaleString(language, { day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' })
+  return hasDraft || isAhead ? `${say.at(time)} ${say.changed}` : say.at(time)
+}
+
+/** Why the sheet cannot be handed in now; null when it can. */
+function refusalOf({ work, rival, handIn }: SheetKeeper): string | null {
+  if (handIn.value === 'on-its-way') return say.onItsWay
+  if (rival.value !== null) return say.rival
+  return isBlank(work.value) ? say.blank : null
+}
+
+/**
+ * The key that hands in: Ctrl or Command with Enter, in a text field too. Where the counts miss the minimum it warns,
+ * and the second press does it.
+ */
+export function HandIn({ keeper, head }: { keeper: SheetKeeper; head: OwnHead }) {
+  const [warnedOf, setWarnedOf] = useState<SheetWork | null>(null),
+    work = keeper.work.value,
+    isDone = head.handed !== null && !head.hasDraft && !keeper.isAhead.value,
+    refusal = isDone ? say.done : refusalOf(keeper),
+    isWarned = warnedOf === work,
+    reach = levelWithinReach(countsOf(work))
+  const press = (): void => {
+    if (refusal !== null) return
+    if (reach === null && !isWarned) return setWarnedOf(work)
+    setWarnedOf(null)
+    void keeper.hand()
+  }
+  useLayoutEffect(() => {
+    const down = (event: KeyboardEvent): void => {
+      if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.repeat) return
+      if (document.querySelector('dialog[open]') !== null) return
+      event.preventDefault()
+      press()
+    }
+    addEventListener('keydown', down)
+    return () => removeEventListener('keydown', down)
+  })
+  return (
+    <div class="ws-hand-in" aria-live="polite">
+      <KeyButton
+        number={null}
+        label={isWarned ? say.anyway : head.handed === null ? say.first : say.again}
+        consequence={say.keys}
+        state={refusal !== null ? 'refused' : isWarned ? 'warned' : reach === 'excellent' ? 'hot' : 'rest'}
+        reason={refusal ?? (isWarned ? say.lacking : null)}
+        onPress={press}
+      />
+    </div>
+  )
+}

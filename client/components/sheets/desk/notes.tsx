@@ -1,0 +1,37 @@
+import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import type { OwnHead } from '../../../../shared/wire/work.ts'
+import { texts } from '../../../texts/sheet.ts'
+import { Button } from '../../controls.tsx'
+import { FilledSheet } from '../filled-sheet.tsx'
+
+/** The student's own mark, and the lecturer's line. */
+export function OwnMark({ head: { mark, handed } }: { head: OwnHead }) {
+  if (mark === null) return null
+  return (
+    <p class="ws-mark">
+      {texts.mark.title} <b>{texts.mark.levels[mark.level]}</b>
+      {mark.of !== handed?.n && <span class="quiet"> ({texts.mark.earlier})</span>}
+      {mark.line !== '' && <q dir="auto">{mark.line}</q>}
+    </p>
+  )
+}
+
+/** Two places have written one sheet: the student reads the other version, and chooses. */
+export function Rival({ work, onChoose }: { work: SheetWork; onChoose: (which: 'own' | 'rival') => void }) {
+  const say = texts.rival
+  return (
+    <section class="ws-rival">
+      <p role="alert">
+        <b>{say.title}</b> {say.what}
+      </p>
+      <details>
+        <summary>{say.look}</summary>
+        <FilledSheet work={work} />
+      </details>
+      <div>
+        <Button onClick={() => onChoose('own')}>{say.own}</Button>
+        <Button onClick={() => onChoose('rival')}>{say.other}</Button>
+      </div>
+    </section>
+  )
+}

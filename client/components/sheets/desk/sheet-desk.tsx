@@ -1,0 +1,108 @@
+import './sheet-desk.css'
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import { sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
+import type { SheetId } from '../../../../shared/lesson/sheets/ids.ts'
+import { sheetOf } from '../../../../shared/lesson/sheets/registry.ts'
+import { isBlank } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import { sheetWords } from '../../../localized/sheets.ts'
+import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
+import { language } from '../../../texts/language.ts'
+import { texts } from '../../../texts/sheet.ts'
+import { Button } from '../../controls.tsx'
+import { Sheet as Dialog } from '../../sheet.tsx'
+import { FilledSheet } from '../filled-sheet.tsx'
+import { NotYours } from '../parts/origin.tsx'
+import { Counted, Rubric } from '../rubric.tsx'
+import { SheetForm } from '../sheet-form.tsx'
+import { handedWords, HandIn } from './hand-in.tsx'
+import { OwnMark, Rival } from './notes.tsx'
+import { useKept } from './use-kept.ts'
+
+const exampleOf = (sheet: SheetId): SheetWork => ({
+  sheet,
+  from: null,
+  given: sheetOf(sheet).exampleGiven,
+  answers: sheetWords(sheet).example,
+})
+
+/** Where what was typed is, and whether it was handed in. Only what needs the student is spoken. */
+function Standing({ keeper }: { keeper: SheetKeeper }) {
+  const { kept, head, trouble, handIn, isAhead } = keeper,
+    handed = head.value === null ? '' : handedWords(head.value, isAhead.value)
+  return (
+    <p class="ws-standing">
+      <b role="status">{handIn.value === 'failed' ? texts.handIn.failed : handed}</b>{' '}
+      <span class={kept.value === 'nowhere' ? 'is-unsafe' : undefined}>{texts.kept[kept.value]}</span>{' '}
+      <span role="status">{trouble.value}</span>
+    </p>
+  )
+}
+
+export interface SheetDeskProps {
+  keeper: SheetKeeper
+  /** The sheet as it would begin now. */
+  fresh: SheetWork
+  /** Notices, below the task. */
+  children?: ComponentChildren
+}
+
+/** A worksheet to work on: task, form, rubric, counts, an example on request, saving, handing in, and the mark. */
+export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
+  useKept(keeper)
+  const [open, setOpen] = useState<'example' | 'anew' | null>(null),
+    /** A form that begins again forgets where it was. */
+    [begun, setBegun] = useState(0),
+    [work, head, rival] = [keeper.work.value, keeper.head.value, keeper.rival.value],
+    close = (): void => setOpen(null)
+  const beginAgain = (): void => {
+    keeper.change(fresh)
+    setBegun(begun + 1)
+    close()
+  }
+  return (
+    <div class="ws-desk">
+      <div class="ws-page">
+        <div class="ws-head">
+          <h1>{sheetTitle(work.sheet, language)}</h1>
+          <p class="quiet">{sheetWords(work.sheet).task}</p>
+          {work.from === null && <NotYours />}
+        </div>
+        {children}
+        <div role="status">{head !== null && <OwnMark head={head} />}</div>
+        {rival !== null && <Rival work={rival} onChoose={which => keeper.choose(which)} />}
+        <SheetForm key={begun} work={work} onChange={next => keeper.change(next)} />
+        <section class="ws-asked" aria-label={texts.rubric}>
+          <Rubric sheet={work.sheet} />
+        </section>
+      </div>
+      <div class="ws-foot">
+        <div>
+          <Counted work={work} />
+          <Standing keeper={keeper} />
+        </div>
+        {(!isBlank(work) || JSON.stringify(work.given) !== JSON.stringify(fresh.given)) && (
+          <button type="button" class="link" onClick={() => setOpen('anew')}>
+            {texts.anew.ask}
+          </button>
+        )}
+        <Button icon="book" onClick={() => setOpen('example')}>
+          {texts.example}
+        </Button>
+        {head !== null && <HandIn keeper={keeper} head={head} />}
+      </div>
+      {open === 'example' && (
+        <Dialog title={texts.exampleTitle} closeWords={texts.close} onClose={close}>
+          <FilledSheet work={exampleOf(work.sheet)} />
+        </Dialog>
+      )}
+      {open === 'anew' && (
+        <Dialog title={texts.anew.ask} closeWords={texts.close} onClose={close}>
+          <p>{texts.anew.what}</p>
+          <Button onClick={beginAgain}>{texts.anew.do}</Button>
+        </Dialog>
+      )}
+    </div>
+  )
+}

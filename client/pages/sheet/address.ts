@@ -1,0 +1,23 @@
+import { cleanCode } from '../../../shared/classroom/class-code.ts'
+import { isSheetId } from '../../../shared/lesson/sheets/ids.ts'
+import { ITEM_WORD, occasionOf, readOccasion } from '../../../shared/wire/work.ts'
+import type { SheetAddress } from '../../link/page/sheet-address.ts'
+
+/** `unknown`: the name of a sheet that there is not. */
+export type ReadAddress = SheetAddress & { unknown?: string }
+
+/** Reads what `sheetPath` wrote. A part that makes no sense is left out. */
+export function addressIn(search: string): ReadAddress {
+  const asked = new URLSearchParams(search),
+    whole = (name: string): number | undefined => (/^\d{1,15}$/.test(asked.get(name) ?? '') ? Number(asked.get(name)) : undefined),
+    [code, sheet, homework] = [cleanCode(asked.get('class') ?? ''), asked.get('sheet'), asked.get('homework')],
+    word = occasionOf(homework === null ? { round: whole('round') ?? -1 } : { homework })
+  return {
+    code: code === '' ? undefined : code,
+    ...(isSheetId(sheet) ? { sheet } : sheet === null ? {} : { unknown: sheet.slice(0, 40) }),
+    occasion: (ITEM_WORD.test(word) ? readOccasion(word) : null) ?? undefined,
+    isHanded: asked.has('handed'),
+    question: whole('question'),
+    untilMs: whole('until'),
+  }
+}

@@ -1,0 +1,78 @@
+import { useEffect, useState } from 'preact/hooks'
+import { Button } from '../../components/controls.tsx'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { Notice } from '../../components/slips.tsx'
+import { showAddress } from '../../link/page/history-entry.ts'
+import { pathTo } from '../../link/page/paths.ts'
+import { sheetPath } from '../../link/page/sheet-address.ts'
+import { texts } from '../../texts/sheet.ts'
+import type { ReadAddress } from './address.ts'
+import { Frame } from './frame.tsx'
+import { SheetList } from './list.tsx'
+import { findSitter, openSheet } from './open.ts'
+import type { OpenSheet, Sitter, Unanswered } from './open.ts'
+import { SheetPage } from './sheet-page.tsx'
+
+/** A server that did not answer is asked again after so long, in ms. */
+const ASK_AGAIN_MS = 5_000
+
+async function open(address: ReadAddress): Promise<{ is: 'ready'; sitter: Sitter; sheet: OpenSheet | null } | Unanswered> {
+  const sitter = await findSitter(address.code)
+  if (sitter.is === 'unanswered') return sitter
+  const sheet = address.sheet === undefined ? null : await openSheet(address.sheet, address, sitter)
+  if (sheet?.is === 'unanswered') return sheet
+  // A reload finds the same piece, whatever the class has played meanwhile.
+  if (sheet?.occasion) showAddress(sheetPath({ ...address, occasion: sheet.occasion }) + location.hash)
+  return { is: 'ready', sitter, sheet }
+}
+
+/** Why nothing can be handed in, although the address names a class. */
+function WhyAlone({ sitter, code = '' }: { sitter: Sitter; code: string | undefined }) {
+  if (sitter.is === 'student' || sitter.why === 'no-class') return null
+  return sitter.why === 'gone' ? (
+    <Notice kind="error">{texts.alone.gone}</Notice>
+  ) : (
+    <Notice kind="error" action={<a href={pathTo(`/?code=${code}`)}>{texts.alone.join}</a>}>
+      {texts.alone.noSeat(code)}
+    </Notice>
+  )
+}
+
+/** One worksheet, or the list of all. */
+export function App({ address }: { address: ReadAddress }) {
+  const [tries, setTries] = useState(0),
+    opened = useLoaded(() => open(address), [tries]),
+    again = <Button onClick={() => setTries(tries + 1)}>{texts.again}</Button>
+  useEffect(() => {
+    const timer = opened?.is === 'unanswered' ? setTimeout(() => setTries(tries + 1), ASK_AGAIN_MS) : undefined
+    return () => clearTimeout(timer)
+  }, [opened])
+  if (opened?.is !== 'ready')
+    return (
+      <Frame left={<b>{texts.sheet}</b>}>
+        <div class="sheet-list">
+          <h1>{texts.sheet}</h1>
+          <Notice kind={opened === null ? 'info' : 'error'} action={opened !== null && again}>
+            {opened?.reason ?? texts.loading}
+          </Notice>
+        </div>
+      </Frame>
+    )
+  const { sitter, sheet } = opened,
+    why = <WhyAlone sitter={sitter} code={address.code} />
+  return sheet === null ? (
+    <SheetList sitter={sitter} code={address.code}>
+      {address.unknown !== undefined && <Notice kind="error">{texts.unknown(address.unknown)}</Notice>}
+      {why}
+    </SheetList>
+  ) : (
+    <SheetPage sheet={sheet} address={address} name={sitter.is === 'student' ? sitter.own.student.name : ''}>
+      {why}
+      {sheet.isRoundLost && sheet.keeper.work.value.from === null && (
+        <Notice kind="error" action={again}>
+          {texts.roundLost}
+        </Notice>
+      )}
+    </SheetPage>
+  )
+}

@@ -1,0 +1,103 @@
+import type { ComponentChildren } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { missionsOfSheet, SHEET_IDS, sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
+import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
+import { beginWork, isBlank } from '../../../shared/lesson/sheets/sheet-work.ts'
+import { readOccasion } from '../../../shared/wire/work.ts'
+import { Button } from '../../components/controls.tsx'
+import { handedWords } from '../../components/sheets/desk/hand-in.tsx'
+import { OwnMark } from '../../components/sheets/desk/notes.tsx'
+import { missionName, PrintedSheet } from '../../components/sheets/desk/printed-sheet.tsx'
+import { sheetPath } from '../../link/page/sheet-address.ts'
+import { draftSlot } from '../../link/storage/drafts.ts'
+import { sheetWords } from '../../localized/sheets.ts'
+import { draftIn } from '../../model/sheets/draft.ts'
+import { piecesOf } from '../../model/sheets/occasion.ts'
+import { language } from '../../texts/language.ts'
+import { texts } from '../../texts/sheet.ts'
+import { Frame } from './frame.tsx'
+import type { Sitter } from './open.ts'
+
+const say = texts.list
+
+/** How far the sitter is with a sheet: in a class, a line for each time that they worked on it. */
+function Progress({ sheet, sitter }: { sheet: SheetId; sitter: Sitter }) {
+  if (sitter.is === 'alone') {
+    const draft = draftIn(draftSlot('', sheet).read(), sheet)
+    return <p class="quiet">{draft === null || isBlank(draft.work) ? say.notBegun : say.begun}</p>
+  }
+  const pieces = piecesOf(sitter.own, sheet)
+  if (pieces.length === 0) return <p class="quiet">{say.notBegun}</p>
+  return (
+    <>
+      {pieces.map(head => {
+        const occasion = readOccasion(head.item.occasion)
+        return (
+          occasion !== null && (
+            <div key={head.item.occasion}>
+              <a href={sheetPath({ code: sitter.access.code, sheet, occasion }) + location.hash}>
+                {'round' in occasion ? say.afterRound(occasion.round) : say.homework}
+              </a>{' '}
+              {head.handed === null ? say.begun : handedWords(head)}
+              <OwnMark head={head} />
+            </div>
+          )
+        )
+      })}
+    </>
+  )
+}
+
+function filledBy(sheet: SheetId): string {
+  const missions = missionsOfSheet(sheet)
+  return missions === 'any' ? say.anyRound : say.filledBy(missions.map(missionName).join(` ${say.or} `))
+}
+
+/** All worksheets, each with how far the sitter is. Printed, it is the sheets themselves, blank. */
+export function SheetList({ sitter, code, children }: { sitter: Sitter; code: string | undefined; children: ComponentChildren }) {
+  const [printing, setPrinting] = useState<{ sheets: readonly SheetId[] } | null>(null)
+  useEffect(() => {
+    if (printing !== null) print()
+  }, [printing])
+  return (
+    <>
+      <Frame
+        left={sitter.is === 'student' && <span class="sheet-aside">{sitter.own.title}</span>}
+        right={
+          <>
+            {sitter.is === 'student' && <bdi class="sheet-aside">{sitter.own.student.name}</bdi>}
+            <Button onClick={() => setPrinting({ sheets: SHEET_IDS })}>{say.printAll}</Button>
+          </>
+        }
+      >
+        <div class="sheet-list">
+          <h1>{texts.sheets}</h1>
+          <p class="quiet">{say.lead}</p>
+          {children}
+          <ul>
+            {SHEET_IDS.map(sheet => (
+              <li key={sheet}>
+                <div>
+                  <h2>
+                    <a href={sheetPath({ code, sheet }) + location.hash}>{sheetTitle(sheet, language)}</a>
+                  </h2>
+                  <p>{sheetWords(sheet).task}</p>
+                  <small>{filledBy(sheet)}</small>
+                </div>
+                <div>
+                  <Progress sheet={sheet} sitter={sitter} />
+                </div>
+                <Button label={say.printBlankOf(sheetTitle(sheet, language))} onClick={() => setPrinting({ sheets: [sheet] })}>
+                  {say.printBlank}
+                </Button>
+              </li>
+            ))}
+          </ul>
+        </div>
+      </Frame>
+      {(printing?.sheets ?? SHEET_IDS).map(sheet => (
+        <PrintedSheet key={sheet} work={beginWork(sheet)} />
+      ))}
+    </>
+  )
+}

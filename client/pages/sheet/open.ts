@@ -1,0 +1,77 @@
+import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
+import { sheetOf } from '../../../shared/lesson/sheets/registry.ts'
+import { beginWork } from '../../../shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
+import { itemKey, occasionOf } from '../../../shared/wire/work.ts'
+import type { Item, Occasion, OwnWork } from '../../../shared/wire/work.ts'
+import { askRounds } from '../../link/api/rounds.ts'
+import { askOwnPiece, askOwnWork, pieceWriter } from '../../link/api/work.ts'
+import type { Access } from '../../link/api/work.ts'
+import type { SheetAddress } from '../../link/page/sheet-address.ts'
+import { draftSlot, forgetDrafts } from '../../link/storage/drafts.ts'
+import { handedOver } from '../../link/storage/hand-over.ts'
+import { keptSeat, seatInAddress } from '../../link/storage/seats.ts'
+import { SheetKeeper } from '../../model/sheets/keeper.ts'
+import type { Remote } from '../../model/sheets/keeper.ts'
+import { roundMeant } from '../../model/sheets/occasion.ts'
+import { beginAlone, beginInClass } from './own-round.ts'
+
+/** Who sits before the page: a student of a class, or somebody alone, and then why. */
+export type Sitter =
+  | { is: 'student'; access: Access; own: OwnWork }
+  | { is: 'alone'; why: 'no-class' | 'no-seat' | 'gone' }
+
+/** The server did not answer, which is worth another try. */
+export interface Unanswered {
+  is: 'unanswered'
+  reason: string
+}
+
+export async function findSitter(code: string | undefined): Promise<Sitter | Unanswered> {
+  if (code === undefined) return { is: 'alone', why: 'no-class' }
+  // A browser that keeps nothing brings its seat along in the address.
+  const key = seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
+  if (key === null) return { is: 'alone', why: 'no-seat' }
+  const told = await askOwnWork({ code, key })
+  if (told.ok) return { is: 'student', access: { code, key }, own: told.value }
+  if (told.passing === true) return { is: 'unanswered', reason: told.reason }
+  if (told.gone) forgetDrafts(code)
+  return { is: 'alone', why: told.gone ? 'gone' : 'no-seat' }
+}
+
+export interface OpenSheet {
+  is: 'open'
+  keeper: SheetKeeper
+  /** The sheet as it would begin now. */
+  fresh: SheetWork
+  /** The student has a round, and it could not be fetched. */
+  isRoundLost: boolean
+  /** Null without a class. */
+  occasion: Occasion | null
+}
+
+function freshOf(sheet: SheetId, begun: SheetWork | null, question?: number): Pick<OpenSheet, 'fresh' | 'isRoundLost'> {
+  const work = begun ?? beginWork(sheet)
+  return { fresh: { ...work, answers: sheetOf(sheet).blank(work.given, question) }, isRoundLost: begun === null }
+}
+
+/** Opens a sheet: what was kept of it, or else a blank one about the student's round. Never rejects. */
+export async function openSheet(sheet: SheetId, address: SheetAddress, sitter: Sitter): Promise<OpenSheet | Unanswered> {
+  const handed = address.isHanded === true ? handedOver() : null
+  if (sitter.is === 'alone') {
+    const begun = freshOf(sheet, handed === null ? beginWork(sheet) : await beginAlone(sheet, handed), address.question)
+    return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, draftSlot('', sheet), null), occasion: null }
+  }
+  const { access, own } = sitter,
+    rounds = await askRounds(access.code, access.key),
+    played = typeof rounds === 'string' ? null : rounds,
+    occasion = address.occasion ?? { round: roundMeant(sheet, own, played ?? []) },
+    item: Item = { kind: 'sheet', name: sheet, occasion: occasionOf(occasion) },
+    work = handed === null ? played && (await beginInClass(sheet, access, played)) : await beginAlone(sheet, handed),
+    begun = freshOf(sheet, work, address.question),
+    remote: Remote = { ask: () => askOwnPiece(access, item), writerFrom: base => pieceWriter(access, item, base) },
+    told = await remote.ask()
+  if (!told.ok) return { is: 'unanswered', reason: told.reason }
+  const slot = draftSlot(access.code, `${own.student.id}-${itemKey(item)}`)
+  return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, slot, { remote, piece: told.value }), occasion }
+}

@@ -1,0 +1,69 @@
+import type { ComponentChildren } from 'preact'
+import { lengthText } from '../../../shared/i18n/format.ts'
+import { Button } from '../../components/controls.tsx'
+import { useTick } from '../../components/hooks/use-tick.ts'
+import { missionName, PrintedSheet } from '../../components/sheets/desk/printed-sheet.tsx'
+import { SheetDesk } from '../../components/sheets/desk/sheet-desk.tsx'
+import { sheetPath } from '../../link/page/sheet-address.ts'
+import type { SheetAddress } from '../../link/page/sheet-address.ts'
+import { texts } from '../../texts/sheet.ts'
+import { Frame } from './frame.tsx'
+import type { OpenSheet } from './open.ts'
+
+/** An address whose time is further away than this, in ms, is from another day. */
+const TIME_SHOWN_MS_MAX = 3_600_000
+
+function TimeLeft({ untilMs }: { untilMs: number }) {
+  useTick(1_000)
+  const leftMs = untilMs - Date.now()
+  if (Math.abs(leftMs) > TIME_SHOWN_MS_MAX) return null
+  return leftMs <= 0 ? (
+    <span role="status">{texts.timeOver}</span>
+  ) : (
+    <span role="timer">
+      <b class="sheet-time">{lengthText(leftMs)}</b> <small>{texts.left}</small>
+    </span>
+  )
+}
+
+export interface SheetPageProps {
+  sheet: OpenSheet
+  address: SheetAddress
+  /** The student's; '' without a class. */
+  name: string
+  children: ComponentChildren
+}
+
+/** One worksheet: on the screen to write in, and the same for the printer. */
+export function SheetPage({ sheet: { keeper, fresh }, address: { code, untilMs }, name, children }: SheetPageProps) {
+  const work = keeper.work.value,
+    { from } = work
+  return (
+    <>
+      <Frame
+        left={
+          <>
+            <b>{texts.sheet}</b>
+            {from !== null && <span class="sheet-aside">{texts.fromRound(missionName(from.mission))}</span>}
+            {untilMs !== undefined && <TimeLeft untilMs={untilMs} />}
+          </>
+        }
+        right={
+          <>
+            <span class="sheet-aside">
+              <bdi>{name}</bdi>
+              {from !== null && `${name === '' ? '' : ', '}${texts.youWere(from.node)}`}
+            </span>
+            <a href={sheetPath({ code }) + location.hash}>{texts.all}</a>
+            <Button onClick={() => print()}>{texts.print}</Button>
+          </>
+        }
+      >
+        <SheetDesk keeper={keeper} fresh={fresh}>
+          {children}
+        </SheetDesk>
+      </Frame>
+      <PrintedSheet work={work} name={name} />
+    </>
+  )
+}
