@@ -5,6 +5,9 @@ import type { ClassRow, Store } from '../store/types.ts'
 
 export type Kept = { ok: true; record: ClassRecord } | { ok: false; reason: string }
 
+/** Why a change is refused that may well be made again. */
+export const NOT_WRITTEN = 'The server could not write this down, so it was not done. Try again.'
+
 /** A class's record as it is stored; null once all that is personal was taken out of it. */
 export function recordOf({ body }: ClassRow): ClassRecord | null {
   // What has students is what this program stored itself.
@@ -57,6 +60,16 @@ export class RecordStore {
     await this.change(record => ({ ok: true, record: { ...record } }))
   }
 
+  /** Deletes the work of all who are not on the list any more; also what an earlier call has left when it failed. */
+  dropStrayWork(): Promise<void> {
+    // In turn with the changes: nobody comes on the list, and writes, between a look at it and a deletion.
+    return this.#changes.run(async () => {
+      const listed = this.#record.students.map(({ id }) => id)
+      let hasMore = true
+      while (hasMore) hasMore = await this.#store.trimWork(this.#classId, this.#ownerEpoch, listed)
+    })
+  }
+
   /** When every change asked for is through. */
   settled(): Promise<void> {
     return this.#changes.idle()
@@ -75,7 +88,7 @@ export class RecordStore {
       if (!error.isPassing) this.#lost(error.message)
       // A failed write may be on disk all the same. The next one that succeeds replaces it, so what counts is what was
       // said: no.
-      return { ok: false, reason: 'The server could not write this down, so it was not done. Try again.' }
+      return { ok: false, reason: NOT_WRITTEN }
     }
     this.#record = change.record
     await also(change.record)

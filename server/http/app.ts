@@ -22,6 +22,7 @@ import { keepingRoutes } from './retention-routes.ts'
 import { isOurs, refuseOrigin, securityHeaders } from './site/same-origin.ts'
 import { shareRoutes } from './shares.ts'
 import { opensWall, wallOf } from './wall.ts'
+import { workRoutes } from './work/routes.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { readCode } from '../../shared/classroom/class-code.ts'
@@ -143,6 +144,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   surveyRoutes(web, ports)
   shareRoutes(web, ports)
   keepingRoutes(web, ports)
+  workRoutes(web, ports)
 
   // `/preflight` knocks as a student does. Nothing is kept of its place, so any server may take its line.
   web.post(`/matchmake/joinById/${TRIAL_PLACE.roomId}`, json, (request, response) => {

@@ -7,7 +7,7 @@ import { eraseClass, eraseNames } from '../ownership/erase.ts'
 import { askerOf, turnAway } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
 import { refuse } from './errors.ts'
-import { BIN_MS, KEEP_LONGER_DAYS, linksEndMs } from '../ownership/retention.ts'
+import { BIN_MS, KEEP_LONGER_DAYS, keepWorkDaysOf, linksEndMs } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
 import { recordOf } from '../class/record-store.ts'
 import { WITHOUT_END_MS } from '../store/limits.ts'
@@ -81,9 +81,11 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
       untilMs = keeping?.keepUntilMs ?? null
     // So short a time may be there for a link alone, and of a year that was chosen little is left.
     const isUsual = untilMs === null || untilMs <= wallMs() + SHARE_DAYS_MAX * DAY_MS
-    const usualMs = (keeping?.usedAtMs ?? wallMs()) + classes.keepDays * DAY_MS
+    const hasWork = (await store.sizeOfWork(row.classId)).handedIn > 0,
+      keepDays = hasWork ? keepWorkDaysOf(classes.keepDays) : classes.keepDays,
+      usualMs = (keeping?.usedAtMs ?? wallMs()) + keepDays * DAY_MS
     response.json({
-      keepDays: classes.keepDays,
+      keepDays,
       named: recordOf(row) !== null,
       open: row.open,
       keep: isUsual ? 'usual' : untilMs === WITHOUT_END_MS ? 'always' : 'year',

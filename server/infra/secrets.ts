@@ -37,8 +37,7 @@ export function keysOf(secret: string): { co: string; wall: string } {
  * A student's public id and the token that only their page has. The token begins with the id, so that one hash is
  * compared.
  */
-export function newSeatToken(): { id: string; token: string } {
-  const id = randomBytes(STUDENT_ID_BYTES).toString('hex')
+export function newSeatToken(id = randomBytes(STUDENT_ID_BYTES).toString('hex')): { id: string; token: string } {
   return { id, token: `${id}.${newSecret()}` }
 }
 

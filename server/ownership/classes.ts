@@ -12,8 +12,8 @@ import { recordOf } from '../class/record-store.ts'
 import { whoGivesWay } from './giving-way.ts'
 import type { Lease } from './lease.ts'
 import { restoreClass } from './restore.ts'
-import { WallClock } from './wall-clock.ts'
-import { forgetOldClasses, forgetOldShares, KEEP_DAYS_USUAL } from './retention.ts'
+import { DAY_MS, WallClock } from './wall-clock.ts'
+import { forgetOldClasses, forgetOldShares, KEEP_DAYS_USUAL, keepWorkDaysOf } from './retention.ts'
 import type { ServerParts, Timing } from './restore.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
@@ -229,7 +229,10 @@ export class Classes {
     if (clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
     // After a restart nobody is back yet.
     const { usedAtMs } = (await this.#store.readKeeping(classId)) ?? { usedAtMs: null }
-    return usedAtMs === null || clock.sureMs - usedAtMs >= CLASS_EMPTY_MS
+    // A class that hands in work meets again next week: it stays open for as long as it is kept.
+    const hasWork = (await this.#store.sizeOfWork(classId)).handedIn > 0,
+      emptyMs = hasWork ? keepWorkDaysOf(this.keepDays) * DAY_MS : CLASS_EMPTY_MS
+    return usedAtMs === null || clock.sureMs - usedAtMs >= emptyMs
   }
 
   async #sweepDormant(classId: string): Promise<void> {

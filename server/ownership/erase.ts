@@ -33,8 +33,8 @@ export async function eraseClass({ classes, store }: Ports, classId: string): Pr
 }
 
 /**
- * Takes everything personal out of a class: its record with the names, titles and questions, and what was typed into
- * its recordings. Who comes later would bring another name along, so one that is open ends.
+ * Takes everything personal out of a class: its record with the names, titles and questions, all work with its marks,
+ * and what was typed into its recordings. Who comes later would bring another name along, so one that is open ends.
  */
 export async function eraseNames({ classes, store }: Ports, classId: string): Promise<string | null> {
   const session = classes.find(classId)
@@ -48,6 +48,9 @@ export async function eraseNames({ classes, store }: Ports, classId: string): Pr
     await session?.dispose()
     const { ownerEpoch } = await classes.claim(classId)
     await store.closeClass(classId, ownerEpoch, classes.clock.nowMs())
+    // In steps, since rounds wait for the same disk; what comes meanwhile goes with the names.
+    let hasWork = true
+    while (hasWork) hasWork = await store.trimWork(classId, ownerEpoch, [])
     await store.rewrite(classId, ownerEpoch, null, await rewritten(store, classId))
     return null
   } finally {

@@ -8,10 +8,16 @@ import type { WallClock } from './wall-clock.ts'
 
 /** Days after its last use when a class is deleted, unless `KEEP_DAYS` or its instructor say otherwise. */
 export const KEEP_DAYS_USUAL = 30
+/** The same for a class in which work was handed in: a term, and the weeks in which its marks are asked about. */
+const KEEP_WORK_DAYS = 180
 /** Ten years: who wants to keep more says so class by class. */
 export const KEEP_DAYS_MAX = 3_650
 /** An instructor who keeps a class has it for so much longer, from now on. */
 export const KEEP_LONGER_DAYS = 365
+
+/** How long a class with work is kept. Whoever set `KEEP_DAYS` lower than usual has a rule, which holds for all. */
+export const keepWorkDaysOf = (keepDays: number): number =>
+  keepDays < KEEP_DAYS_USUAL ? keepDays : Math.max(keepDays, KEEP_WORK_DAYS)
 
 /**
  * An open class is closed by whoever serves it long before this is over, by the date of which the clock is sure, as
@@ -53,7 +59,8 @@ async function binOldClasses(store: Store, keepDays: number, nowMs: number, sure
   for (const classId of await store.mendDates(nowMs + CLOCKS_DIFFER_MS))
     journal.info({ class: classId }, 'A class is back that a clock had deleted while it was ahead.')
   const keepMs = keepDays * DAY_MS,
-    unused = { nowMs, closedBeforeMs: nowMs - keepMs, openBeforeMs: sureMs - keepMs - OPEN_LONGER_MS }
+    withWorkLongerMs = keepWorkDaysOf(keepDays) * DAY_MS - keepMs,
+    unused = { nowMs, closedBeforeMs: nowMs - keepMs, openBeforeMs: sureMs - keepMs - OPEN_LONGER_MS, withWorkLongerMs }
   for (let id = await store.binUnused(unused); id !== null; id = await store.binUnused(unused))
     journal.info(
       { class: id },

@@ -107,6 +107,11 @@ export function storeOver(groups: Groups, release: () => void = () => {}): Store
     removeShare: async (recordingId, shareId) =>
       groups.ask<'removeShare'>({ name: 'removeShare', args: [recordingId, shareId] }),
     removeSharesBefore: async atMs => groups.ask<'removeSharesBefore'>({ name: 'removeSharesBefore', args: [atMs] }),
+    putWork: async (...args) => groups.ask<'putWork'>({ name: 'putWork', args }, args[2].bytes),
+    readWork: async (...args) => groups.ask<'readWork'>({ name: 'readWork', args }),
+    listWork: async (...args) => groups.ask<'listWork'>({ name: 'listWork', args }),
+    sizeOfWork: async (...args) => groups.ask<'sizeOfWork'>({ name: 'sizeOfWork', args }),
+    trimWork: async (...args) => groups.ask<'trimWork'>({ name: 'trimWork', args }),
     counts: () => groups.counts(),
     close: () => (closing ??= groups.close().then(release)),
   }

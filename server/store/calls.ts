@@ -15,6 +15,7 @@ import type {
   StoreErrorCode,
   Unused,
 } from './types.ts'
+import type { WorkCalls } from './work/types.ts'
 
 /** The store's calls as they travel to a database: JSON as text, so that no thread copies trees. */
 export type WithText<T, K extends keyof T> = Omit<T, K> & { readonly [P in K]: string }
@@ -27,7 +28,7 @@ export type RecordingText = WithText<NewRecording, 'header'>
 /** A share as a row: 1 or 0 in place of a boolean, which SQLite does not know. */
 export type ShareRow = Omit<Share, 'names'> & { readonly names: 0 | 1 }
 
-export interface Calls {
+export interface Calls extends WorkCalls {
   createClass(row: ClassText, serverId: string | null): { ownerEpoch: number }
   claim(classId: string, serverId: string | null): { ownerEpoch: number }
   renewLease(server: LeaseHolder, forMs: number): { classId: string; ownerEpoch: number }[]

@@ -1,5 +1,6 @@
 import { refusals } from './refusals.ts'
 import type { ClassRow, Keeping, KeepingStore, SeenDates, StoredRecord } from './types.ts'
+import type { WorkRow } from './work/types.ts'
 
 export interface HeldClass {
   row: ClassRow
@@ -8,6 +9,7 @@ export interface HeldClass {
   keeping: Keeping
   readonly records: StoredRecord[]
   readonly inputs: Set<string>
+  work: readonly WorkRow[]
 }
 
 export const copyOf = <T>(value: T): T => structuredClone(value)
@@ -43,16 +45,17 @@ export function keepingOver({ classes, answer, heldClass }: Parts): KeepingStore
         const held = heldClass(classId)
         held.keeping = { ...held.keeping, keepUntilMs }
       }),
-    binUnused: ({ nowMs, closedBeforeMs, openBeforeMs }) =>
+    binUnused: ({ nowMs, closedBeforeMs, openBeforeMs, withWorkLongerMs = 0 }) =>
       answer(() => {
         for (const held of classes.values())
           if (held.keeping.usedAtMs === null) held.keeping = { ...held.keeping, usedAtMs: nowMs }
         const oldest = firstUsed(
-          ({ row, keeping: { usedAtMs, keepUntilMs, binnedAtMs } }) =>
+          ({ row, work, keeping: { usedAtMs, keepUntilMs, binnedAtMs } }) =>
             binnedAtMs === null &&
             usedAtMs !== 0 &&
             (keepUntilMs ?? -Infinity) < nowMs &&
-            (usedAtMs ?? nowMs) < (row.open ? openBeforeMs : closedBeforeMs),
+            (usedAtMs ?? nowMs) + (work.some(({ handedIn }) => handedIn > 0) ? withWorkLongerMs : 0) <
+              (row.open ? openBeforeMs : closedBeforeMs),
         )
         if (oldest === undefined) return null
         oldest.row = { ...oldest.row, open: false, closedAtMs: oldest.row.closedAtMs ?? nowMs }

@@ -2,6 +2,7 @@ import { copyOf, keepingOver } from './memory-keeping.ts'
 import type { HeldClass } from './memory-keeping.ts'
 import { refusals, repeatedInput } from './refusals.ts'
 import type { JsonValue, NewRecord, NewRecording, RecordFilter, Share, Store } from './types.ts'
+import { workOver } from './work/memory.ts'
 
 interface HeldRecording {
   readonly recording: NewRecording
@@ -80,6 +81,7 @@ export function memoryStore(): Store {
           keeping: { usedAtMs: null, keepUntilMs: null, binnedAtMs: null },
           records: [],
           inputs: new Set(),
+          work: [],
         })
         return { ownerEpoch: 1 }
       }),
@@ -130,15 +132,19 @@ export function memoryStore(): Store {
       answer(() => {
         const held = ownedClass(classId, ownerEpoch)
         held.row = { ...held.row, body: throughJson(body) }
+        if (body === null) held.work = []
         for (const one of records) {
           const record = held.records[one.seq - 1]
           if (record !== undefined) held.records[one.seq - 1] = { ...record, body: throughJson(one.body) }
         }
       }),
     ...keepingOver({ classes, answer, heldClass }),
+    ...workOver({ classes, answer, heldClass, ownedClass }),
     trimClass: (classId, ownerEpoch) =>
       answer(() => {
-        ownedClass(classId, ownerEpoch).records.length = 0
+        const held = ownedClass(classId, ownerEpoch)
+        held.records.length = 0
+        held.work = []
         forgetRecordings(classId)
         return false
       }),

@@ -40,6 +40,12 @@ const migrations: readonly string[] = [
    ) STRICT;
    INSERT INTO seen_dates SELECT 1, at_ms, at_ms, at_ms, 0
      FROM (SELECT max(COALESCE(used_at_ms, created_at_ms)) AS at_ms FROM classes) AS latest WHERE at_ms IS NOT NULL;`,
+  // The long texts stand last, so that a list reads none of them.
+  `CREATE TABLE work (
+     class_id TEXT NOT NULL REFERENCES classes ON DELETE CASCADE, student TEXT NOT NULL, item TEXT NOT NULL,
+     version INTEGER NOT NULL, bytes INTEGER NOT NULL, handed_in INTEGER NOT NULL, head TEXT NOT NULL,
+     draft TEXT, content TEXT, PRIMARY KEY (class_id, student, item)
+   ) STRICT;`,
 ]
 
 /**

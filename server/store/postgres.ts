@@ -172,6 +172,8 @@ function classOf(call: Call): string | null {
     case 'deleteClass':
     case 'append':
     case 'lastSeq':
+    case 'putWork':
+    case 'trimWork':
       return call.args[0]
     case 'createRecording':
       return call.args[0].classId

@@ -23,6 +23,8 @@ export const refusals = {
       `There is a recording ${recordingId} already, or one of the same cluster and round.`,
     ),
   shareTaken: () => new StoreError('share-taken', 'There is a share with this id already.'),
+  workChanged: (classId: string) =>
+    new StoreError('work-changed', `A piece of work of class ${classId} was written by another meanwhile.`),
   unknownClass: (classId: string) => new StoreError('unknown-class', `There is no class ${classId}.`),
   unknownRecording: (recordingId: string) =>
     new StoreError('unknown-recording', `There is no recording ${recordingId}.`),

@@ -25,7 +25,7 @@ const SQLITE_BUSY = 5
 /** The disk has no room left, or the file is as large as it may be. */
 const SQLITE_FULL = 13
 /** Calls after which nothing may be left of what was there before. */
-const ERASING: ReadonlySet<CallName> = new Set<CallName>(['deleteClass', 'rewrite', 'takeBinned'])
+const ERASING: ReadonlySet<CallName> = new Set<CallName>(['deleteClass', 'rewrite', 'takeBinned', 'trimWork'])
 
 const options = workerData as WorkerOptions // set by sqlite.ts, the only one that starts this file
 let open: Open | null = null

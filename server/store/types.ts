@@ -1,3 +1,5 @@
+import type { WorkStore } from './work/types.ts'
+
 /**
  * The storage of a class: one interface, several backends, one contract suite (test/server/store/contract.ts).
  * A store keeps classes and their log of records; what a record or a class body says is opaque to it.
@@ -111,6 +113,8 @@ export interface Unused {
   readonly nowMs: number
   readonly closedBeforeMs: number
   readonly openBeforeMs: number
+  /** A class in which work was handed in has to be unused for so much longer; absent: no longer. */
+  readonly withWorkLongerMs?: number
 }
 
 /** Which classes are to be deleted: those in the bin since before `binnedBeforeMs`. */
@@ -132,6 +136,7 @@ export type StoreErrorCode =
   | 'class-taken'
   | 'recording-taken'
   | 'share-taken'
+  | 'work-changed' // another write of the same piece came first: read it again
   | 'leased' // another server serves the class, and its lease still runs
   | 'unknown-class'
   | 'unknown-recording'
@@ -207,7 +212,7 @@ export interface KeepingStore {
  * 'storage-failed' or 'storage-full' the caller cannot know whether that write is stored: ask `lastSeq` before going
  * on.
  */
-export interface Store extends KeepingStore {
+export interface Store extends KeepingStore, WorkStore {
   /**
    * Opens a class with epoch 1, on this server's lease if one is named. Rejects with 'class-taken' for an id that is or
    * ever was in use and not deleted.
@@ -241,18 +246,19 @@ export interface Store extends KeepingStore {
    */
   updateBody(classId: string, ownerEpoch: number, body: JsonValue, usedAtMs?: number): Promise<void>
   /**
-   * Replaces the body of the class and those of some records, all or none, on a closed class too. A store with files of
-   * its own leaves no trace of the old ones in them; a database lets go of them in its own time.
+   * Replaces the body of the class and those of some records, all or none, on a closed class too; with a body
+   * of null all work goes too. A store with files of its own leaves no trace of what was there in them; a database lets
+   * go of it in its own time.
    */
   rewrite(classId: string, ownerEpoch: number, body: JsonValue, records: readonly Rewritten[]): Promise<void>
   /**
-   * Deletes a part of the recordings and the log of a class; true while there is more. All classes wait for the same
-   * disk, so a long one is deleted in parts before `deleteClass`.
+   * Deletes a part of the work, the recordings and the log of a class; true while there is more. All classes wait for
+   * the same disk, so a long one is deleted in parts before `deleteClass`.
    */
   trimClass(classId: string, ownerEpoch: number): Promise<boolean>
   /** Refuses later appends with 'class-closed'; reading goes on. Closing twice keeps the first time. */
   closeClass(classId: string, ownerEpoch: number, atMs: number): Promise<void>
-  /** Removes the class, its log, its recordings and their shares, irrevocably. */
+  /** Removes the class, its work, its log, its recordings and their shares, irrevocably. */
   deleteClass(classId: string, ownerEpoch: number): Promise<void>
   /**
    * Stores all of the records or none, numbered firstSeq, firstSeq + 1, ...; firstSeq must be lastSeq + 1.

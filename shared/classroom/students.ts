@@ -19,6 +19,12 @@ export function joinClass(
   absent?: ReadonlySet<string>,
 ): Change {
   if (record.phase === 'closed') return no('This class has ended.')
+  const listed = listStudent(record, id, rawName, tokenHash)
+  return !listed.ok || record.clusters.length === 0 ? listed : takeSeat(listed.record, id, absent)
+}
+
+/** A new name on the list alone, of a class that has ended too: somebody who hands in work needs no seat. */
+export function listStudent(record: ClassRecord, id: string, rawName: string, tokenHash: string): Change {
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
   if (record.students.length >= STUDENTS_MAX) return no('This class is full.')
@@ -26,8 +32,13 @@ export function joinClass(
     cleaned.name,
     record.students.map(one => one.name),
   )
-  const grown = { ...record, students: [...record.students, { id, name, tokenHash }] }
-  return grown.clusters.length === 0 ? yes(grown) : takeSeat(grown, id, absent)
+  return yes({ ...record, students: [...record.students, { id, name, tokenHash }] })
+}
+
+/** Another token opens a student's place from now on. */
+export function renewToken(record: ClassRecord, student: string, tokenHash: string): Change {
+  if (!record.students.some(one => one.id === student)) return no('That student is not in this class.')
+  return yes({ ...record, students: record.students.map(one => (one.id === student ? { ...one, tokenHash } : one)) })
 }
 
 export function renameStudent(record: ClassRecord, student: string, rawName: string): Change {

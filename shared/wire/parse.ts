@@ -50,7 +50,7 @@ function isJson(value: unknown, depth = 0): value is Json {
  * One line of words: not empty, trimmed, without control characters, line ends, and what turns the direction of the
  * words beside it.
  */
-const line = (most: number, least = 1) =>
+export const line = (most: number, least = 1) =>
   z
     .string()
     .transform(text => text.replace(/[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu, ' ').trim())

@@ -50,7 +50,7 @@ export const CONTENT_BYTES_MAX = { sheet: 32_000, round: 256_000 } as const sati
 export const CONTENT_DEPTH_MAX = 16
 /** Of one student in one class: pieces, and the bytes of all their drafts and of all that they handed in. */
 export const PIECES_MAX = 100
-export const STUDENT_BYTES_MAX = 2_000_000
+export const STUDENT_BYTES_MAX = 1_000_000
 /** Characters of the line that an instructor writes back. */
 export const LINE_LENGTH_MAX = 300
 
@@ -170,7 +170,7 @@ export interface Marked {
   piece: HandedPiece
 }
 
-/** A piece that an instructor puts in: for a student's id, or for a name, which is put on the list if it is not there. */
+/** What an instructor puts in: for a student's id, or for a name, which is put on the list if it is not there. */
 export interface PutIn {
   who: { student: string } | { name: string }
   content: Json

@@ -41,6 +41,7 @@ import { spreadsheetLocale } from '../../client/localized/spreadsheet-locale.ts'
 /** Where the room's sentences to pages are made. */
 const speakers = [
   ...globSync('server/class/**/*.ts', { cwd: top }),
+  ...globSync('server/{work,http/work}/*.ts', { cwd: top }),
   ...[
     'http/class-rounds',
     'http/recording-access',
@@ -59,6 +60,7 @@ const speakers = [
   'shared/lesson/survey/sittings.ts',
   'shared/classroom/names.ts',
   'shared/wire/parse.ts',
+  'shared/wire/parse-work.ts',
 ]
 /** Sentences that no page is shown: they mean that the page itself is another one than ours. */
 const UNSEEN = [/^\{0\} cannot be read/]

@@ -32,7 +32,7 @@ const stacks: { readonly [folder: string]: readonly (readonly string[])[] } = {
     ['boot'],
     ['texts', 'sound', 'style'],
   ],
-  'server/': [['.'], ['socket'], ['http'], ['ownership'], ['class'], ['round'], ['store'], ['infra']],
+  'server/': [['.'], ['socket'], ['http'], ['work'], ['ownership'], ['class'], ['round'], ['store'], ['infra']],
 }
 
 /** Missions name faults by their ids, so that a plan can be read without them. */

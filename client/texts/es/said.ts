@@ -147,6 +147,31 @@ export const sentences: Sayings = {
     'El servidor se reinició. No se pierde nada de lo confirmado; la ronda está en pausa donde estaba. Pulsa Seguir cuando vuelvan tus estudiantes.',
   'Round {0} {1}. It was closed at {2}; its recording is kept.':
     'La ronda {0} no pudo seguir. Se cerró en {2}; su grabación se conserva.',
+  // About work
+  'A write needs "base", "writer", "count", "handIn", "about", and a "content" at most {0} levels deep.':
+    'Una escritura necesita "base", "writer", "count", "handIn", "about" y un "content" de {0} niveles como mucho.',
+  'A mark needs "of", a "level" ({0}) and a "line" of at most {1} characters.':
+    'Una nota necesita "of", un "level" ({0}) y una "line" de {1} caracteres como mucho.',
+  'Work that is put in needs "content", and "who" with a "student" or a "name".':
+    'Para añadir un trabajo hacen falta "content" y "who", con "student" o "name".',
+  'A place on the list needs a "name".': 'Para entrar en la lista hace falta "name".',
+  'An item is named by its kind, its name and its occasion.':
+    'Una tarea se nombra por su tipo, su nombre y su ocasión.',
+  'One student has at most {0} pieces of work in a class.':
+    'Cada estudiante tiene como mucho {0} trabajos en una clase.',
+  'One student has at most {0} MB of work in a class.':
+    'Cada estudiante tiene como mucho {0} MB de trabajos en una clase.',
+  'Too much work came from this network. Try again in an hour.':
+    'Llegaron demasiados trabajos desde esta red. Inténtalo en una hora.',
+  'This is too long to be kept: at most {0} KB are.': 'Es demasiado largo para guardarlo: caben {0} KB como mucho.',
+  'Nothing was handed in for this.': 'Aquí no se ha entregado nada.',
+  'Too much comes at once. Wait a moment.': 'Llega demasiado a la vez. Espera un momento.',
+  'Your seat is not known in this class. Ask your instructor for a link to it.':
+    'Esta clase no conoce tu puesto. Pide a quien dirige un enlace a él.',
+  'Your instructor has made a new link to this seat. Ask for it.':
+    'Quien dirige ha creado un enlace nuevo a este puesto. Pídeselo.',
+  'The names of this class were removed, and all its work with them.':
+    'Se quitaron los nombres de esta clase, y con ellos todos sus trabajos.',
   // About a recording
   'There is no such recording.': 'No existe esa grabación.',
   'No facts are kept of this recording.': 'De esta grabación no se guardan hechos.',

@@ -1,4 +1,4 @@
-import { joinClass, removeStudent } from '../../../shared/classroom/students.ts'
+import { joinClass, listStudent, removeStudent } from '../../../shared/classroom/students.ts'
 import { hasSeat, seatOf } from '../../../shared/classroom/seats.ts'
 import type { Change, ClassRecord } from '../../../shared/classroom/class-record.ts'
 import { STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
@@ -23,6 +23,8 @@ interface Stay {
   hasPlayed: boolean
 }
 
+type Wants = 'seat' | 'list'
+
 type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'absent' | 'connections'>
 
 /** A new name on the list, with the token of its student. `gaveWay`: who is not on it any more. */
@@ -36,8 +38,8 @@ type Listed = { ok: true; id: string; token: string; gaveWay: string | null } | 
  *
  * Whoever only passed by gives way to the next who finds no place, on the list or in a round. On a full list so does
  * whoever has been away for a minute. Nobody who is here gives way: the network with the most names may be the school.
- * Whoever has made a single move stays on the list, and so does everybody who was here before a restart; their seat in
- * a round a latecomer may have once a bot plays it, and who comes back then takes another one.
+ * Whoever has made a single move or written any work stays on the list, and so does everybody who was here before a
+ * restart; their seat in a round a latecomer may have once a bot plays it, and who comes back then takes another one.
  *
  * What is left: names with a line each look like students. The instructor is told that the list is full, and takes one
  * off with all that came after it (`alike`).
@@ -52,10 +54,10 @@ export class Newcomers {
     this.#now = now
   }
 
-  /** Who makes room on the list for somebody new; null for nobody. */
-  givesWay(record: ClassRecord): string | null {
+  /** Who makes room on the list for somebody new; null for nobody. `wants`: a seat too, or the list alone. */
+  givesWay(record: ClassRecord, wants: Wants = 'seat'): string | null {
     const isFull = record.students.length >= STUDENTS_MAX,
-      needsSeat = !hasSeat(record, this.#context.absent)
+      needsSeat = wants === 'seat' && !hasSeat(record, this.#context.absent)
     if (!isFull && !needsSeat) return null
     const all = record.students.flatMap(({ id }) => {
       const stay = this.#stays.get(id)
@@ -90,18 +92,30 @@ export class Newcomers {
   }
 
   /** Puts a new name on the list, perhaps in the place of another one, or says why it could not be. */
-  async join(name: string, network: string): Promise<Listed> {
+  join(name: string, network: string): Promise<Listed> {
+    return this.#list(name, network, 'seat')
+  }
+
+  /** The same for somebody who is not here and takes no seat: they only hand in work. */
+  enrol(name: string, network: string): Promise<Listed> {
+    return this.#list(name, network, 'list')
+  }
+
+  async #list(name: string, network: string, wants: Wants): Promise<Listed> {
     const { id, token } = newSeatToken(),
       { recordStore } = this.#context
     let gaveWay: string | null = null
     const kept = await recordStore.change((record): Change => {
-      gaveWay = this.givesWay(record)
+      gaveWay = this.givesWay(record, wants)
       const room = gaveWay === null ? null : removeStudent(record, gaveWay)
-      return joinClass(room?.ok === true ? room.record : record, id, name, hashOf(token), this.#context.absent)
+      const before = room?.ok === true ? room.record : record
+      return wants === 'seat'
+        ? joinClass(before, id, name, hashOf(token), this.#context.absent)
+        : listStudent(before, id, name, hashOf(token))
     })
     if (!kept.ok) return kept
     // Somebody stands at the door, though not yet in the class.
-    this.#stays.set(id, { network, isHere: true, sinceMs: this.#now(), hereMs: 0, hasPlayed: false })
+    this.#stays.set(id, { network, isHere: wants === 'seat', sinceMs: this.#now(), hereMs: 0, hasPlayed: false })
     if (gaveWay === null && kept.record.students.length === STUDENTS_MAX)
       this.#context.connections.tellHost({
         text: 'The list of this class is full. If names are invented, remove the first one and all like it.',
@@ -125,7 +139,7 @@ export class Newcomers {
     stay.sinceMs = this.#now()
   }
 
-  /** Somebody who plays is no invention. */
+  /** Somebody who plays, or writes work, is no invention. */
   played(id: string): void {
     const stay = this.#stays.get(id)
     if (stay !== undefined) stay.hasPlayed = true

@@ -20,8 +20,8 @@ export interface Listed extends ClassContext {
 }
 
 /**
- * Takes a student off the list; in a round a bot plays on. `alike`: with all who look as if the same hand had typed
- * them in.
+ * Takes a student off the list, with their work; in a round a bot plays on. `alike`: with all who look as if the same
+ * hand had typed them in.
  */
 export async function remove(context: Listed, by: Commanded, student: string, alike = false): Promise<string | null> {
   let gone: { id: string; at: Place | null }[] = []
@@ -45,6 +45,7 @@ export async function remove(context: Listed, by: Commanded, student: string, al
     if (context.record.clusters[at.cluster]?.seats[at.seat] === null) round.seatPages.leave(at.cluster, at.seat)
     await context.seats.handOver(at)
   }
+  await context.recordStore.dropStrayWork()
   return null
 }
 

@@ -2,27 +2,15 @@ import type { CallName, ClassRowText, RecordingText, ShareRow, StoredText } from
 import { RECORDINGS_TRIMMED, RECORDS_TRIMMED } from '../limits.ts'
 import { refusals, repeatedInput } from '../refusals.ts'
 import type { Home, RawRecord } from '../types.ts'
+import { openClass, ownedClass } from './fence.ts'
 import { CLASS, keepingCalls } from './keeping.ts'
 import { all, changes, one } from './steps.ts'
 import type { SqlCallsOf, Steps, Value } from './steps.ts'
+import { dropOneStudent, workCalls } from './work.ts'
 
 const RECORD = 'SELECT seq, round, cluster, author, client_seq AS "clientSeq", body FROM records'
 const RECORDING = 'SELECT recording_id AS "recordingId", class_id AS "classId", round, cluster, header FROM recordings'
 const SHARE = 'SELECT share_id AS "shareId", recording_id AS "recordingId", names, until_ms AS "untilMs" FROM shares'
-
-function* ownedClass(classId: string, ownerEpoch: number): Steps<{ readonly open: boolean }> {
-  const row = yield* one<{ epoch: number; closedAtMs: number | null }>(
-    'SELECT owner_epoch AS epoch, closed_at_ms AS "closedAtMs" FROM classes WHERE class_id = ?',
-    classId,
-  )
-  if (row === null) throw refusals.unknownClass(classId)
-  if (row.epoch !== ownerEpoch) throw refusals.staleOwner(classId, ownerEpoch, row.epoch)
-  return { open: row.closedAtMs === null }
-}
-
-function* openClass(classId: string, ownerEpoch: number): Steps<void> {
-  if (!(yield* ownedClass(classId, ownerEpoch)).open) throw refusals.classClosed(classId)
-}
 
 function* lastSeqOf(classId: string): Steps<number> {
   return (
@@ -118,14 +106,17 @@ export const sqlCalls: SqlCallsOf<CallName> = {
   *rewrite(classId, ownerEpoch, body, records) {
     yield* ownedClass(classId, ownerEpoch)
     yield* all('UPDATE classes SET body = ? WHERE class_id = ?', body, classId)
+    if (body === 'null') yield* all('DELETE FROM work WHERE class_id = ?', classId)
     yield {
       text: 'UPDATE records SET body = ? WHERE class_id = ? AND seq = ?',
       runs: records.map(one => [one.body, classId, one.seq]),
     }
   },
   ...keepingCalls,
+  ...workCalls,
   *trimClass(classId, ownerEpoch) {
     yield* ownedClass(classId, ownerEpoch)
+    if (yield* dropOneStudent(classId, [])) return true
     const trimmed = yield* changes(
       `DELETE FROM recordings WHERE recording_id IN (SELECT recording_id FROM recordings WHERE class_id = ? LIMIT ${RECORDINGS_TRIMMED})
       RETURNING 1`,

@@ -8,8 +8,10 @@ import type { SqlCallsOf } from './steps.ts'
 export const CLASS = `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", host_secret_hash AS "hostSecretHash", body,
   closed_at_ms AS "closedAtMs" FROM classes`
 
+const HAS_WORK = 'EXISTS (SELECT 1 FROM work WHERE work.class_id = classes.class_id AND handed_in > 0)'
 const UNUSED = `binned_at_ms IS NULL AND used_at_ms > 0 AND (keep_until_ms IS NULL OR keep_until_ms < ?)
-  AND ((closed_at_ms IS NOT NULL AND used_at_ms < ?) OR (closed_at_ms IS NULL AND used_at_ms < ?))`
+  AND used_at_ms + CASE WHEN ${HAS_WORK} THEN CAST(? AS BIGINT) ELSE 0 END
+    < CASE WHEN closed_at_ms IS NOT NULL THEN CAST(? AS BIGINT) ELSE CAST(? AS BIGINT) END`
 /** Also a class whose deletion was begun, whoever did so and whenever. */
 const BINNED = `used_at_ms = 0 OR binned_at_ms <= ?`
 
@@ -25,9 +27,9 @@ export const keepingCalls: SqlCallsOf<keyof KeepingStore> = {
     const kept = yield* changes('UPDATE classes SET keep_until_ms = ? WHERE class_id = ? RETURNING 1', untilMs, classId)
     if (!kept) throw refusals.unknownClass(classId)
   },
-  *binUnused({ nowMs, closedBeforeMs, openBeforeMs }) {
+  *binUnused({ nowMs, closedBeforeMs, openBeforeMs, withWorkLongerMs = 0 }) {
     yield* all('UPDATE classes SET used_at_ms = ? WHERE used_at_ms IS NULL', nowMs)
-    const unused = [nowMs, closedBeforeMs, openBeforeMs]
+    const unused = [nowMs, withWorkLongerMs, closedBeforeMs, openBeforeMs]
     // Asked twice: another server may have changed the row while this one waited for it.
     const binned = yield* one<{ classId: string }>(
       `UPDATE classes SET binned_at_ms = ?, closed_at_ms = COALESCE(closed_at_ms, ?), owner_epoch = owner_epoch + 1

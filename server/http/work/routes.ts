@@ -1,0 +1,86 @@
+import type { Express } from 'express'
+import { REFUSED } from '../../../shared/wire/messages.ts'
+import { parseEnrolment, parseMark, parsePutIn, parseWrite } from '../../../shared/wire/parse-work.ts'
+import type { ClassWork, OwnWork, ReadPiece } from '../../../shared/wire/work.ts'
+import { Desk, handedPiece } from '../../work/desk.ts'
+import { contentOf, listedForInstructor, listedForOwner, ownPiece } from '../../work/piece.ts'
+import { WorkRefused } from '../../work/refusal.ts'
+import type { RecordingPorts } from '../recording-access.ts'
+import { workDoor } from './door.ts'
+
+const WORK = '/api/classes/:code/work'
+
+/**
+ * Students' work and its marks; `client/link/api/work.ts` is the other end. No path of a student names a student: whose
+ * work it is, their token says.
+ */
+export function workRoutes(web: Express, ports: RecordingPorts): void {
+  const { classes, store } = ports,
+    desk = new Desk(classes, store),
+    only = workDoor(ports)
+
+  web.post(
+    `${WORK}/students`,
+    only('anyone', async ({ visit, body }) => {
+      const { name } = await body(parseEnrolment)
+      if (!visit.open) throw new WorkRefused(REFUSED.ended, 'This class has ended.')
+      return desk.roll.enrol(visit, name)
+    }),
+  )
+
+  web.get(
+    `${WORK}/own`,
+    only('student', async ({ visit: { code, open, record }, asker: { id } }): Promise<OwnWork> => {
+      const student = { id, name: record.students.find(one => one.id === id)?.name ?? '' },
+        pieces = (await store.listWork(code, id)).map(listedForOwner)
+      return { title: record.title, open, student, round: record.round, pieces }
+    }),
+  )
+
+  web.get(
+    `${WORK}/own/:item`,
+    only('student', async ({ visit, asker, item }) => ownPiece(await desk.read(visit.code, asker.id, item()))),
+  )
+
+  web.put(
+    `${WORK}/own/:item`,
+    only('student', async ({ visit, asker, item, body }) =>
+      desk.write(visit, asker.id, item(), await body(parseWrite)),
+    ),
+  )
+
+  web.get(
+    WORK,
+    only('instructor', async ({ visit: { code, open, record } }): Promise<ClassWork> => {
+      const students = record.students.map(({ id, name }) => ({ id, name })),
+        listed = new Set(students.map(({ id }) => id)),
+        rows = (await store.listWork(code, null)).filter(({ student }) => listed.has(student))
+      return { title: record.title, open, students, pieces: rows.flatMap(row => listedForInstructor(row) ?? []) }
+    }),
+  )
+
+  web.get(
+    `${WORK}/handed/:item/:student`,
+    only('instructor', async ({ visit, student, item }): Promise<ReadPiece> => {
+      const piece = await desk.read(visit.code, student, item())
+      return { ...handedPiece(piece), content: contentOf(piece.content) }
+    }),
+  )
+
+  web.put(
+    `${WORK}/handed/:item/:student/mark`,
+    only('instructor', async ({ visit, student, item, body }) =>
+      desk.mark(visit, student, item(), await body(parseMark)),
+    ),
+  )
+
+  web.post(
+    `${WORK}/handed/:item`,
+    only('instructor', async ({ visit, item, body }) => desk.putIn(visit, item(), await body(parsePutIn))),
+  )
+
+  web.post(
+    `${WORK}/students/:student/seat`,
+    only('instructor', ({ visit, student }) => desk.roll.renew(visit, student)),
+  )
+}

@@ -1,0 +1,155 @@
+import type { Json } from '../../shared/sim/model/types.ts'
+import { REFUSED } from '../../shared/wire/messages.ts'
+import { CONTENT_BYTES_MAX, itemKey } from '../../shared/wire/work.ts'
+import type { HandedPiece, Item, Marked, PutIn, WantedMark, Write, Written } from '../../shared/wire/work.ts'
+import { SerialQueue } from '../infra/serial-queue.ts'
+import type { Classes } from '../ownership/classes.ts'
+import type { Store } from '../store/types.ts'
+import { checks } from './checks.ts'
+import type { Offer } from './checks.ts'
+import {
+  drafted,
+  forInstructor,
+  handedIn,
+  marked,
+  nextRow,
+  ownHead,
+  ownPiece,
+  pieceOf,
+  standingOfWrite,
+} from './piece.ts'
+import type { Piece } from './piece.ts'
+import { WorkQuota } from './quota.ts'
+import { notInClass, UNFIT, WorkRefused } from './refusal.ts'
+import { namesake, Roll } from './roll.ts'
+import type { Visit } from './roll.ts'
+
+/** Writes of one student that may wait at once. A page has one under way for each sheet that is open. */
+const WAITING_MAX = 8
+
+/** A content as the text that is stored. */
+function textOf({ kind }: Item, content: Json): string {
+  const text = JSON.stringify(content)
+  if (Buffer.byteLength(text) > CONTENT_BYTES_MAX[kind])
+    throw new WorkRefused(413, `This is too long to be kept: at most ${CONTENT_BYTES_MAX[kind] / 1_000} KB are.`)
+  return text
+}
+
+/** What an instructor may know of a piece; refuses one that was not handed in, whether or not it has a draft. */
+export function handedPiece(piece: Piece): HandedPiece {
+  const told = forInstructor(piece.student, piece)
+  if (told === null) throw new WorkRefused(UNFIT, 'Nothing was handed in for this.')
+  return told
+}
+
+/**
+ * Where work is handed in and marked. Each call resolves when what it did is on disk, and may be made twice. It rejects
+ * with `WorkRefused`, or with `StoreError` when nobody knows whether it was done: then it is to be made again.
+ */
+export class Desk {
+  readonly roll: Roll
+  readonly #classes: Classes
+  readonly #store: Store
+  readonly #quota: WorkQuota
+  /** By class and student, while something waits: students share a commit, and none waits for another's check. */
+  readonly #turns = new Map<string, SerialQueue>()
+
+  constructor(classes: Classes, store: Store, quota = new WorkQuota(store)) {
+    this.roll = new Roll(classes, store)
+    this.#classes = classes
+    this.#store = store
+    this.#quota = quota
+  }
+
+  async read(code: string, student: string, item: Item): Promise<Piece> {
+    return pieceOf(student, item, await this.#store.readWork(code, student, itemKey(item)))
+  }
+
+  /** A student's draft or hand-in. */
+  async write(visit: Visit, student: string, item: Item, write: Write): Promise<Written> {
+    const { code, record } = visit,
+      { content, about } = write,
+      text = textOf(item, content)
+    if ((this.#turns.get(`${code} ${student}`)?.size ?? 0) >= WAITING_MAX)
+      throw new WorkRefused(REFUSED.tooMany, 'Too much comes at once. Wait a moment.')
+    return this.#inTurn(code, student, async () => {
+      const before = await this.read(code, student, item),
+        standing = standingOfWrite(before, write, text)
+      if (standing === 'behind') return { outcome: 'newer', piece: ownPiece(before) }
+      if (standing === 'repeated') return { outcome: 'kept', piece: ownHead(before) }
+      let piece = drafted(before, write, text)
+      if (write.handIn && text !== before.content) {
+        const nowMs = this.#nowMs,
+          found = await check({ code, record, student, item, content, by: 'student', nowMs })
+        piece = handedIn(piece, text, { atMs: nowMs, by: 'student', about, found })
+      }
+      await this.#keep(visit, piece, 'counted')
+      return { outcome: 'kept', piece: ownHead(piece) }
+    })
+  }
+
+  /** An instructor hands in for somebody. What is refused puts no name on the list. */
+  async putIn(visit: Visit, item: Item, { who, content }: PutIn): Promise<HandedPiece> {
+    const { code, record } = visit,
+      text = textOf(item, content),
+      known = 'name' in who ? namesake(record, who.name) : record.students.find(({ id }) => id === who.student)
+    if (known === undefined && !('name' in who)) throw notInClass()
+    const nowMs = this.#nowMs,
+      found = await check({ code, record, student: known?.id ?? null, item, content, by: 'instructor', nowMs }),
+      { id } = known ?? (await this.roll.enrol(visit, 'name' in who ? who.name : '')).student
+    return this.#inTurn(code, id, async () => {
+      const before = await this.read(code, id, item)
+      if (text === before.content) return handedPiece(before)
+      const piece = handedIn(before, text, { atMs: nowMs, by: 'instructor', about: null, found })
+      await this.#keep(visit, piece, 'counted')
+      return handedPiece(piece)
+    })
+  }
+
+  mark(visit: Visit, student: string, item: Item, { of, level, line }: WantedMark): Promise<Marked> {
+    return this.#inTurn(visit.code, student, async () => {
+      const before = await this.read(visit.code, student, item),
+        told = handedPiece(before)
+      if (told.handed.n !== of) return { outcome: 'changed', piece: told }
+      const piece = marked(before, level === null ? null : { level, line, of, atMs: this.#nowMs })
+      // A student who has used up their room can still be marked.
+      await this.#keep(visit, piece, 'free')
+      return { outcome: 'kept', piece: handedPiece(piece) }
+    })
+  }
+
+  get #nowMs(): number {
+    return this.#classes.clock.nowMs()
+  }
+
+  async #keep(visit: Visit, piece: Piece, room: 'counted' | 'free'): Promise<void> {
+    const row = nextRow(piece),
+      refusal = room === 'free' ? null : await this.#quota.admit(visit.code, row, visit.network)
+    if (refusal !== null) throw new WorkRefused(REFUSED.full, refusal)
+    const session = await this.roll.owner(visit)
+    if (session !== null) {
+      // No wait between these and the write: who is removed later has their work removed after it is stored.
+      if (!session.record.students.some(({ id }) => id === piece.student)) throw notInClass()
+      session.newcomers.played(piece.student)
+    }
+    await this.#store.putWork(visit.code, session?.ownerEpoch ?? null, row, this.#nowMs)
+  }
+
+  async #inTurn<T>(code: string, student: string, work: () => Promise<T>): Promise<T> {
+    const key = `${code} ${student}`,
+      turns = this.#turns.get(key) ?? new SerialQueue()
+    this.#turns.set(key, turns)
+    try {
+      return await turns.run(work)
+    } finally {
+      if (turns.size === 0) this.#turns.delete(key)
+    }
+  }
+}
+
+/** What the check of an item's kind found. */
+async function check(offer: Offer): Promise<Json> {
+  const checked = await checks[offer.item.kind]?.(offer)
+  if (checked?.ok === false) throw new WorkRefused(UNFIT, checked.reason)
+  return checked?.found ?? null
+}

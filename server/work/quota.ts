@@ -1,0 +1,40 @@
+import { PIECES_MAX, STUDENT_BYTES_MAX } from '../../shared/wire/work.ts'
+import { WindowCounter } from '../infra/rate-limits.ts'
+import type { Store } from '../store/types.ts'
+import type { WorkRow } from '../store/work/types.ts'
+
+const MB = 1_000_000
+/** Whole MB by which the work of all classes of a network may grow in an hour. Forty sheets are a fifth of one. */
+const NETWORK_MB_MAX = 100
+const HOUR_MS = 3_600_000
+/** So much a class has even beyond that: else one student with many classes would stop a school's hand-ins. */
+const CLASS_BYTES_FREE = MB
+
+/** How much of the disk work may take. What a student has is counted in the store, so a restart gives nothing back. */
+export class WorkQuota {
+  readonly #store: Store
+  readonly #grownMb: WindowCounter
+
+  constructor(store: Store, networkMbMax = NETWORK_MB_MAX) {
+    this.#store = store
+    this.#grownMb = new WindowCounter(networkMbMax, HOUR_MS)
+  }
+
+  /** Counts a row that is about to be written, and gives null; or says why it may not be. What shrinks always may. */
+  async admit(code: string, row: WorkRow, network: string): Promise<string | null> {
+    const [own, ofClass] = await Promise.all([this.#store.listWork(code, row.student), this.#store.sizeOfWork(code)]),
+      before = own.find(({ item }) => item === row.item),
+      moreBytes = row.bytes - (before?.bytes ?? 0),
+      nowMs = performance.now()
+    if (moreBytes <= 0) return null
+    if (before === undefined && own.length >= PIECES_MAX)
+      return `One student has at most ${PIECES_MAX} pieces of work in a class.`
+    if (own.reduce((sum, { bytes }) => sum + bytes, moreBytes) > STUDENT_BYTES_MAX)
+      return `One student has at most ${STUDENT_BYTES_MAX / MB} MB of work in a class.`
+    const afterBytes = ofClass.bytes + moreBytes
+    if (afterBytes > CLASS_BYTES_FREE && this.#grownMb.isOver(network, nowMs))
+      return 'Too much work came from this network. Try again in an hour.'
+    if (Math.floor(afterBytes / MB) > Math.floor(ofClass.bytes / MB)) this.#grownMb.note(network, nowMs)
+    return null
+  }
+}

@@ -1,0 +1,14 @@
+/** Why nothing was done: an HTTP status, and a sentence for the page. */
+export class WorkRefused extends Error {
+  override name = 'WorkRefused'
+  readonly status: number
+  constructor(status: number, reason: string) {
+    super(reason)
+    this.status = status
+  }
+}
+
+/** The request is sound, and its content cannot be taken. */
+export const UNFIT = 422
+
+export const notInClass = (): WorkRefused => new WorkRefused(UNFIT, 'That student is not in this class.')

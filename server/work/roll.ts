@@ -1,0 +1,102 @@
+import type { Change, ClassRecord, Student } from '../../shared/classroom/class-record.ts'
+import { cleanName } from '../../shared/classroom/names.ts'
+import { listStudent, renewToken } from '../../shared/classroom/students.ts'
+import { CLOSED, REFUSED } from '../../shared/wire/messages.ts'
+import type { GivenSeat } from '../../shared/wire/work.ts'
+import type { ClassSession } from '../class/class-session.ts'
+import { NOT_WRITTEN, recordOf } from '../class/record-store.ts'
+import { hashOf, newSeatToken } from '../infra/secrets.ts'
+import { SerialQueue } from '../infra/serial-queue.ts'
+import { COMING_BACK } from '../ownership/classes.ts'
+import type { Classes } from '../ownership/classes.ts'
+import type { Store } from '../store/types.ts'
+import { notInClass, UNFIT, WorkRefused } from './refusal.ts'
+
+/** A class as it was when a request came, and the network that it came from. */
+export interface Visit {
+  readonly code: string
+  readonly open: boolean
+  readonly record: ClassRecord
+  readonly network: string
+}
+
+const refusalOf = (reason: string): WorkRefused =>
+  new WorkRefused(reason === NOT_WRITTEN ? REFUSED.unavailable : UNFIT, reason)
+
+function studentIn({ students }: ClassRecord, id: string): GivenSeat['student'] {
+  const student = students.find(one => one.id === id)
+  if (student === undefined) throw notInClass()
+  return { id, name: student.name }
+}
+
+/** Who has just this name on the list, once it is cleaned. */
+export function namesake({ students }: ClassRecord, rawName: string): Student | undefined {
+  const cleaned = cleanName(rawName)
+  return cleaned.ok ? students.find(({ name }) => name === cleaned.name) : undefined
+}
+
+/** The list of a class as work needs it: of one that is served, dormant, or has ended. Refusals are `WorkRefused`. */
+export class Roll {
+  readonly #classes: Classes
+  readonly #store: Store
+  /** Changes to classes that have ended. They are rare, and each claim ends the one before. */
+  readonly #ended = new SerialQueue()
+
+  constructor(classes: Classes, store: Store) {
+    this.#classes = classes
+    this.#store = store
+  }
+
+  /** Who writes for a class: its session, woken if need be; null once it has ended, and is nobody's. */
+  async owner({ code, open, network }: Visit): Promise<ClassSession | null> {
+    if (!open) return null
+    const refusal = await this.#classes.wake(code, network),
+      session = this.#classes.find(code)
+    if (session === null) throw new WorkRefused(REFUSED.unavailable, refusal ?? COMING_BACK)
+    return session
+  }
+
+  /** Puts a name on the list, without a seat in any cluster. In an open class it gives way as any other new one. */
+  async enrol(visit: Visit, name: string): Promise<GivenSeat> {
+    const session = await this.owner(visit)
+    if (session === null) {
+      const { id, token } = newSeatToken(),
+        record = await this.#change(visit, now => listStudent(now, id, name, hashOf(token)))
+      return { student: studentIn(record, id), token }
+    }
+    const listed = await session.newcomers.enrol(name, visit.network)
+    if (!listed.ok) throw refusalOf(listed.reason)
+    if (listed.gaveWay !== null) session.dismiss(listed.gaveWay, 'gaveWay')
+    session.changed()
+    return { student: studentIn(session.record, listed.id), token: listed.token }
+  }
+
+  /** Gives a student another token. A page that plays with the old one is sent away. */
+  async renew(visit: Visit, id: string): Promise<GivenSeat> {
+    const { token } = newSeatToken(id),
+      record = await this.#change(visit, now => renewToken(now, id, hashOf(token)))
+    this.#classes
+      .find(visit.code)
+      ?.connections.students.get(id)
+      ?.close(CLOSED.removed, 'Your instructor has made a new link to this seat. Ask for it.')
+    return { student: studentIn(record, id), token }
+  }
+
+  async #change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
+    const session = await this.owner(visit),
+      kept = await (session?.recordStore.change(reckon) ?? this.#ended.run(() => this.#changeEnded(visit.code, reckon)))
+    if (!kept.ok) throw refusalOf(kept.reason)
+    return kept.record
+  }
+
+  /** Claimed before it is read: if the names are removed after the read, the write is refused. */
+  async #changeEnded(code: string, reckon: (record: ClassRecord) => Change): Promise<Change> {
+    const { ownerEpoch } = await this.#classes.claim(code),
+      row = await this.#store.readClass(code),
+      record = row === null ? null : recordOf(row)
+    if (record === null) throw new WorkRefused(REFUSED.noClass, 'This code has no class.')
+    const change = reckon(record)
+    if (change.ok) await this.#store.updateBody(code, ownerEpoch, change.record, this.#classes.clock.nowMs())
+    return change
+  }
+}

@@ -1,0 +1,53 @@
+import { z } from 'zod'
+import { NAME_LENGTH_MAX } from '../classroom/names.ts'
+import { NODE_IDS } from '../sim/model/types.ts'
+import type { Json } from '../sim/model/types.ts'
+import { line } from './parse.ts'
+import type { Parsed } from './parse.ts'
+import { CONTENT_DEPTH_MAX, ITEM_WORD, LINE_LENGTH_MAX, MARK_LEVELS } from './work.ts'
+import type { PutIn, WantedMark, Write } from './work.ts'
+
+/** The bodies of requests about work. They come from `JSON.parse`, and their length is bounded before. */
+
+function isContent(value: unknown, depth = 0): boolean {
+  if (typeof value !== 'object' || value === null) return value !== undefined
+  if (depth >= CONTENT_DEPTH_MAX || Object.hasOwn(value, '__proto__')) return false
+  return Object.values(value).every(one => isContent(one, depth + 1))
+}
+
+const content = z.custom<Json>(value => value !== null && isContent(value))
+const count = z.int().min(0).max(1_000_000_000)
+const word = z.string().regex(ITEM_WORD)
+/** A character may take several units; `cleanName` says when it is too long. */
+const name = z.string().max(NAME_LENGTH_MAX * 16)
+
+function parser<T>(shape: z.ZodType<T>, reason: string): (body: unknown) => Parsed<T> {
+  return body => {
+    const found = shape.safeParse(body)
+    return found.success ? { ok: true, value: found.data } : { ok: false, reason }
+  }
+}
+
+export const parseWrite = parser<Write>(
+  z.strictObject({
+    base: count,
+    writer: word,
+    count,
+    content,
+    handIn: z.boolean(),
+    about: z.strictObject({ recording: word, node: z.enum(NODE_IDS) }).nullable(),
+  }),
+  `A write needs "base", "writer", "count", "handIn", "about", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep.`,
+)
+
+export const parseMark = parser<WantedMark>(
+  z.strictObject({ of: count, level: z.enum(MARK_LEVELS).nullable(), line: z.literal('').or(line(LINE_LENGTH_MAX)) }),
+  `A mark needs "of", a "level" (${MARK_LEVELS.join(', ')}) and a "line" of at most ${LINE_LENGTH_MAX} characters.`,
+)
+
+export const parsePutIn = parser<PutIn>(
+  z.strictObject({ who: z.union([z.strictObject({ student: word }), z.strictObject({ name })]), content }),
+  'Work that is put in needs "content", and "who" with a "student" or a "name".',
+)
+
+export const parseEnrolment = parser(z.strictObject({ name }), 'A place on the list needs a "name".')
