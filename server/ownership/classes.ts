@@ -1,5 +1,6 @@
 import { matchMaker } from '@colyseus/core'
-import { newClass } from '../../shared/classroom/class-record.ts'
+import { hasHomework, newClass } from '../../shared/classroom/class-record.ts'
+import type { ClassRecord } from '../../shared/classroom/class-record.ts'
 import { TITLE_LENGTH_MAX } from '../../shared/classroom/limits.ts'
 import type { ClassGlance, OpenedClass } from '../../shared/wire/messages.ts'
 import { cleanTitle } from '../../shared/classroom/names.ts'
@@ -217,27 +218,27 @@ export class Classes {
     await clock.look()
     for (const { session, createdAtMs } of [...this.#open.values()]) {
       if (!session.isEmpty) await session.recordStore.noteUse()
-      else if (await this.#isOver(session.id, createdAtMs)) await this.#close(session)
+      else if (await this.#isOver(session.id, createdAtMs, session.record)) await this.#close(session)
     }
     for (const classId of [...this.#dormant]) await this.#sweepDormant(classId)
     if (clock.doubt === null) await forgetOldShares(this.#store, clock.nowMs())
     await forgetOldClasses(this.#store, this.keepDays, clock)
   }
 
-  async #isOver(classId: string, createdAtMs: number): Promise<boolean> {
+  async #isOver(classId: string, createdAtMs: number, record: ClassRecord | null): Promise<boolean> {
     const { clock } = this
     if (clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
     // After a restart nobody is back yet.
     const { usedAtMs } = (await this.#store.readKeeping(classId)) ?? { usedAtMs: null }
-    // A class that hands in work meets again next week: it stays open for as long as it is kept.
+    // A class that has work to do meets again next week: it stays open for as long as it is kept.
     const hasWork = (await this.#store.sizeOfWork(classId)).handedIn > 0,
-      emptyMs = hasWork ? keepWorkDaysOf(this.keepDays) * DAY_MS : CLASS_EMPTY_MS
-    return usedAtMs === null || clock.sureMs - usedAtMs >= emptyMs
+      openDays = hasWork ? keepWorkDaysOf(this.keepDays) : hasHomework(record) ? this.keepDays : 0
+    return usedAtMs === null || clock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)
   }
 
   async #sweepDormant(classId: string): Promise<void> {
     const row = await this.#store.readClass(classId)
-    if (row?.open === true && !(await this.#isOver(classId, row.createdAtMs))) return
+    if (row?.open === true && !(await this.#isOver(classId, row.createdAtMs, recordOf(row)))) return
     // Somebody may have come meanwhile.
     if (this.#waking.has(classId) || !this.#dormant.delete(classId) || row?.open !== true) return
     await this.#store.closeClass(classId, (await this.claim(classId)).ownerEpoch, this.clock.nowMs())

@@ -1,4 +1,5 @@
 import type { ClassRecord } from '../../shared/classroom/class-record.ts'
+import { readWork } from '../../shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '../../shared/sim/model/types.ts'
 import type { Handed, Item, ItemKind } from '../../shared/wire/work.ts'
 
@@ -21,5 +22,16 @@ export type Checked = { ok: true; found: Json } | { ok: false; reason: string }
 /** Runs before anything is stored, for one piece of a student at a time. One that takes long must let others run. */
 export type Check = (offer: Offer) => Checked | Promise<Checked>
 
+/** A sheet is the one that its item names. What is counted on it, whoever reads it counts again. */
+function checkSheet({ item, content }: Offer): Checked {
+  const read = readWork(content)
+  if (!read.ok) return { ok: false, reason: read.error }
+  return read.work.sheet === item.name
+    ? { ok: true, found: null }
+    : { ok: false, reason: 'This is another worksheet than the one that was set.' }
+}
+
 /** What a hand-in has to pass, by the kind of its item. A kind without a check is taken as it comes. */
-export const checks: { readonly [K in ItemKind]?: Check } = {}
+export const checks: { readonly [K in ItemKind]?: Check } = {
+  sheet: checkSheet,
+}

@@ -68,7 +68,7 @@ export class Desk {
   /** A student's draft or hand-in. */
   async write(visit: Visit, student: string, item: Item, write: Write): Promise<Written> {
     const { code, record } = visit,
-      { content, about } = write,
+      { content } = write,
       text = textOf(item, content)
     if ((this.#turns.get(`${code} ${student}`)?.size ?? 0) >= WAITING_MAX)
       throw new WorkRefused(REFUSED.tooMany, 'Too much comes at once. Wait a moment.')
@@ -81,7 +81,7 @@ export class Desk {
       if (write.handIn && text !== before.content) {
         const nowMs = this.#nowMs,
           found = await check({ code, record, student, item, content, by: 'student', nowMs })
-        piece = handedIn(piece, text, { atMs: nowMs, by: 'student', about, found })
+        piece = handedIn(piece, text, { atMs: nowMs, by: 'student', found })
       }
       await this.#keep(visit, piece, 'counted')
       return { outcome: 'kept', piece: ownHead(piece) }
@@ -100,7 +100,7 @@ export class Desk {
     return this.#inTurn(code, id, async () => {
       const before = await this.read(code, id, item)
       if (text === before.content) return handedPiece(before)
-      const piece = handedIn(before, text, { atMs: nowMs, by: 'instructor', about: null, found })
+      const piece = handedIn(before, text, { atMs: nowMs, by: 'instructor', found })
       await this.#keep(visit, piece, 'counted')
       return handedPiece(piece)
     })

@@ -86,7 +86,7 @@ export function drafted(piece: Piece, { writer, count }: Write, text: string): P
 }
 
 /** The piece with another content handed in. Its mark stays, and names the hand-in that it was given for. */
-export function handedIn(piece: Piece, text: string, how: Pick<Handed, 'atMs' | 'by' | 'about' | 'found'>): Piece {
+export function handedIn(piece: Piece, text: string, how: Pick<Handed, 'atMs' | 'by' | 'found'>): Piece {
   const handed = { ...how, n: (piece.handed?.n ?? 0) + 1, firstAtMs: piece.handed?.firstAtMs ?? how.atMs }
   return { ...piece, handed, content: text, draft: piece.draft === text ? null : piece.draft }
 }

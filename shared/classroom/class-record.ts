@@ -131,6 +131,8 @@ export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord
   }
 }
 
+export const hasHomework = (record: ClassRecord | null): boolean => (record?.exercises?.length ?? 0) > 0
+
 /** Who asked for a change, and with which of their numbers. */
 export interface Commanded {
   author: string

@@ -1,6 +1,5 @@
 import { z } from 'zod'
 import { NAME_LENGTH_MAX } from '../classroom/names.ts'
-import { NODE_IDS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
 import { line } from './parse.ts'
 import type { Parsed } from './parse.ts'
@@ -35,9 +34,8 @@ export const parseWrite = parser<Write>(
     count,
     content,
     handIn: z.boolean(),
-    about: z.strictObject({ recording: word, node: z.enum(NODE_IDS) }).nullable(),
   }),
-  `A write needs "base", "writer", "count", "handIn", "about", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep.`,
+  `A write needs "base", "writer", "count", "handIn", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep.`,
 )
 
 export const parseMark = parser<WantedMark>(

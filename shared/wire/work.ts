@@ -1,4 +1,4 @@
-import type { Json, NodeId } from '../sim/model/types.ts'
+import type { Json } from '../sim/model/types.ts'
 
 /**
  * What students hand in, and what their instructors say of it. A piece of work is one student's, for one item of one
@@ -45,7 +45,7 @@ export function readOccasion(occasion: string): Occasion | null {
 }
 
 /** Bytes of a content as JSON in UTF-8. */
-export const CONTENT_BYTES_MAX = { sheet: 32_000, round: 256_000 } as const satisfies Record<ItemKind, number>
+export const CONTENT_BYTES_MAX = { sheet: 48_000, round: 256_000 } as const satisfies Record<ItemKind, number>
 /** Lists and objects of a content lie no deeper in each other. */
 export const CONTENT_DEPTH_MAX = 16
 /** Of one student in one class: pieces, and the bytes of all their drafts and of all that they handed in. */
@@ -66,12 +66,6 @@ export interface Mark {
   atMs: number
 }
 
-/** The round of the class that a sheet was filled from: its recording's id, and the student's node in it. */
-export interface AboutRound {
-  recording: string
-  node: NodeId
-}
-
 /** What is known of the latest hand-in of a piece, but for its content. */
 export interface Handed {
   /** 1, 2, ...: it counts up when another content is handed in. */
@@ -81,7 +75,6 @@ export interface Handed {
   firstAtMs: number
   /** `instructor`: it came as a file or a code. */
   by: 'student' | 'instructor'
-  about: AboutRound | null
   /** What the server's check of this kind of item found (`server/work/checks.ts`): small, and not the student's word. */
   found: Json
 }
@@ -151,7 +144,6 @@ export interface Write {
   content: Json
   /** False: it is a draft. */
   handIn: boolean
-  about: AboutRound | null
 }
 
 /** `kept`: it is on disk. `newer`: another page has written since `base`; nothing was changed, and this is there. */

@@ -44,6 +44,9 @@ import { slowReaders } from './rows/socket/slow-readers.ts'
 import { texts } from './rows/http/texts.ts'
 import { token } from './rows/class/token.ts'
 import { unfoldingFrame } from './rows/socket/unfolding.ts'
+import { muchWork } from './rows/work/much-work.ts'
+import { othersWork } from './rows/work/others-work.ts'
+import { ownMark } from './rows/work/own-mark.ts'
 import { seatLink } from './rows/seats/seat-link.ts'
 import { secondWindow } from './rows/seats/second-window.ts'
 
@@ -87,6 +90,9 @@ export const attacks: { readonly [name: string]: Attack } = {
   'seat-link': seatLink,
   'second-window': secondWindow,
   ranks,
+  'others-work': othersWork,
+  'own-mark': ownMark,
+  'much-work': muchWork,
   'many-cockpits': manyCockpits,
   'coming-back': comingBack,
   'slow-refusals': slowRefusals,

@@ -2,7 +2,6 @@ import type { Json } from '../../../shared/sim/model/types.ts'
 import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 import { itemKey } from '../../../shared/wire/work.ts'
 import type {
-  AboutRound,
   ClassWork,
   GivenSeat,
   HandedPiece,
@@ -68,7 +67,7 @@ export interface PieceWriter {
   /** Keeps a draft. Tried once: the next one takes its place. */
   save(content: Json): Promise<Asked<Written>>
   /** Hands in, and tries again for a minute while the server is away. */
-  handIn(content: Json, about?: AboutRound | null): Promise<Asked<Written>>
+  handIn(content: Json): Promise<Asked<Written>>
 }
 
 /**
@@ -82,7 +81,7 @@ export function pieceWriter(access: Access, item: Item, revision: number): Piece
     count = 0,
     last: Promise<unknown> = Promise.resolve()
 
-  function write(what: Pick<Write, 'content' | 'handIn' | 'about'>, forMs: number): Promise<Asked<Written>> {
+  function write(what: Pick<Write, 'content' | 'handIn'>, forMs: number): Promise<Asked<Written>> {
     const done = last.then(async () => {
       const body: Write = { ...what, base, writer, count: ++count }
       const told = await insist(() => ask<Written>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }), forMs)
@@ -94,8 +93,8 @@ export function pieceWriter(access: Access, item: Item, revision: number): Piece
   }
 
   return {
-    save: content => write({ content, handIn: false, about: null }, 0),
-    handIn: (content, about = null) => write({ content, handIn: true, about }, TRYING_MS),
+    save: content => write({ content, handIn: false }, 0),
+    handIn: content => write({ content, handIn: true }, TRYING_MS),
   }
 }
 

@@ -148,8 +148,8 @@ export const sentences: Sayings = {
   'Round {0} {1}. It was closed at {2}; its recording is kept.':
     'La ronda {0} no pudo seguir. Se cerró en {2}; su grabación se conserva.',
   // About work
-  'A write needs "base", "writer", "count", "handIn", "about", and a "content" at most {0} levels deep.':
-    'Una escritura necesita "base", "writer", "count", "handIn", "about" y un "content" de {0} niveles como mucho.',
+  'A write needs "base", "writer", "count", "handIn", and a "content" at most {0} levels deep.':
+    'Una escritura necesita "base", "writer", "count", "handIn" y un "content" de {0} niveles como mucho.',
   'A mark needs "of", a "level" ({0}) and a "line" of at most {1} characters.':
     'Una nota necesita "of", un "level" ({0}) y una "line" de {1} caracteres como mucho.',
   'Work that is put in needs "content", and "who" with a "student" or a "name".':
@@ -164,6 +164,7 @@ export const sentences: Sayings = {
   'Too much work came from this network. Try again in an hour.':
     'Llegaron demasiados trabajos desde esta red. Inténtalo en una hora.',
   'This is too long to be kept: at most {0} KB are.': 'Es demasiado largo para guardarlo: caben {0} KB como mucho.',
+  'This is another worksheet than the one that was set.': 'Esta hoja no es la que se pidió.',
   'Nothing was handed in for this.': 'Aquí no se ha entregado nada.',
   'Too much comes at once. Wait a moment.': 'Llega demasiado a la vez. Espera un momento.',
   'Your seat is not known in this class. Ask your instructor for a link to it.':

@@ -1,4 +1,5 @@
 import type { Express } from 'express'
+import { hasHomework } from '../../../shared/classroom/class-record.ts'
 import { REFUSED } from '../../../shared/wire/messages.ts'
 import { parseEnrolment, parseMark, parsePutIn, parseWrite } from '../../../shared/wire/parse-work.ts'
 import type { ClassWork, OwnWork, ReadPiece } from '../../../shared/wire/work.ts'
@@ -23,7 +24,8 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
     `${WORK}/students`,
     only('anyone', async ({ visit, body }) => {
       const { name } = await body(parseEnrolment)
-      if (!visit.open) throw new WorkRefused(REFUSED.ended, 'This class has ended.')
+      // Who missed the class can still do its homework.
+      if (!visit.open && !hasHomework(visit.record)) throw new WorkRefused(REFUSED.ended, 'This class has ended.')
       return desk.roll.enrol(visit, name)
     }),
   )

@@ -4,6 +4,7 @@ import type { Store } from '../../../server/store/types.ts'
 import { keepingPromises } from './keeping-contract.ts'
 import { modelOf, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
+import { workPromises } from './work-contract.ts'
 
 /**
  * What every store promises. `make` gives an empty store.
@@ -372,6 +373,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
     )
 
     keepingPromises(promise, () => store)
+    workPromises(promise, () => store)
 
     promise('[STORE-24] a class is deleted in parts, however much it holds, and no other loses anything', async () => {
       for (const classId of ['C', 'D']) {

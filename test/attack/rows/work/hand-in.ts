@@ -1,0 +1,19 @@
+import type { Json } from '../../../../shared/sim/model/types.ts'
+import type { GivenSeat } from '../../../../shared/wire/work.ts'
+import { openAt } from '../../../server/harness/classroom.ts'
+import { ask } from '../../../server/harness/shared-class.ts'
+import type { Answered } from '../../../server/harness/shared-class.ts'
+
+export const SHEET = 'sheet.explain.r0'
+
+/** A class with Ada and Eve, and a way to ask anything about its work with any key. */
+export async function adaAndEve(url: string) {
+  const { code, secret } = await openAt(url)
+  const at = <T>(key: string, method: string, path: string, body?: unknown): Promise<Answered<T>> =>
+    ask(url, `/api/classes/${code}/work${path}`, { keys: key === '' ? [] : [key], method, body })
+  const seat = async (name: string): Promise<GivenSeat> => (await at<GivenSeat>('', 'POST', '/students', { name })).body
+  return { code, secret, at, ada: await seat('Ada'), eve: await seat('Eve') }
+}
+
+/** The body of a page's first write. */
+export const writeOf = (content: Json, handIn = true) => ({ base: 0, writer: 'page', count: 1, content, handIn })

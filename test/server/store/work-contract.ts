@@ -1,0 +1,95 @@
+import { expect } from 'vitest'
+import type { Store } from '../../../server/store/types.ts'
+import type { WorkRow } from '../../../server/store/work/types.ts'
+import { aClass, expectRefusal } from './samples.ts'
+
+export const aPiece = (student: string, more: Partial<WorkRow> = {}): WorkRow => ({
+  student,
+  item: 'sheet.explain.r1',
+  version: 1,
+  bytes: 300,
+  handedIn: 1,
+  head: '{}',
+  draft: null,
+  content: '"réplica 複製"',
+  ...more,
+})
+
+/** What every store promises of students' work. `made`: the store of the test. */
+export function workPromises(promise: (title: string, check: () => Promise<void>) => void, made: () => Store): void {
+  const withClasses = async (...ids: string[]): Promise<Store> => {
+    for (const id of ids) await made().createClass(aClass(id))
+    return made()
+  }
+  const writers = async (classId: string): Promise<string[]> =>
+    (await made().listWork(classId, null)).map(({ student }) => student)
+
+  promise(
+    '[STORE-70] a piece is kept as it was put, in its class alone, and lists have none of its texts',
+    async () => {
+      const store = await withClasses('C', 'D'),
+        draft = aPiece('ada', { item: 'sheet.a.r1', handedIn: 0, draft: '1', content: null })
+      for (const row of [aPiece('ben'), aPiece('ada'), draft]) await store.putWork('C', 1, row, 5_000)
+      expect(await store.readWork('C', 'ada', draft.item)).toEqual(draft)
+      expect(await store.readWork('C', 'ben', 'sheet.explain.r1')).toEqual(aPiece('ben'))
+      expect(await store.readWork('D', 'ada', draft.item)).toBeNull()
+      expect(await store.listWork('C', 'ben')).toEqual([{ ...aPiece('ben'), draft: undefined, content: undefined }])
+      expect(await writers('C')).toEqual(['ada', 'ada', 'ben'])
+      expect([await store.sizeOfWork('C'), await store.sizeOfWork('D')]).toEqual([
+        { bytes: 900, handedIn: 2 },
+        { bytes: 0, handedIn: 0 },
+      ])
+      expect((await store.readKeeping('C'))?.usedAtMs).toBe(5_000)
+    },
+  )
+
+  promise('[STORE-71] of two writes on one version of a piece the second is refused', async () => {
+    const store = await withClasses('C')
+    await expectRefusal(store.putWork('C', 1, aPiece('ada', { version: 2 }), 1), 'work-changed')
+    for (const version of [1, 2]) {
+      await store.putWork('C', 1, aPiece('ada', { version, draft: 'first' }), 1)
+      await expectRefusal(store.putWork('C', 1, aPiece('ada', { version, draft: 'second' }), 2), 'work-changed')
+    }
+    expect(await store.readWork('C', 'ada', 'sheet.explain.r1')).toMatchObject({ version: 2, draft: 'first' })
+    expect((await store.readKeeping('C'))?.usedAtMs).toBe(1)
+  })
+
+  promise('[STORE-72] an open class takes work from its owner alone, a closed one without an owner too', async () => {
+    const store = await withClasses('C')
+    await store.claim('C')
+    await expectRefusal(store.putWork('C', 1, aPiece('ada'), 1), 'stale-owner')
+    await expectRefusal(store.putWork('C', null, aPiece('ada'), 1), 'stale-owner')
+    await expectRefusal(store.putWork('NOBODY', 1, aPiece('ada'), 1), 'unknown-class')
+    await store.closeClass('C', 2, 5)
+    await store.putWork('C', null, aPiece('ada'), 6)
+    await expectRefusal(store.putWork('C', 1, aPiece('ben'), 7), 'stale-owner')
+    await expectRefusal(store.trimWork('C', 1, []), 'stale-owner')
+    expect(await writers('C')).toEqual(['ada'])
+  })
+
+  promise('[STORE-73] work goes with its student, with the names and with the class, and stays away', async () => {
+    const store = await withClasses('C', 'D')
+    for (const id of ['C', 'D'])
+      for (const student of ['ada', 'ben', 'cy']) await store.putWork(id, 1, aPiece(student), 1)
+    const trim = (): Promise<boolean> => store.trimWork('C', 1, ['ben'])
+    expect([await trim(), await trim(), await trim(), await writers('C')]).toEqual([true, true, false, ['ben']])
+    await store.rewrite('C', 1, null, [])
+    await expectRefusal(store.putWork('C', 1, aPiece('ada'), 2), 'unknown-class')
+    expect([await writers('C'), await writers('D')]).toEqual([[], ['ada', 'ben', 'cy']])
+    await store.deleteClass('D', 1)
+    await store.createClass(aClass('D'))
+    expect(await writers('D')).toEqual([])
+  })
+
+  promise('[STORE-74] a hand-in keeps a class for longer, a draft does not, and the bin takes no work', async () => {
+    const store = await withClasses('DRAFT', 'HANDED')
+    for (const id of ['DRAFT', 'HANDED']) {
+      await store.closeClass(id, 1, 1)
+      await store.putWork(id, null, aPiece('ada', { handedIn: id === 'DRAFT' ? 0 : 1 }), 1_000)
+    }
+    const bin = (closedBeforeMs: number): Promise<string | null> =>
+      store.binUnused({ nowMs: 9_000, closedBeforeMs, openBeforeMs: 0, withWorkLongerMs: 4_000 })
+    expect([await bin(5_000), await bin(5_000), await bin(5_001)]).toEqual(['DRAFT', null, 'HANDED'])
+    await expectRefusal(store.putWork('HANDED', null, aPiece('ben'), 9_000), 'unknown-class')
+  })
+}

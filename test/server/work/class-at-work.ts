@@ -1,0 +1,40 @@
+import { vi } from 'vitest'
+import type { Asked } from '../../../client/link/api/http.ts'
+import { enrol } from '../../../client/link/api/work.ts'
+import type { Access } from '../../../client/link/api/work.ts'
+import type { Item } from '../../../shared/wire/work.ts'
+import { openAt } from '../harness/classroom.ts'
+
+/** A class that hands in work through the very functions that its pages use. */
+
+export const ITEM: Item = { kind: 'sheet', name: 'explain', occasion: 'r0' }
+
+const realFetch = fetch
+
+/** Pages ask their own server by a path: until the test ends, that is the one at `url()`. */
+export function pagesAsk(url: () => string): void {
+  vi.stubGlobal('fetch', (path: string, sent?: RequestInit) =>
+    realFetch(path.startsWith('/') ? url() + path : path, sent),
+  )
+}
+
+/** What must succeed. */
+export async function sure<T>(asking: Promise<Asked<T>>): Promise<T> {
+  const told = await asking
+  if (!told.ok) throw new Error(`refused: ${told.reason}`)
+  return told.value
+}
+
+export interface Writer extends Access {
+  id: string
+}
+
+export async function classAtWork(url: string, count: number): Promise<{ host: Access; students: Writer[] }> {
+  const { code, secret } = await openAt(url),
+    students: Writer[] = []
+  for (let n = 1; n <= count; n++) {
+    const { student, token } = await sure(enrol(code, `Student ${n}`))
+    students.push({ code, key: token, id: student.id })
+  }
+  return { host: { code, key: secret }, students }
+}

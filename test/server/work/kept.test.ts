@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest'
+import { askClassWork, pieceWriter } from '../../../client/link/api/work.ts'
+import { hashOf, newSeatToken } from '../../../server/infra/secrets.ts'
+import { memoryStore } from '../../../server/store/memory.ts'
+import { newClass } from '../../../shared/classroom/class-record.ts'
+import { serve } from '../harness/classroom.ts'
+import { aSheet } from '../harness/sheet.ts'
+import { aPiece } from '../store/work-contract.ts'
+import { ITEM, pagesAsk, sure } from './class-at-work.ts'
+
+const DAY_MS = 86_400_000
+const { id, token } = newSeatToken(),
+  body = { ...newClass('Term'), students: [{ id, name: 'Ada', tokenHash: hashOf(token) }] }
+const aClass = (classId: string, createdAtMs: number) => ({ classId, createdAtMs, hostSecretHash: hashOf('key'), body })
+
+test('[WORK-12] a class with work stays open over the holidays, and is deleted half a year after its last use', async () => {
+  const store = memoryStore(),
+    classes = [
+      ['PLAYED', 7, 0],
+      ['WEEKS2', 40, 1],
+      ['YEARS2', 190, 1],
+    ] as const
+  for (const [code, days, handedIn] of classes) {
+    await store.createClass(aClass(code, Date.now() - days * DAY_MS))
+    await store.putWork(code, 1, aPiece(id, { handedIn }), Date.now() - days * DAY_MS)
+  }
+  const served = await serve({ store })
+  await expect
+    .poll(() => Promise.all(classes.map(async ([code]) => (await store.readClass(code))?.open)))
+    .toEqual([false, true, undefined])
+  await served.stop()
+})
+
+test('[WORK-13] a dormant class is woken by a hand-in', async () => {
+  const store = memoryStore(),
+    nowMs = Date.now()
+  for (let n = 0; n < 200; n++) await store.createClass(aClass(`FULL${n}`, nowMs - 1_000))
+  await store.createClass(aClass('ASK222', nowMs))
+  const served = await serve({ store })
+  pagesAsk(() => served.url)
+  // The oldest have all places in memory.
+  expect(served.running.restored).toBe(200)
+  await sure(pieceWriter({ code: 'ASK222', key: token }, ITEM, 0).handIn(aSheet('done')))
+  expect((await sure(askClassWork({ code: 'ASK222', key: 'key' }))).pieces).toHaveLength(1)
+  await served.stop()
+})

@@ -1,0 +1,180 @@
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { askKeeping, eraseClass, eraseNames } from '../../../client/link/api/retention.ts'
+import * as api from '../../../client/link/api/work.ts'
+import { memoryStore } from '../../../server/store/memory.ts'
+import { refusals } from '../../../server/store/refusals.ts'
+import type { Store } from '../../../server/store/types.ts'
+import { WorkQuota } from '../../../server/work/quota.ts'
+import { STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
+import { CLOSED } from '../../../shared/wire/messages.ts'
+import { PIECES_MAX, standingOf } from '../../../shared/wire/work.ts'
+import { done, joinAt, serve, until } from '../harness/classroom.ts'
+import type { Served } from '../harness/classroom.ts'
+import { aSheet } from '../harness/sheet.ts'
+import { aClass } from '../store/samples.ts'
+import { aPiece } from '../store/work-contract.ts'
+import { classAtWork, ITEM, pagesAsk, sure } from './class-at-work.ts'
+
+const memory = memoryStore()
+/** So many of the next writes are stored, and said to have failed. */
+let answersToLose = 0
+const store: Store = {
+  ...memory,
+  async putWork(...args) {
+    await memory.putWork(...args)
+    if (answersToLose === 0) return
+    answersToLose--
+    throw refusals.storageFailed('the answer is lost')
+  },
+}
+let served: Served
+beforeAll(async () => {
+  served = await serve({ store })
+})
+afterAll(() => served.stop())
+beforeEach(() => pagesAsk(() => served.url))
+
+/** A class with Ada, who has a page open on the sheet. */
+async function withAda(students = 1) {
+  const { host, students: all } = await classAtWork(served.url, students),
+    ada = all[0]!
+  return {
+    host,
+    ada,
+    all,
+    page: api.pieceWriter(ada, ITEM, 0),
+    hers: { student: ada.id, item: ITEM },
+    pieces: async () => (await sure(api.askClassWork(host))).pieces,
+    cockpit: () => joinAt(served.url, host.code, { role: 'host', secret: host.key }),
+  }
+}
+
+test("[WORK-1] a draft is its student's alone; the instructor reads what was handed in, not what came after", async () => {
+  const { host, ada, page, hers, pieces } = await withAda()
+  await sure(page.save(aSheet('half a thought')))
+  expect([await pieces(), (await api.askPiece(host, hers)).ok]).toEqual([[], false])
+  await sure(page.handIn(aSheet('done')))
+  await sure(page.save(aSheet('second thoughts')))
+  expect(await sure(api.askPiece(host, hers))).toMatchObject({ content: aSheet('done'), handed: { n: 1 } })
+  expect(await sure(api.askOwnPiece(ada, ITEM))).toMatchObject({ content: aSheet('second thoughts'), hasDraft: true })
+})
+
+test('[WORK-2] an old draft from a second laptop overwrites nothing, and is told what is there', async () => {
+  const { ada, page } = await withAda(),
+    old = api.pieceWriter(ada, ITEM, 0)
+  await sure(page.save(aSheet('new')))
+  for (const write of [() => old.save(aSheet('old')), () => old.handIn(aSheet('older'))])
+    expect(await sure(write())).toMatchObject({
+      outcome: 'newer',
+      piece: { revision: 1, content: aSheet('new'), handed: null },
+    })
+  expect((await sure(api.pieceWriter(ada, ITEM, 1).save(aSheet('read first')))).outcome).toBe('kept')
+  expect((await sure(page.save(aSheet('now this one is old')))).outcome).toBe('newer')
+})
+
+test('[WORK-3] a write whose answer is lost is applied once, and its page is not taken for another', async () => {
+  const { page } = await withAda()
+  answersToLose = 2
+  expect(await page.save(aSheet('one'))).toMatchObject({ ok: false, passing: true })
+  expect(await sure(page.handIn(aSheet('two')))).toMatchObject({
+    outcome: 'kept',
+    piece: { revision: 2, handed: { n: 1 } },
+  })
+  expect(answersToLose).toBe(0)
+})
+
+test('[WORK-4] a mark belongs to the content that was read', async () => {
+  const { host, ada, page, hers, pieces } = await withAda(),
+    standing = async () => (await pieces()).map(standingOf),
+    mark = { of: 1, level: 'target', line: 'Name the cost.' } as const
+  await sure(page.handIn(aSheet('first')))
+  await sure(api.markPiece(host, hers, mark))
+  await sure(page.handIn(aSheet('first')))
+  expect(await standing()).toEqual(['marked'])
+  await sure(page.handIn(aSheet('second')))
+  expect((await sure(api.markPiece(host, hers, { ...mark, level: 'excellent' }))).outcome).toBe('changed')
+  expect(await standing()).toEqual(['changed'])
+  expect((await sure(api.askOwnWork(ada))).pieces).toMatchObject([{ mark, handed: { n: 2 } }])
+  await sure(api.markPiece(host, hers, { of: 2, level: null, line: '' }))
+  expect(await standing()).toEqual(['unmarked'])
+})
+
+test('[WORK-5] what is no sheet, or another one, is not handed in, and puts no name on the list', async () => {
+  const { host, ada, page, pieces } = await withAda()
+  expect(await page.handIn({ sheet: 'explain' })).toMatchObject({
+    ok: false,
+    reason: expect.stringContaining('no worksheet'),
+  })
+  expect((await api.pieceWriter(ada, { ...ITEM, name: 'stamps' }, 0).handIn(aSheet('text'))).ok).toBe(false)
+  expect((await api.putIn(host, ITEM, { who: { name: 'Eve' }, content: 7 })).ok).toBe(false)
+  expect([await pieces(), (await sure(api.askClassWork(host))).students.length]).toEqual([[], 1])
+})
+
+test('[WORK-6] a class that has ended takes work and marks, and new names from its instructor', async () => {
+  const { host, page, hers, pieces, cockpit } = await withAda()
+  await (await cockpit()).command({ kind: 'close' })
+  await expect.poll(async () => (await store.readClass(host.code))?.open).toBe(false)
+  await sure(page.handIn(aSheet('from home')))
+  await sure(api.markPiece(host, hers, { of: 1, level: 'minimum', line: '' }))
+  expect(await api.enrol(host.code, 'Eve')).toMatchObject({ ok: false, reason: 'This class has ended.' })
+  const byMail = () => sure(api.putIn(host, ITEM, { who: { name: ' Zoe ' }, content: aSheet('by mail') })),
+    first = await byMail()
+  expect([await byMail(), first.handed.by, (await pieces()).length]).toEqual([first, 'instructor', 2])
+  const { token } = await sure(api.renewSeat(host, first.student))
+  expect((await sure(api.askOwnWork({ ...host, key: token }))).student.name).toBe('Zoe')
+})
+
+test('[WORK-7] a seat that is given back has its work, and the old token and its page have nothing', async () => {
+  const { host, ada, page } = await withAda(),
+    old = await joinAt(served.url, host.code, { role: 'student', name: 'Ada', token: ada.key })
+  await sure(page.save(aSheet('mine')))
+  const { token } = await sure(api.renewSeat(host, ada.id))
+  expect((await sure(api.askOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(aSheet('mine'))
+  expect((await api.askOwnPiece(ada, ITEM)).ok).toBe(false)
+  expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSED.removed)
+})
+
+test('[WORK-8] in a full list the one gives way who has no work', async () => {
+  const { host, all, page } = await withAda(STUDENTS_MAX)
+  await sure(page.save(aSheet('mine')))
+  await sure(api.enrol(host.code, 'One more'))
+  const listed = (await sure(api.askClassWork(host))).students.map(({ id }) => id)
+  expect(all.slice(0, 2).map(({ id }) => listed.includes(id))).toEqual([true, false])
+})
+
+test('[WORK-9] work goes with its student, with the names, and with the class', async () => {
+  const left = async (code: string) => (await store.listWork(code, null)).length
+  for (const erase of [eraseNames, eraseClass]) {
+    const { host, ada, all, cockpit } = await withAda(2)
+    for (const one of all) await sure(api.pieceWriter(one, ITEM, 0).handIn(aSheet('mine')))
+    await done((await cockpit()).command({ kind: 'remove', student: ada.id }))
+    expect(await left(host.code)).toBe(1)
+    await sure(erase(host.code, host.key))
+    expect([await left(host.code), (await api.askClassWork(host)).ok]).toEqual([0, false])
+  }
+})
+
+test('[WORK-10] with the first hand-in a class is kept for a term', async () => {
+  const { host, page } = await withAda(),
+    days = async () => (await sure(askKeeping(host.code, host.key))).keepDays
+  await sure(page.save(aSheet('draft')))
+  expect(await days()).toBe(30)
+  await sure(page.handIn(aSheet('done')))
+  expect(await days()).toBe(180)
+})
+
+test("[WORK-11] a student's pieces are counted, and a network that wrote too much still has a class's first MB", async () => {
+  const own = memoryStore(),
+    quota = new WorkQuota(own, 2)
+  for (const id of ['BIG', 'SMALL']) await own.createClass(aClass(id))
+  const put = async (code: string, ...piece: Parameters<typeof aPiece>): Promise<string | null> => {
+    const refusal = await quota.admit(code, aPiece(...piece), 'school')
+    if (refusal === null) await own.putWork(code, 1, aPiece(...piece), 1)
+    return refusal
+  }
+  for (const student of ['a', 'b', 'c']) expect(await put('BIG', student, { bytes: 900_000 })).toBeNull()
+  expect(await put('BIG', 'd')).toMatch(/this network/)
+  expect(await put('BIG', 'a', { version: 2 })).toBeNull()
+  for (let n = 0; n < PIECES_MAX; n++) expect(await put('SMALL', 'a', { item: `${n}` })).toBeNull()
+  expect(await put('SMALL', 'a')).toMatch(/100 pieces/)
+})
