@@ -2,7 +2,7 @@ import type { Express } from 'express'
 import type { Header } from '../../shared/recording/format.ts'
 import type { ClassRecord } from '../../shared/classroom/class-record.ts'
 import { seatingOf } from '../../shared/classroom/seatings.ts'
-import type { PlayedRound, PlayedRounds } from '../../shared/wire/rounds.ts'
+import type { PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '../../shared/wire/rounds.ts'
 import { askerOf, isPlaying, turnAway } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
 import { recordOf } from '../class/record-store.ts'
@@ -14,19 +14,52 @@ import { readCode } from '../../shared/classroom/class-code.ts'
 export function roundRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store } = ports
 
-  web.get('/api/classes/:code/recordings', async (request, response) => {
-    response.setHeader('Cache-Control', 'no-store')
-    const code = readCode(request.params.code),
-      row = code === null ? null : await store.readClass(code)
-    const asker: Asker | null = row === null ? { role: 'anyone' } : askerOf(ports, row, request, response)
-    if (asker === null) return
-    if (row !== null && asker.role !== 'anyone') {
+  /** Answers those whom `may` lets in with what is told of the recordings of rounds that are over. */
+  const tell = (
+    what: 'recordings' | 'seatings',
+    may: (asker: Asker) => boolean,
+    refusal: string,
+    told: (played: NewRecording[], record: ClassRecord | null, asker: Asker) => PlayedRounds | SeatedRounds,
+  ): void => {
+    web.get(`/api/classes/:code/${what}`, async (request, response) => {
+      response.setHeader('Cache-Control', 'no-store')
+      const code = readCode(request.params.code),
+        row = code === null ? null : await store.readClass(code)
+      const asker: Asker | null = row === null ? { role: 'anyone' } : askerOf(ports, row, request, response)
+      if (asker === null) return
+      if (row === null || !may(asker)) return void turnAway(ports, row, request, response, refusal)
       const played = (await store.listRecordings(row.classId)).filter(
         ({ round }) => !row.open || !isPlaying(classes.find(row.classId)?.record ?? recordOf(row), round),
       )
-      return void response.json({ rounds: roundsFor(played, recordOf(row), asker) } satisfies PlayedRounds)
+      response.json(told(played, recordOf(row), asker))
+    })
+  }
+  tell(
+    'recordings',
+    ({ role }) => role !== 'anyone',
+    'Only who belongs to a class is told what it played.',
+    (played, record, asker) => ({ rounds: roundsFor(played, record, asker) }),
+  )
+  tell(
+    'seatings',
+    ({ role }) => role === 'instructor',
+    'Only an instructor of the class can do this.',
+    (played, record, asker) => ({ rounds: withSeats(roundsFor(played, record, asker).toReversed(), played, record) }),
+  )
+}
+
+function withSeats(
+  rounds: readonly PlayedRound[],
+  recordings: readonly NewRecording[],
+  record: ClassRecord | null,
+): SeatedRound[] {
+  const places = new Map(recordings.map(({ recordingId, cluster }) => [recordingId, cluster]))
+  return rounds.map(played => {
+    const seating = record === null ? null : seatingOf(record, played.round)
+    return {
+      ...played,
+      clusters: played.clusters.map(one => ({ ...one, seats: seating?.clusters[places.get(one.id) ?? -1] ?? [] })),
     }
-    turnAway(ports, row, request, response, 'Only who belongs to a class is told what it played.')
   })
 }
 

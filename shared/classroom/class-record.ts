@@ -1,5 +1,5 @@
 import type { ChaosPlan } from '../chaos/plan.ts'
-import type { Seating } from './seatings.ts'
+import type { EarlierSeatings, Seating } from './seatings.ts'
 import { FIRST_MISSION, scenarios } from '../scenarios/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
@@ -34,6 +34,8 @@ export interface ClassRecord {
   keys?: { coHash: string; wallHash: string }
   /** Who sat where in the latest rounds, the oldest first; absent: from before this was noted. */
   seatings?: readonly Seating[]
+  /** Who sat where in the rounds before those; absent: there were none. */
+  earlierSeatings?: EarlierSeatings
   /** How many questions were asked so far; absent: none. */
   questions?: number
   /** What is asked in the round that is played, or after it; absent: nothing. */

@@ -11,19 +11,29 @@ export interface Seating {
   turns?: { scenario: string; seats: readonly number[] }
 }
 
+/** The seats of rounds long past, in a fifth of the room: a seat is a place in `students`, or -1 for nobody's. */
+export interface EarlierSeatings {
+  students: readonly string[]
+  rounds: readonly { round: number; clusters: readonly (readonly number[])[] }[]
+}
+
 /** What of a class's record seats are noted from, and where. */
 interface Seated {
   phase: string
   round: number
   clusters: readonly { readonly seats: readonly (string | null)[] }[]
+  students: readonly { readonly id: string }[]
   seatings?: readonly Seating[]
+  earlierSeatings?: EarlierSeatings
 }
 
 /**
- * Rounds whose seats are remembered; beyond this the oldest is forgotten. The record is written anew at every change,
- * so it must stay small.
+ * Rounds whose seats are remembered in full; beyond this the oldest is packed. The record is written anew at every
+ * change, so it must stay small.
  */
 export const SEATINGS_KEPT_MAX = 40
+/** Packed rounds; beyond this the oldest is forgotten. Ten rounds a day for twenty weeks, in 160 KB for 40 students. */
+export const EARLIER_SEATINGS_MAX = 1_000
 
 /**
  * The record with the seats of now noted for the round that is played. A seat that is empty now keeps the student who
@@ -42,12 +52,38 @@ export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns'])
     ),
     ...(turns === undefined ? {} : { turns }),
   }
-  return { ...record, seatings: [...seatings.filter(one => one.round !== round), noted].slice(-SEATINGS_KEPT_MAX) }
+  const all = [...seatings.filter(one => one.round !== round), noted],
+    leaving = all.slice(0, -SEATINGS_KEPT_MAX)
+  return {
+    ...record,
+    seatings: all.slice(-SEATINGS_KEPT_MAX),
+    ...(leaving.length === 0 ? {} : { earlierSeatings: packed(record, leaving) }),
+  }
 }
 
+/** The earlier seatings with some more. Whoever was taken off the list is forgotten, which bounds `students`. */
+function packed({ students: listed, earlierSeatings: earlier }: Seated, more: readonly Seating[]): EarlierSeatings {
+  const students = listed.map(({ id }) => id),
+    before = earlier?.rounds.map(one => unpacked(one, earlier)) ?? []
+  return {
+    students,
+    rounds: [...before, ...more].slice(-EARLIER_SEATINGS_MAX).map(({ round, clusters }) => ({
+      round,
+      clusters: clusters.map(seats => seats.map(who => students.indexOf(who ?? ''))),
+    })),
+  }
+}
+
+const unpacked = ({ round, clusters }: EarlierSeatings['rounds'][number], { students }: EarlierSeatings): Seating => ({
+  round,
+  clusters: clusters.map(seats => seats.map(place => students[place] ?? null)),
+})
+
 /** Who sat where in a round; null for a round that is not remembered, as in a record from before seats were noted. */
-export function seatingOf(record: Seated, round: number): Seating | null {
-  return record.seatings?.find(one => one.round === round) ?? null
+export function seatingOf({ seatings, earlierSeatings: earlier }: Seated, round: number): Seating | null {
+  const old = earlier?.rounds.find(one => one.round === round)
+  if (earlier !== undefined && old !== undefined) return unpacked(old, earlier)
+  return seatings?.find(one => one.round === round) ?? null
 }
 
 /**

@@ -15,3 +15,18 @@ export interface PlayedRound {
 export interface PlayedRounds {
   rounds: readonly PlayedRound[]
 }
+
+/** A round with who sat where. `seats`: students' ids by seat, null for nobody's; empty where that is not known. */
+export interface SeatedRound {
+  round: number
+  scenario: string
+  clusters: readonly { id: string; name: string; seats: readonly (string | null)[] }[]
+}
+
+/**
+ * `GET /api/classes/CODE/seatings`, with an instructor's key: all rounds that are over, the first first. That a student
+ * had a seat does not say that they were there: the recording says that.
+ */
+export interface SeatedRounds {
+  rounds: readonly SeatedRound[]
+}

@@ -1,4 +1,4 @@
-import type { PlayedRound, PlayedRounds } from '../../../shared/wire/rounds.ts'
+import type { PlayedRound, PlayedRounds, SeatedRounds } from '../../../shared/wire/rounds.ts'
 import { askServer } from './http.ts'
 import type { Asked } from './http.ts'
 import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
@@ -17,6 +17,13 @@ export async function askRounds(code: string, key: string): Promise<readonly Pla
   const told = await ask(code, { [KEYS_HEADER]: `Bearer ${key}` })
   return told.ok ? told.value.rounds : told.gone ? 'deleted' : 'silent'
 }
+
+/** All rounds that are over, with who sat where. `key`: an instructor's. */
+export const askSeatings = (code: string, key: string): Promise<Asked<SeatedRounds>> =>
+  askServer(`/api/classes/${encodeURIComponent(code)}/seatings`, {
+    headers: { [KEYS_HEADER]: `Bearer ${key}` },
+    answerMsMax,
+  })
 
 /**
  * Whether a class is gone with its rounds, not only over. Without a key the server tells nothing else; false when it

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { hashOf } from '../../../server/infra/secrets.ts'
+import { hashOf, idOf } from '../../../server/infra/secrets.ts'
 import { memoryStore } from '../../../server/store/memory.ts'
-import type { PlayedRounds } from '../../../shared/wire/rounds.ts'
+import { REFUSED } from '../../../shared/wire/messages.ts'
+import type { PlayedRounds, SeatedRounds } from '../../../shared/wire/rounds.ts'
 import { done, joinAt, serve, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
 import { allAnswers, ask, playedClass } from '../harness/shared-class.ts'
@@ -67,6 +68,23 @@ describe('the rounds of a class', () => {
     expect(told(await rounds(one.opened.code, late))).toEqual(['2: Heron'])
     for (const hidden of [...one.tokens, ...one.tokens.map(hashOf), one.opened.secret, 'Student'])
       expect(first.text + second.text).not.toContain(hidden)
+  })
+
+  test('[TERM-1] who sat where is told to instructors alone, the first round first', async () => {
+    const seatings = (...keys: string[]): Promise<Answered<SeatedRounds>> =>
+      ask(served.url, `/api/classes/${one.opened.code}/seatings`, { keys })
+    const [a, b, c, d] = one.tokens.map(idOf),
+      { rounds: all } = (await seatings(one.co)).body
+    expect(all.map(({ round }) => round)).toEqual([1, 2])
+    expect(all[0]?.clusters.map(({ id, seats }) => [id, seats])).toEqual([
+      [one.recordings[0], [a, c, null]],
+      [one.recordings[1], [b, d, null]],
+    ])
+    expect(all[1]?.clusters[0]?.seats).toContain(idOf(late))
+    for (const keys of [[], [one.tokens[0]!], [other.opened.secret]]) {
+      const { status, text } = await seatings(...keys)
+      expect([status, text.includes(one.recordings[0]!)]).toEqual([REFUSED.badSecret, false])
+    }
   })
 
   test("[ROUNDS-3] nobody else is told anything: no key, the wall's, a hash, another class's, a recording's id", async () => {

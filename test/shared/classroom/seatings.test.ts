@@ -4,7 +4,7 @@ import { joinClass, removeStudent } from '../../../shared/classroom/students.ts'
 import { moveStudent } from '../../../shared/classroom/seats.ts'
 import { newClass } from '../../../shared/classroom/class-record.ts'
 import type { Change, ClassRecord } from '../../../shared/classroom/class-record.ts'
-import { SEATINGS_KEPT_MAX, seatingOf } from '../../../shared/classroom/seatings.ts'
+import { EARLIER_SEATINGS_MAX, SEATINGS_KEPT_MAX, seatingOf } from '../../../shared/classroom/seatings.ts'
 import { headersOf } from '../../../server/round/recordings.ts'
 
 const must = (change: Change): ClassRecord => {
@@ -70,14 +70,25 @@ describe('who sat where', () => {
     expect([seats(second, 1), seats(second, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
   })
 
-  test('[SEATS-6] only the latest rounds are remembered', () => {
-    let record = playing()
-    for (let round = 2; round <= SEATINGS_KEPT_MAX + 2; round++) record = started(must(debrief(record)))
+  test('[SEATS-6] the latest rounds are remembered in full, and those before them packed: a term loses none', () => {
+    let record = started(must(moveStudent(must(debrief(playing())), 'ann', { cluster: 0, seat: 2 })))
+    for (let round = 3; round <= SEATINGS_KEPT_MAX + 2; round++) record = started(must(debrief(record)))
     expect(record.seatings).toHaveLength(SEATINGS_KEPT_MAX)
-    expect([seatingOf(record, 2), seatingOf(record, 3)?.round, seatingOf(record, record.round)?.round]).toEqual([
-      null,
-      3,
-      SEATINGS_KEPT_MAX + 2,
+    expect([seats(record, 1), seats(record, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
+    expect([3, record.round].map(round => seatingOf(record, round)?.round)).toEqual([3, SEATINGS_KEPT_MAX + 2])
+    // Places in the list change when a student goes.
+    const later = started(must(removeStudent(must(debrief(record)), 'ann')))
+    expect([seats(later, 1), later.earlierSeatings?.students]).toEqual([[[null, 'bob', null]], ['bob']])
+  })
+
+  test('[SEATS-6] packed rounds have an end too', () => {
+    const rounds = Array.from({ length: EARLIER_SEATINGS_MAX }, (_, at) => ({ round: -1 - at, clusters: [[0]] }))
+    let record: ClassRecord = { ...playing(), earlierSeatings: { students: ['bob'], rounds } }
+    for (let round = 2; round <= SEATINGS_KEPT_MAX + 1; round++) record = started(must(debrief(record)))
+    expect([seats(record, -1), seats(record, -2), seats(record, 1)]).toEqual([
+      undefined,
+      [['bob']],
+      [['ann', 'bob', null]],
     ])
   })
 
