@@ -1,5 +1,6 @@
-import { csvParts, dialectOf } from '../export/csv-dialect.ts'
+import { csvParts } from '../export/csv-dialect.ts'
 import type { Cell, Dialect } from '../export/csv-dialect.ts'
+import { typedText } from '../export/typed-text.ts'
 import { clockText } from '../i18n/format.ts'
 import { figureGroups, seatLines } from './lines.ts'
 import type { Line } from './lines.ts'
@@ -9,27 +10,30 @@ import type { MissionFigure } from './report.ts'
 import type { ReportWords } from './words.ts'
 
 /**
- * Reports for a spreadsheet: three tables one below the other, each with its title and a heading: a row for each
- * cluster, for each node, and for each broken promise. Values stand as plain numbers, with their units in the heading.
- * Names and sentences that a spreadsheet would carry out are made harmless.
+ * Reports for a spreadsheet, one table a file: a row for each cluster, for each node, or for each broken promise, below
+ * one row of headings. Values stand as plain numbers, with their units in the heading. Names and sentences that a
+ * spreadsheet would carry out are made harmless.
  */
 
 type Row = readonly Cell[]
 
-/** At least one report, all of one mission. `title`: of the mission. `locale`: of the spreadsheet (`dialectOf`). */
-export function reportCsv(all: readonly Named[], title: string, words: ReportWords, locale: string): Iterable<string> {
-  const dialect = dialectOf(locale)
-  const rows = [
-    [words.tables.clusters],
-    ...clusterRows(all, title, words),
-    [],
-    [words.tables.seats],
-    ...seatRows(all, words),
-    [],
-    [words.tables.breaches],
-    ...breachRows(all, words, dialect),
-  ]
-  return csvParts(rows, dialect)
+export const REPORT_TABLES = ['clusters', 'seats', 'breaches'] as const
+export type ReportTable = (typeof REPORT_TABLES)[number]
+
+/** At least one report, all of one mission. `title`: of the mission. `dialect`: of the spreadsheet. */
+export function reportCsv(
+  table: ReportTable,
+  all: readonly Named[],
+  title: string,
+  words: ReportWords,
+  dialect: Dialect,
+): Iterable<string> {
+  const rows = {
+    clusters: () => clusterRows(all, title, words),
+    seats: () => seatRows(all, words),
+    breaches: () => breachRows(all, words, dialect),
+  }
+  return csvParts(rows[table](), dialect)
 }
 
 /** The same in every language. */
@@ -97,7 +101,7 @@ function seatRows(all: readonly Named[], words: ReportWords): Row[] {
     ...rows.map(({ report, seat, name }) => [
       report.cluster,
       seat.node,
-      ...(hasNames ? [name] : []),
+      ...(hasNames ? [name === null ? null : typedText(name)] : []),
       words.playedBy[seat.playedBy],
       seat.level,
       seat.belief,

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks'
 import { classJson, namedSeats, reportJson } from '../../../shared/report/names.ts'
 import type { NamedSeat } from '../../../shared/report/names.ts'
 import { OWN_SEAT } from '../../link/api/recording-info.ts'
-import { reportCsv } from '../../../shared/report/csv.ts'
+import { REPORT_TABLES, reportCsv } from '../../../shared/report/csv.ts'
 import type { NodeId } from '../../../shared/sim/model/types.ts'
 import { Button, Segmented, TopBar } from '../../components/index.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
@@ -14,7 +14,7 @@ import { ClassView } from './class.tsx'
 import type { Loaded } from './load-report.ts'
 import { SeatView } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
-import { spreadsheetLocale } from '../../localized/spreadsheet-locale.ts'
+import { SaveTables } from '../../components/tables/save-tables.tsx'
 
 /** What is shown: the cluster, the class, or one of its nodes. */
 export type View = 'cluster' | 'class' | { node: NodeId }
@@ -30,7 +30,8 @@ export function Document({ loaded }: { loaded: Loaded }) {
   const { about, id } = loaded,
     seats = namedSeats(loaded),
     [view, setView] = useState<View>(() => firstView(location.hash, seats)),
-    [each, setEach] = useState(false)
+    [each, setEach] = useState(false),
+    [saving, setSaving] = useState(false)
   // Whoever may read everybody's name teaches the class, and may look at all of it.
   const clusters = about?.clusters ?? [],
     teaches = about?.viewer === 'instructor',
@@ -67,16 +68,7 @@ export function Document({ loaded }: { loaded: Loaded }) {
               </label>
             )}
             <Button onClick={() => print()}>{texts.print}</Button>
-            <Button
-              icon="save"
-              onClick={() =>
-                saveFile(
-                  `${stem}-report.csv`,
-                  [...reportCsv(shown, loaded.scenario.title, reportWords, spreadsheetLocale())],
-                  'text/csv',
-                )
-              }
-            >
+            <Button icon="save" onClick={() => setSaving(true)}>
               {texts.csv}
             </Button>
             <Button
@@ -94,6 +86,17 @@ export function Document({ loaded }: { loaded: Loaded }) {
           </>
         }
       />
+      {saving && (
+        <SaveTables
+          onClose={() => setSaving(false)}
+          tables={REPORT_TABLES.map(table => ({
+            title: reportWords.tables[table],
+            file: `${stem}-${table}`,
+            refusal: view === 'class' ? whole.progress : null,
+            csv: dialect => reportCsv(table, shown, loaded.scenario.title, reportWords, dialect),
+          }))}
+        />
+      )}
       <div class="report-ways">
         {clusters.length > 1 && (
           <nav aria-label={texts.clusters}>

@@ -1,5 +1,6 @@
 import { missionOf, readRecording, replay } from '../../../shared/recording/replay.ts'
-import { reportCsv } from '../../../shared/report/csv.ts'
+import { dialectOf } from '../../../shared/export/csv-dialect.ts'
+import { REPORT_TABLES, reportCsv } from '../../../shared/report/csv.ts'
 import { reportOf } from '../../../shared/report/index.ts'
 import { figureGroups, seatLines, valueText } from '../../../shared/report/lines.ts'
 import type { Line } from '../../../shared/report/lines.ts'
@@ -15,7 +16,7 @@ import { clockText } from '../../../shared/i18n/format.ts'
 
 const forms = ['text', 'json', 'csv'] as const
 
-export const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--locale TAG]
+export const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--table NAME] [--locale TAG]
 
 Runs a recording again and reports on the round and on each node: what customers got and how soon, errors by cause, queues, replication
 lag, missed heartbeats, clocks, time without a leader, the mission's figures, breaches, and how good the decisions were that students took.
@@ -24,8 +25,8 @@ No student's name is in it: a recording holds none.
   FILE            a recording, as \`sim --out\` or the replay page saves it
   --format        text: tables for people (the default)
                   json: one object, exact; durations in ms, shares from 0 to 1
-                  csv: three tables for a spreadsheet, for the cluster, its nodes and its breaches. Text that a spreadsheet would
-                  carry out begins with an apostrophe.
+                  csv: one table for a spreadsheet. Text that a spreadsheet would carry out begins with an apostrophe.
+  --table NAME    which one (csv): seats, a row for each node (the default); clusters, one row of figures; breaches
   --output FILE   where to write; without it, to stdout. --out is the same.
   --locale TAG    of the spreadsheet: en has commas, es semicolons and decimal commas; without it, this machine's (csv)
 
@@ -44,6 +45,7 @@ export function runReport(
     {
       format: { type: 'string' },
       output: { type: 'string' },
+      table: { type: 'string' },
       locale: { type: 'string' },
       out: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
@@ -56,7 +58,9 @@ export function runReport(
   if (file === undefined) throw new UsageError('Which recording? netsplit report FILE')
   if (values.output !== undefined && values.out !== undefined)
     throw new UsageError('--output and --out are the same: give one.')
-  const form = oneOf('format', values.format ?? 'text', forms)
+  const form = oneOf('format', values.format ?? 'text', forms),
+    which = oneOf('table', values.table ?? 'seats', REPORT_TABLES)
+  if (values.table !== undefined && form !== 'csv') throw new UsageError('--table goes with --format csv.')
   if (to !== undefined && fromWhereTheUserIs(to) === fromWhereTheUserIs(file))
     throw new UsageError('--output names the recording itself, which would be lost.')
   const locale = localeOf(values.locale)
@@ -70,7 +74,7 @@ export function runReport(
     named = { report, about: null }
   const parts =
     form === 'csv'
-      ? reportCsv([named], scenario.title, words, locale)
+      ? reportCsv(which, [named], scenario.title, words, dialectOf(locale))
       : form === 'json'
         ? [`${reportJson(named)}\n`]
         : textLines(report, scenario).map(line => `${line}\n`)

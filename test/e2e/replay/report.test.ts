@@ -41,6 +41,12 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     ])
     return readFileSync(await file.path(), 'utf8')
   }
+  const savedSeats = async (page: Page): Promise<string> => {
+    await page.getByRole('button', { name: 'CSV' }).press('Enter')
+    const text = await saved(page, 'Nodes and who played them')
+    await page.keyboard.press('Escape')
+    return text
+  }
   /** Pages of a PDF, as the browser would print. */
   const printed = async (page: Page): Promise<number> =>
     (await page.pdf({ preferCSSPageSize: true })).toString('latin1').split(/\/Type\s*\/Page\b(?!s)/).length - 1
@@ -89,7 +95,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
 
   test('[REPORT-31] saves a table in which names are text, and JSON that is the report', async () => {
     const page = await opened('instructor'),
-      rows = readCsv(await saved(page, 'CSV'))
+      rows = readCsv(await savedSeats(page))
     expect(rows.find(row => row[0] === 'Heron' && row[1] === 'A')?.[2]).toBe(`'${ada}`)
     expect(JSON.parse(await saved(page, 'JSON'))).toEqual(
       JSON.parse(
@@ -121,7 +127,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
         await page.getByRole('radio', { name: 'Whole class' }).count(),
       ]).toEqual([[], 0, 0])
       expect(await page.content()).not.toContain('HYPERLINK')
-      expect(await saved(page, 'CSV')).not.toContain('HYPERLINK')
+      expect(await savedSeats(page)).not.toContain('HYPERLINK')
     }
     expect(await student.getByRole('radio', { name: 'Whole class' }).count()).toBe(0)
   })

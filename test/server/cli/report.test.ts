@@ -63,27 +63,13 @@ describe('netsplit report', () => {
     expect(spanish).toEqual(english.map(cell => cell.replace(/^(-?[\d:]+)\.(\d+)$/, '$1,$2')))
   })
 
-  test('[REPORT-21] json is the report itself, csv is three tables', async () => {
+  test('[REPORT-21] json is the report itself, csv is one table of three', async () => {
     expect(JSON.parse((await reported('round.jsonl', '--format', 'json')).out)).toEqual(own())
-    const rows = readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', 'en')).out)
-    expect(rows.filter(row => row.length === 1).map(([title]) => title)).toEqual([
-      '\ufeffClusters',
-      '',
-      'Nodes and who played them',
-      '',
-      'Broken claims',
-    ])
-    expect(rows.filter(row => row[0] === 'Headless').map(row => row[1])).toEqual([
-      'Who leads?',
-      'A',
-      'B',
-      'C',
-      'D',
-      'E',
-      '04:20.2',
-      '02:14.2',
-      '00:14.5',
-    ])
+    const second = async (...table: string[]): Promise<(string | undefined)[]> =>
+      readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', 'en', ...table)).out).map(row => row[1])
+    expect(await second()).toEqual(['Node', 'A', 'B', 'C', 'D', 'E'])
+    expect(await second('--table', 'clusters')).toEqual(['Mission', 'Who leads?'])
+    expect(await second('--table', 'breaches')).toEqual(['Time', '04:20.2', '02:14.2', '00:14.5'])
   })
 
   test('[REPORT-22] --output writes the same to a file and says so; --out is the same; never over the recording', async () => {
@@ -115,6 +101,8 @@ describe('netsplit report', () => {
       [['nowhere.jsonl'], /there is no such file/],
       [[], /Which recording\?/],
       [['round.jsonl', '--format', 'pdf'], /one of text, json, csv/],
+      [['round.jsonl', '--format', 'csv', '--table', 'all'], /one of clusters, seats, breaches/],
+      [['round.jsonl', '--table', 'seats'], /goes with --format csv/],
       [['round.jsonl', '--locale', 'es_ES'], /such as en, es or es-MX/],
       [['round.jsonl', '--out', 'a', '--output', 'b'], /give one/],
     ] as const) {

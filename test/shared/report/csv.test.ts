@@ -1,8 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { dialectOf } from '../../../shared/export/csv-dialect.ts'
 import { recordRound } from '../../../shared/recording/play-headless.ts'
 import { replay } from '../../../shared/recording/replay.ts'
-import { reportCsv } from '../../../shared/report/csv.ts'
+import { REPORT_TABLES, reportCsv } from '../../../shared/report/csv.ts'
 import { reportOf } from '../../../shared/report/index.ts'
 import { classJson, namedSeats, nameOf, reportJson } from '../../../shared/report/names.ts'
 import type { Named } from '../../../shared/report/names.ts'
@@ -25,30 +26,28 @@ const about = (viewer: AboutViewer, names: readonly (string | null)[] = ATTACKS,
   clusters: [],
   seats: report.nodes.map((node, at) => ({ node, name: names[at] ?? null, own: at === own })),
 })
-const csv = (all: readonly Named[], words = english): string => [...reportCsv(all, mission.title, words, 'en')].join('')
+const files = (all: readonly Named[], words = english): string[] =>
+  REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, words, dialectOf('en'))].join(''))
+/** All three, for what holds of every cell. */
+const csv = (all: readonly Named[], words = english): string => files(all, words).join('')
 
 describe('a report as a table', () => {
   const rows = readCsv(csv([{ report, about: about('instructor') }]))
 
-  test('[REPORT-15] is three tables, each with a title and a heading as wide as its rows', () => {
-    const ends = rows.flatMap((row, at) => (row.length === 1 && row[0] === '' ? [at] : [])),
-      parts = [rows.slice(0, ends[0]), rows.slice((ends[0] ?? 0) + 1, ends[1]), rows.slice((ends[1] ?? 0) + 1)]
-    expect(parts.map(part => part[0]?.[0]?.replace('\ufeff', ''))).toEqual([
-      'Clusters',
-      'Nodes and who played them',
-      'Broken claims',
-    ])
-    for (const [, head, ...body] of parts) {
+  test('[REPORT-15] is three files, each one table with a heading as wide as its rows', () => {
+    const parts = files([{ report, about: about('instructor') }]).map(file => readCsv(file))
+    expect(parts.map(part => part[0]?.[0])).toEqual(REPORT_TABLES.map(() => '\ufeffCluster'))
+    for (const [head, ...body] of parts) {
       expect(new Set(head).size).toBe(head?.length)
       expect(body.length).toBeGreaterThan(0)
       for (const row of body) expect(row).toHaveLength(head?.length ?? -1)
     }
-    const [, clusterHead = [], cluster = []] = parts[0] ?? []
+    const [clusterHead = [], cluster = []] = parts[0] ?? []
     expect(cluster[clusterHead.indexOf('99 of 100 within (p99) [ms]')]).toBe(
       String(report.figures.customers?.latencyMs['99']),
     )
     expect(cluster[clusterHead.indexOf('Time without a leader [ms]')]).toBe(String(report.figures.leaderless?.ms))
-    expect(parts[2]?.[2]?.slice(0, 6)).toEqual([
+    expect(parts[2]?.[1]?.slice(0, 6)).toEqual([
       'Headless',
       '04:20.2',
       String(report.breaches[0]?.atMs),
@@ -107,6 +106,10 @@ describe('a report as a table', () => {
     )
   })
 
+  test('[REPORT-16] no name turns into a date', () => {
+    expect(csv([{ report, about: about('instructor', ['Jan 2']) }])).toContain(",A,'Jan 2,")
+  })
+
   test('[REPORT-17] has a row for each cluster, and one for all of them together; Spanish has the same shape', () => {
     const both = [
       { report, about: null },
@@ -114,7 +117,7 @@ describe('a report as a table', () => {
     ]
     expect(
       readCsv(csv(both))
-        .slice(2, 5)
+        .slice(1, 4)
         .map(([name]) => name),
     ).toEqual(['Headless', 'Osprey', 'Whole class'])
     expect(readCsv(csv(both, spanish)).map(row => row.length)).toEqual(readCsv(csv(both)).map(row => row.length))
@@ -170,21 +173,12 @@ describe('whose name stands in a report', () => {
         reportJson(elsewhere).includes(`missed by ${node}`),
       ]).toEqual([node, true, node === 'B', false])
     expect((JSON.parse(told) as typeof judged).figures).toEqual((JSON.parse(all) as typeof judged).figures)
-    const tables = (named: Named): string[][][] => {
-      const rows = readCsv(csv([named]))
-      return ['Clusters', 'Nodes and who played them', 'Broken claims'].map(title =>
-        rows.slice(rows.findIndex(([cell]) => cell?.endsWith(title)) + 1),
-      )
-    }
+    const tables = (named: Named): string[][][] => files([named]).map(file => readCsv(file))
     const [clusters = [], seats = [], breaches = []] = tables(own),
       [allClusters = [], allSeats = [], allBreaches = []] = tables(teacher)
     // The cluster's row has the decision quality of all five together.
     expect(clusters.slice(0, 2)).toEqual(allClusters.slice(0, 2))
-    expect([
-      seats.findIndex(row => row.length === 1),
-      allSeats.findIndex(row => row.length === 1),
-      seats[1]?.[1],
-    ]).toEqual([2, 6, 'B'])
+    expect([seats.length, allSeats.length, seats[1]?.[1]]).toEqual([2, 6, 'B'])
     expect([
       breaches[0]?.includes('Nodes with a part in it'),
       allBreaches[0]?.includes('Nodes with a part in it'),

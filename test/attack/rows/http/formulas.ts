@@ -1,3 +1,4 @@
+import { dialectOf } from '../../../../shared/export/csv-dialect.ts'
 import { readRecording, replay } from '../../../../shared/recording/replay.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { reportCsv } from '../../../../shared/report/csv.ts'
@@ -38,7 +39,7 @@ export const formulas: Attack = {
     if (!read.ok || mission === undefined) throw new Error('the recording cannot be read')
     const named = { report: reportOf(replay(read.recording), mission), about: (await about(url, id, secret)).body }
     for (const [locale, separator] of Object.entries({ en: ',', es: ';' })) {
-      const text = [...reportCsv([named], mission.title, reportWords, locale)].join('')
+      const text = [...reportCsv('seats', [named], mission.title, reportWords, dialectOf(locale))].join('')
       foiled(text.includes('SUM(1)') && text.includes('Ada;'), 'the names are not in the table at all')
       for (const by of [',', ';', '\t']) {
         const found = (by === separator ? readCsv(text, by).flat() : cellsOf(text, by)).filter(isFormula)

@@ -1,0 +1,76 @@
+import { useState } from 'preact/hooks'
+import { dialectOf } from '../../../shared/export/csv-dialect.ts'
+import type { Dialect } from '../../../shared/export/csv-dialect.ts'
+import { attempt } from '../../link/storage/attempt.ts'
+import { saveFile } from '../../link/storage/save-file.ts'
+import { spreadsheetLocale } from '../../localized/spreadsheet-locale.ts'
+import { texts } from '../../texts/tables.ts'
+import { Button, Segmented } from '../controls.tsx'
+import { Sheet } from '../sheet.tsx'
+import './save-tables.css'
+
+/** A table that can be saved. `file`: its name, without an ending. `refusal`: why not now. */
+export interface TableFile {
+  title: string
+  file: string
+  note?: string
+  refusal?: string | null
+  csv: (dialect: Dialect) => Iterable<string>
+}
+
+const dialects = {
+  point: { separator: ',', point: '.' },
+  comma: { separator: ';', point: ',' },
+  swiss: { separator: ';', point: '.' },
+} as const satisfies Record<string, Dialect>
+type DialectId = keyof typeof dialects
+const DIALECT_IDS = Object.keys(dialects) as DialectId[]
+const storageKey = 'netsplit-spreadsheet'
+
+/** What the reader chose last time, else what the browser's languages suggest. */
+function firstDialect(): DialectId {
+  const kept = attempt(() => localStorage.getItem(storageKey), null),
+    { separator, point } = dialectOf(spreadsheetLocale())
+  return DIALECT_IDS.find(id => id === kept) ?? (point === ',' ? 'comma' : separator === ';' ? 'swiss' : 'point')
+}
+
+/** A sheet over the page that saves tables as CSV, one a file, in the way of the reader's spreadsheet. */
+export function SaveTables({ tables, onClose }: { tables: readonly TableFile[]; onClose: () => void }) {
+  const [chosen, setChosen] = useState(firstDialect),
+    dialect = dialects[chosen]
+  const choose = (id: DialectId): void => {
+    setChosen(id)
+    attempt(() => localStorage.setItem(storageKey, id), undefined)
+  }
+  return (
+    <Sheet title={texts.title} closeWords={texts.close} onClose={onClose}>
+      <div class="save-tables">
+        <p>{texts.oneEach}</p>
+        <ul>
+          {tables.map(({ title, file, note, refusal = null, csv }) => (
+            <li key={file}>
+              <Button
+                icon="save"
+                refusal={refusal}
+                onClick={() => saveFile(`${file}.csv`, [...csv(dialect)], 'text/csv')}
+              >
+                {title}
+              </Button>
+              <small>{refusal ?? note}</small>
+            </li>
+          ))}
+        </ul>
+        <h3>{texts.numbers}</h3>
+        <Segmented
+          label={texts.numbers}
+          value={chosen}
+          onChange={choose}
+          options={DIALECT_IDS.map(value => ({ value, label: texts.dialects[value] }))}
+        />
+        <small>
+          {texts.separators[dialect.separator]} {texts.hint}
+        </small>
+      </div>
+    </Sheet>
+  )
+}

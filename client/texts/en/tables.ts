@@ -1,0 +1,10 @@
+/** Words for saving tables as files, on whichever page. */
+export const texts = {
+  title: 'Tables for a spreadsheet',
+  close: 'Close',
+  oneEach: 'Each table is one CSV file.',
+  numbers: 'My spreadsheet writes numbers as',
+  dialects: { point: '1.5', comma: '1,5', swiss: '1.5 (Switzerland)' },
+  separators: { ',': 'Commas stand between the columns.', ';': 'Semicolons stand between the columns.' },
+  hint: 'If everything lands in one column, choose another one here.',
+}
