@@ -41,6 +41,7 @@ const MOCKS: { readonly [stop: string]: string } = {
   'bet-heartbeat': 'student-calm',
   'asleep-election': 'student-asleep',
   'course-new': 'course',
+  'sheet-partition-table': 'worksheet',
   styleguide: 'sheet',
 }
 

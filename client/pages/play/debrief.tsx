@@ -12,6 +12,7 @@ import { Explained, Glossed, Meanings } from './round/glossed.tsx'
 import { Mates } from './mates.tsx'
 import { MissionFigures } from './round/policy.tsx'
 import { QuestionAfter } from './round/question.tsx'
+import { ToSheets } from '../../components/sheets/to-sheets.tsx'
 import { OwnRounds } from './own-rounds.tsx'
 import { Scores } from './round/scores.tsx'
 import { LostBanner, Top } from './round/top.tsx'
@@ -106,6 +107,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                 </a>
               </p>
             )}
+            {recording !== null && <ToSheets code={game.code} mission={lobby.scenario} />}
             {quality !== null && seat !== null && (
               <Decisions
                 told={isRevealed ? { ...quality, missed: [] } : quality}

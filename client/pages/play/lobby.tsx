@@ -12,6 +12,7 @@ import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 import { Mates } from './mates.tsx'
+import { ToSheets } from '../../components/sheets/to-sheets.tsx'
 import { OwnRounds } from './own-rounds.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import type { Tutorial } from './tutorial.tsx'
@@ -194,6 +195,7 @@ export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
               <ThreeThings />
             </OwnRounds>
           )}
+          {lobby.round > 0 && <ToSheets code={game.code} mission={null} />}
           {mission && (
             <p class="three-mission">
               {texts.nextMission}: <b>{mission.title}</b>

@@ -61,7 +61,7 @@ export function App({ address }: { address: ReadAddress }) {
   const { sitter, sheet } = opened,
     why = <WhyAlone sitter={sitter} code={address.code} />
   return sheet === null ? (
-    <SheetList sitter={sitter} code={address.code}>
+    <SheetList sitter={sitter} address={address}>
       {address.unknown !== undefined && <Notice kind="error">{texts.unknown(address.unknown)}</Notice>}
       {why}
     </SheetList>

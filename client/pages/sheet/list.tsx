@@ -9,6 +9,7 @@ import { handedWords } from '../../components/sheets/desk/hand-in.tsx'
 import { OwnMark } from '../../components/sheets/desk/notes.tsx'
 import { missionName, PrintedSheet } from '../../components/sheets/desk/printed-sheet.tsx'
 import { sheetPath } from '../../link/page/sheet-address.ts'
+import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { draftSlot } from '../../link/storage/drafts.ts'
 import { sheetWords } from '../../localized/sheets.ts'
 import { draftIn } from '../../model/sheets/draft.ts'
@@ -54,7 +55,7 @@ function filledBy(sheet: SheetId): string {
 }
 
 /** All worksheets, each with how far the sitter is. Printed, it is the sheets themselves, blank. */
-export function SheetList({ sitter, code, children }: { sitter: Sitter; code: string | undefined; children: ComponentChildren }) {
+export function SheetList({ sitter, address: { code, isHanded = false }, children }: { sitter: Sitter; address: SheetAddress; children: ComponentChildren }) {
   const [printing, setPrinting] = useState<{ sheets: readonly SheetId[] } | null>(null)
   useEffect(() => {
     if (printing !== null) print()
@@ -79,7 +80,7 @@ export function SheetList({ sitter, code, children }: { sitter: Sitter; code: st
               <li key={sheet}>
                 <div>
                   <h2>
-                    <a href={sheetPath({ code, sheet }) + location.hash}>{sheetTitle(sheet, language)}</a>
+                    <a href={sheetPath({ code, sheet, isHanded }) + location.hash}>{sheetTitle(sheet, language)}</a>
                   </h2>
                   <p>{sheetWords(sheet).task}</p>
                   <small>{filledBy(sheet)}</small>

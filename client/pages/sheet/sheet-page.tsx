@@ -35,7 +35,7 @@ export interface SheetPageProps {
 }
 
 /** One worksheet: on the screen to write in, and the same for the printer. */
-export function SheetPage({ sheet: { keeper, fresh }, address: { code, untilMs }, name, children }: SheetPageProps) {
+export function SheetPage({ sheet: { keeper, fresh }, address: { code, untilMs, isHanded = false }, name, children }: SheetPageProps) {
   const work = keeper.work.value,
     { from } = work
   return (
@@ -54,7 +54,7 @@ export function SheetPage({ sheet: { keeper, fresh }, address: { code, untilMs }
               <bdi>{name}</bdi>
               {from !== null && `${name === '' ? '' : ', '}${texts.youWere(from.node)}`}
             </span>
-            <a href={sheetPath({ code }) + location.hash}>{texts.all}</a>
+            <a href={sheetPath({ code, isHanded }) + location.hash}>{texts.all}</a>
             <Button onClick={() => print()}>{texts.print}</Button>
           </>
         }

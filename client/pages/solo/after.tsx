@@ -19,6 +19,8 @@ import { Hunt } from './hunt.tsx'
 import { MissionFigures } from '../play/round/policy.tsx'
 import { Notice } from '../../components/slips.tsx'
 import { useSteps } from '../../components/hooks/use-steps.ts'
+import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
+import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 /** A server that is there answers sooner, in ms. */
@@ -134,6 +136,7 @@ export function After({ solo, onAgain, ways }: AfterProps) {
                   />
                 )}
                 {figures !== null && <MissionFigures scenario={mission} values={figures} over />}
+                <SheetLinks mission={mission.id} pathOf={sheet => sheetPath({ sheet, isHanded: true })} onFollow={() => handOver(text())} />
                 <Button icon="save" onClick={save}>
                   {texts.save}
                 </Button>
