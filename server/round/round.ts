@@ -134,7 +134,7 @@ export class Round {
     return this.#speed
   }
   get durationMs(): SimMs {
-    return this.clusters[0]?.header.settings.durationMs ?? 0
+    return this.clusters[0]?.durationMs ?? 0
   }
   /** The round's timer: that of the cluster which is furthest. */
   get elapsedMs(): SimMs {

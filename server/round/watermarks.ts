@@ -66,8 +66,7 @@ export class Watermarks {
   /** To where a cluster's next watermark should be, or null when the one before it is far enough ahead. */
   #wanted(cluster: Cluster, wallMs: number): SimMs | null {
     if (!cluster.pace.running || cluster.ended || this.#asked.has(cluster)) return null
-    const { durationMs } = cluster.header.settings
-    const { durableMs, pace } = cluster
+    const { durableMs, durationMs, pace } = cluster
     const now = cluster.dueMs(wallMs)
     if (durableMs >= durationMs || durableMs - now >= LEAD_WALL_MS_MIN * pace.speed) return null
     return Math.min(durationMs, Math.ceil((now + LEAD_WALL_MS * pace.speed) / QUANTUM_MS) * QUANTUM_MS)

@@ -105,6 +105,13 @@ export function decodeRecording(
 export const inputsOf = ({ entries }: Pick<Recording, 'entries'>): Input[] =>
   entries.flatMap(entry => (entry.t === 'input' ? [entry.input] : []))
 
+/** How long its round was meant to last: as its header says, or as far as it was extended. It may have ended sooner. */
+export const lengthOf = ({ header, entries }: Recording): SimMs =>
+  inputsOf({ entries }).reduce(
+    (ms, input) => (input.kind === 'extend' ? Math.max(ms, input.toMs) : ms),
+    header.settings.durationMs,
+  )
+
 /**
  * How far a recording runs: to the end of its round, else to its last watermark or input. Watermarks are written ahead
  * of time, so the last one of a round that is over may lie beyond its end.

@@ -1,5 +1,5 @@
 import { faults } from '../faults/index.ts'
-import { decodeRecording, endOf, RECORDING_CHARS_MAX } from './format.ts'
+import { decodeRecording, endOf, RECORDING_CHARS_MAX, lengthOf } from './format.ts'
 import type { Entry, Header, Recording } from './format.ts'
 import { entryCheck, wrongHeader } from './validate.ts'
 import { scenarios } from '../scenarios/index.ts'
@@ -228,9 +228,10 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
     yield* runTo(recordedMs)
     sim.runUntil(Math.max(recordedMs, sim.world.nowMs))
     // A digest proves that the history ran to its fact, even where the input that followed is lost.
+    const lengthMs = lengthOf(recording)
     for (
       let nextMs = sim.nextAtMs();
-      nextMs !== null && facts.length <= digests.last && nextMs <= header.settings.durationMs;
+      nextMs !== null && facts.length <= digests.last && nextMs <= lengthMs;
       nextMs = sim.nextAtMs()
     ) {
       yield* runTo(nextMs)

@@ -137,6 +137,7 @@ const input = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('bet'), atMs, seat, ...betFields }),
   z.strictObject({ kind: z.literal('speed'), atMs, speed: z.number().positive().max(100) }),
   z.strictObject({ kind: z.literal('phase'), atMs, phase: z.enum(['paused', 'running']) }),
+  z.strictObject({ kind: z.literal('extend'), atMs, toMs: atMs }),
   z.strictObject({ kind: z.literal('end'), atMs }),
 ])
 
@@ -202,6 +203,8 @@ export function entryCheck(of: Pick<Header, 'settings' | 'scenario'>): (value: u
       return `there is no fault ${JSON.stringify(one.type)}; there is ${Object.keys(faults).join(', ')}`
     if (one.kind === 'seat' && typeof one.belief === 'string' && !Object.hasOwn(misconceptions, one.belief))
       return `the misconceptions of ${of.scenario} are ${Object.keys(misconceptions).join(', ')}; not ${JSON.stringify(one.belief)}`
+    if (one.kind === 'extend' && one.toMs <= of.settings.durationMs)
+      return `it must extend the round beyond ${of.settings.durationMs} ms, not to ${one.toMs} ms`
     inputMs = one.atMs
     return null
   }

@@ -234,6 +234,7 @@ function submit(run: Run, input: Input): void {
     case 'bet':
     case 'speed':
     case 'phase':
+    case 'extend':
       return
     default:
       return unreachable(input)

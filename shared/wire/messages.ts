@@ -80,6 +80,8 @@ export type HostCommand =
   | { kind: 'speed'; speed: number }
   /** While paused: runs all clusters to the next event of this one; null: to the next event of any. */
   | { kind: 'step'; cluster: number | null }
+  /** In a round: it lasts one minute longer, by the wall's clock at the speed that it has now. */
+  | { kind: 'extend' }
   | { kind: 'end' }
   /** `cluster` null: all clusters. */
   | { kind: 'fault'; cluster: number | null; type: string; params: Json; durationMs: number | null }

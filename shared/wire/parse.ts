@@ -82,6 +82,7 @@ const command = z.discriminatedUnion('kind', [
     speed: z.number().refine(speed => SPEEDS.includes(speed), `must be one of ${SPEEDS.join(', ')}`),
   }),
   z.strictObject({ kind: z.literal('step'), cluster: cluster.nullable() }),
+  z.strictObject({ kind: z.literal('extend') }),
   z.strictObject({ kind: z.literal('end') }),
   z.strictObject({
     kind: z.literal('fault'),

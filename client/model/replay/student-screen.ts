@@ -1,3 +1,4 @@
+import { lengthOf } from '../../../shared/recording/format.ts'
 import { signal } from '@preact/signals'
 import { watchFigures } from '../../../shared/analysis/recent-figures.ts'
 import type { FiguresWatch } from '../../../shared/analysis/recent-figures.ts'
@@ -27,7 +28,8 @@ const OWN = 'own'
  */
 export function eyesOf(round: Round, node: NodeId): Eyes {
   const { header } = round.replayed.recording,
-    { nodes, settings } = header
+    { nodes, settings } = header,
+    durationMs = lengthOf(round.replayed.recording)
   const replay = new SeatReplay(round.replayed, nodes.indexOf(node)),
     figures = settings.level === 'L3' ? new FiguresAt(round) : null
   let nowMs = 0
@@ -39,7 +41,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
     scenario: header.scenario,
     level: settings.level,
     clusterSize: nodes.length,
-    minutes: settings.durationMs / 60_000,
+    minutes: durationMs / 60_000,
     sameLuck: false,
     chosen: {},
     paused: false,
@@ -47,7 +49,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
     readback: '',
     speed: 1,
     elapsedMs: 0,
-    durationMs: settings.durationMs,
+    durationMs,
     here: nodes.length,
     sharedLaptops: false,
     scoresLive: false,

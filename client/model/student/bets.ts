@@ -41,8 +41,8 @@ export interface BetWatch {
   asked(): AskedBet | null
 }
 
-/** Watches one seat from `fromMs` on. No bet is asked that the round's end, at `endMs`, would leave open. */
-export function watchBets(scenario: Scenario, fromMs: SimMs, endMs: SimMs): BetWatch {
+/** Watches one seat from `fromMs` on. No bet is asked that the round's end, at `endMs()`, would leave open. */
+export function watchBets(scenario: Scenario, fromMs: SimMs, endMs: () => SimMs): BetWatch {
   let asked: AskedBet | null = null,
     lastBet = '',
     open: readonly string[] = [],
@@ -52,7 +52,7 @@ export function watchBets(scenario: Scenario, fromMs: SimMs, endMs: SimMs): BetW
   const nextBet = (self: Self, askedMs: SimMs): AskedBet | null => {
     const possible = Object.entries(scenario.bets ?? {}).flatMap(([bet, spec]) => {
       const values = spec.values(self)
-      return values === null || askedMs + (spec.offsetMs?.(values) ?? 0) > endMs
+      return values === null || askedMs + (spec.offsetMs?.(values) ?? 0) > endMs()
         ? []
         : [{ bet, values, askedMs, aboutMs: askedMs, isPast: false }]
     })

@@ -57,6 +57,9 @@ export function Bar({ session, lobby }: InRound) {
           <Icon name={soundOn.value ? 'sound' : 'mute'} />
         </button>
         <TimeLeft session={session} lobby={lobby} />
+        <Button kind="quiet" label={texts.extendWords} title={texts.extendWords} onClick={() => extend(session)}>
+          {texts.extend}
+        </Button>
         <Segmented
           label={texts.speed}
           value={lobby.speed}
@@ -95,6 +98,11 @@ export function Bar({ session, lobby }: InRound) {
 /** To the next event of the cluster on the stage; the others come along. */
 export function step(session: Session): void {
   void session.command({ kind: 'step', cluster: selectedCluster(session)?.cluster ?? null })
+}
+
+/** One more minute. */
+export function extend(session: Session): void {
+  void session.command({ kind: 'extend' })
 }
 
 function EndRound({ session }: { session: Session }) {

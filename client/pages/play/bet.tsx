@@ -17,7 +17,10 @@ import type { SimMs } from '../../../shared/sim/model/types.ts'
 export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; seat: Seat }) {
   const { student } = game,
     nowMs = Math.round(elapsedAt(lobby, game.now())),
-    watch = useMemo(() => watchBets(seat.scenario, nowMs, lobby.durationMs), [game, seat.round, seat.self.id]),
+    watch = useMemo(
+      () => watchBets(seat.scenario, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
+      [game, seat.round, seat.self.id],
+    ),
     [placed, setPlaced] = useState<{ askedMs: SimMs; answer: string } | null>(null)
   const runs = student.crash.value === null && !student.frozen.value && game.link.state.value === 'live'
   watch.see(seat.level, runs ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)

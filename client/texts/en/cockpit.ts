@@ -9,6 +9,8 @@ export const texts = {
     code: 'class code',
     round: (mission: string, round: number): string => `${mission} round ${round}`,
     left: 'left',
+    extend: '+1 min',
+    extendWords: '+1 min: one more minute for this round',
     speed: 'Speed',
     step: 'Step',
     stepRefused: 'Pause first, then step.',

@@ -10,6 +10,8 @@ export const texts: Words<typeof english> = {
     code: 'código',
     round: (mission, round) => `${mission} ronda ${round}`,
     left: 'quedan',
+    extend: '+1 min',
+    extendWords: '+1 min: un minuto más para esta ronda',
     speed: 'Velocidad',
     step: 'Paso',
     stepRefused: 'Primero pausa, después da un paso.',

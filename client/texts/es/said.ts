@@ -8,6 +8,8 @@ export const sentences: Sayings = {
   'Your node has crashed. It comes back by itself.': 'Tu nodo ha caído. Vuelve solo.',
   'Only a student has a node to act on.': 'Solo un estudiante tiene un nodo con el que actuar.',
   'Only students answer.': 'Solo contestan los estudiantes.',
+  'At {0} a round of this mission cannot last longer.': 'En {0} una ronda de esta misión no puede durar más.',
+  'The replay of this round has no room for one more minute.': 'En la repetición de esta ronda no cabe un minuto más.',
   'No round is being played.': 'No se juega ninguna ronda.',
   'The instructor has paused the round.': 'Quien dirige ha parado la ronda.',
   'This question is closed.': 'Esta pregunta está cerrada.',

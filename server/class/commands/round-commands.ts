@@ -10,6 +10,7 @@ import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
 import type { Questions } from '../questions.ts'
 import { commandName } from './command-numbers.ts'
+import { extend } from './extend-round.ts'
 import { runPlan } from './plan-commands.ts'
 import type { Refused } from '../../../shared/wire/refused.ts'
 
@@ -91,6 +92,8 @@ async function inThisRound(round: Round, command: RoundCommand, asked: Commanded
     case 'end':
       await round.end(asked)
       return null
+    case 'extend':
+      return extend(round, asked)
     case 'halt':
       await round.halt(targets, asked)
       return null

@@ -4,7 +4,7 @@ import type { Leaders } from '../../../shared/chaos/leaders.ts'
 import { sceneOf } from '../../../shared/chaos/run-plan.ts'
 import { watchQuality } from '../../../shared/analysis/decisions/decision-quality.ts'
 import type { QualityWatch } from '../../../shared/analysis/decisions/decision-quality.ts'
-import { inputsOf } from '../../../shared/recording/format.ts'
+import { inputsOf, lengthOf } from '../../../shared/recording/format.ts'
 import type { Entry, Header } from '../../../shared/recording/format.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import { assert } from '../../../shared/sim/model/assert.ts'
@@ -121,7 +121,7 @@ export class Cluster {
     const inputs = inputsOf({ entries })
     this.pace = new Pace(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
     for (const entry of entries) if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)
-    this.durableMs = Math.min(this.durableMs, header.settings.durationMs)
+    this.durableMs = Math.min(this.durableMs, lengthOf({ header, entries }))
     replayer(this.#replay(inputs))
   }
 
@@ -163,6 +163,17 @@ export class Cluster {
   get ended(): boolean {
     return this.sim.world.ended
   }
+  /** How long its round lasts, with every extension that the disk knows. */
+  get durationMs(): SimMs {
+    let ms = this.#planned.durationMs
+    for (const { input, durable } of this.#waiting)
+      if (durable && input.kind === 'extend') ms = Math.max(ms, input.toMs)
+    return ms
+  }
+  /** Whether it has ended, or its end has its place in the order already. */
+  get isEnding(): boolean {
+    return this.ended || this.#waiting.some(({ input }) => input.kind === 'end')
+  }
   /** The plans that nobody called off; another list whenever it differs. */
   get plans(): readonly PlanBegun[] {
     return this.#planned.plans.begun
@@ -178,7 +189,7 @@ export class Cluster {
 
   /** Whether more actions of this seat would cost the replay the rest of the round. */
   isFullFor(seat: number): boolean {
-    const leftMs = this.header.settings.durationMs - this.nowMs
+    const leftMs = this.durationMs - this.nowMs
     return hasUsedShare({ facts: this.facts.length, moves: this.#moves, leftMs }, seat)
   }
 
@@ -218,7 +229,7 @@ export class Cluster {
   stamp(wallMs: number): SimMs {
     const lead = this.pace.running ? INPUT_LEAD_WALL_MS * this.pace.speed : 0
     const last = this.#waiting.at(-1)?.input.atMs ?? 0
-    return Math.max(this.nowMs, last, Math.min(this.header.settings.durationMs, Math.floor(this.dueMs(wallMs) + lead)))
+    return Math.max(this.nowMs, last, Math.min(this.#planned.durationMs, Math.floor(this.dueMs(wallMs) + lead)))
   }
 
   /**

@@ -14,7 +14,7 @@ const stepOf = (input: Input | PlanInput): string | undefined =>
  */
 export class PlannedInputs {
   readonly plans: ClusterPlans
-  readonly #durationMs: SimMs
+  #durationMs: SimMs
   /** What is to be put in now: its time has come, or the disk refused it. */
   #owed: Input[] = []
   /** Whether the end is still to be put in. */
@@ -23,6 +23,11 @@ export class PlannedInputs {
   constructor(plan: OwnPlan, durationMs: SimMs) {
     this.plans = new ClusterPlans(plan)
     this.#durationMs = durationMs
+  }
+
+  /** When the end is due. */
+  get durationMs(): SimMs {
+    return this.#durationMs
   }
 
   /** When a plan wants to look at the cluster; Infinity when none does before the end. */
@@ -74,6 +79,7 @@ export class PlannedInputs {
   took(input: Input): void {
     this.plans.took(input)
     if (input.kind === 'end') this.#endIsDue = false
+    if (input.kind === 'extend') this.#durationMs = Math.max(this.#durationMs, input.toMs)
     const step = stepOf(input)
     if (step !== undefined) this.#owed = this.#owed.filter(one => stepOf(one) !== step)
     // What halts must stay halted: not even a fault that fell due while the halt was written down begins after it.

@@ -24,3 +24,7 @@ export function hasUsedShare({ facts, moves, leftMs }: ReplayUse, seat: number):
     spare = REPLAY_FACTS_MAX - facts - leftMs * FACTS_PER_MS
   return own >= MOVES_FREE && spare < SPARE_FACTS_MIN[own > mean ? 'busiest' : 'all']
 }
+
+/** Whether a replay has room for the facts that there are, and for those of so much more time. */
+export const hasRoomFor = ({ facts, leftMs }: Omit<ReplayUse, 'moves'>): boolean =>
+  facts + leftMs * FACTS_PER_MS <= REPLAY_FACTS_MAX

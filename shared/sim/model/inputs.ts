@@ -50,6 +50,8 @@ export type Input =
   | ({ kind: 'bet'; atMs: SimMs; seat: number } & PlacedBet)
   | { kind: 'speed'; atMs: SimMs; speed: number }
   | { kind: 'phase'; atMs: SimMs; phase: 'paused' | 'running' }
+  /** The round lasts until `toMs` from now on, which is longer than its settings say. */
+  | { kind: 'extend'; atMs: SimMs; toMs: SimMs }
   | { kind: 'end'; atMs: SimMs }
 
 /** What can be done to one message that is on its way. */

@@ -83,7 +83,7 @@ export function sit(
     inputs: Input[] = [],
     students = seats.map(seat => ({
       seat,
-      bets: watchBets(scenario, 0, durationMs),
+      bets: watchBets(scenario, 0, () => durationMs),
       dueMs: new Map<string, SimMs>(),
       things: [] as Thing[],
     }))

@@ -4,6 +4,7 @@ import { latinKey } from '../../../model/student/digit-key.ts'
 export interface Keys {
   pause(): void
   step(): void
+  extend(): void
   select(index: number): void
   /** One cluster on, or back. */
   turn(by: 1 | -1): void
@@ -29,8 +30,8 @@ function taken(event: KeyboardEvent): boolean {
 
 /**
  * Space pauses, the right arrow steps, digits choose a cluster, N and P the next and the one before, C cuts, K marks
- * the moment, M catches a message, E looks through a node's eyes, R shows the students, F freezes and asks, Escape
- * leaves.
+ * the moment, M catches a message, E looks through a node's eyes, R shows the students, F freezes and asks, + gives
+ * one more minute, Escape leaves.
  */
 export function useKeys(keys: Keys): void {
   const latest = useRef(keys)
@@ -41,6 +42,7 @@ export function useKeys(keys: Keys): void {
       const letter = latinKey(event).toLowerCase()
       if (event.key === ' ' && !event.repeat) latest.current.pause()
       else if (event.key === 'ArrowRight') latest.current.step()
+      else if (event.key === '+' && !event.repeat) latest.current.extend()
       else if (/^[0-9]$/.test(event.key)) latest.current.select((Number(event.key) + 9) % 10)
       else if (letter === 'n') latest.current.turn(1)
       else if (letter === 'p') latest.current.turn(-1)

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { texts } from '../../../texts/cockpit.ts'
-import { Bar, step } from '../bar.tsx'
+import { Bar, extend, step } from '../bar.tsx'
 import { catchPacket, nextPacket } from '../faults/caught-bar.tsx'
 import type { Caught } from '../faults/caught-bar.tsx'
 import { chooseFault } from '../faults/fault-commands.ts'
@@ -45,6 +45,7 @@ export function Round({ session, lobby }: InRound) {
     step: () => {
       if (lobby.paused) step(session)
     },
+    extend: () => extend(session),
     select,
     turn: by => {
       const count = seen?.clusters.length ?? 0

@@ -40,6 +40,7 @@ const all: { readonly [K in HostCommand['kind']]: (student: string) => Extract<H
   'set-up': () => ({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 5 }),
   brief: () => ({ kind: 'brief' }),
   start: () => ({ kind: 'start', chaos: true }),
+  extend: () => ({ kind: 'extend' }),
   end: () => ({ kind: 'end' }),
   close: () => ({ kind: 'close' }),
 }

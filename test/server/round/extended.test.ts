@@ -1,0 +1,128 @@
+import { expect, test } from 'vitest'
+import { extend } from '../../../server/class/commands/extend-round.ts'
+import type { ClassSession } from '../../../server/class/class-session.ts'
+import { lobbyFields } from '../../../server/class/lobby.ts'
+import { entriesOf } from '../../../server/class/resources/stored-round.ts'
+import { Cluster } from '../../../server/round/cluster/cluster.ts'
+import { NO_PLAN } from '../../../server/round/cluster/cluster-plans.ts'
+import type { Round } from '../../../server/round/round.ts'
+import { originOf, runFork } from '../../../shared/fork/run.ts'
+import { encodeRecording, inputsOf, lengthOf } from '../../../shared/recording/format.ts'
+import type { Entry, Recording } from '../../../shared/recording/format.ts'
+import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
+import { recordInputs } from '../../../shared/recording/play-headless.ts'
+import { readRecording, replay, REPLAY_FACTS_MAX } from '../../../shared/recording/replay.ts'
+import { parRounds } from '../../../shared/report/par.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import type { Input } from '../../../shared/sim/model/inputs.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { until } from '../harness/classroom.ts'
+import { sessionOf, Visitor } from '../harness/session.ts'
+
+const mission = scenarios['quorum-store'] as Scenario
+const settings = settingsFor(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
+const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
+
+/** A round of two clusters that stands still at its start. */
+async function pausedRound(minutes: number): Promise<{ session: ClassSession; host: Visitor; round: Round }> {
+  const session = await sessionOf({ newSeed: () => 1, now: () => 0 }),
+    host = await Visitor.host(session)
+  for (const name of ['Ada', 'Ben', 'Cy', 'Di']) await Visitor.student(session, name)
+  await host.command({ kind: 'set-up', scenario: mission.id, level: 'L2', clusterSize: 3, minutes })
+  for (const kind of ['brief', 'start', 'pause'] as const)
+    expect(await host.command(kind === 'start' ? { kind, chaos: false } : { kind })).toBeNull()
+  return { session, host, round: session.round as Round }
+}
+
+async function stepTo(host: Visitor, round: Round, atMs: number): Promise<void> {
+  while (round.elapsedMs < atMs && !round.over) await host.command({ kind: 'step', cluster: null })
+}
+
+/** A cluster that is taken up from these entries, and what it puts in by itself. */
+function restored(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
+  const due: Input[] = [],
+    events = { fact() {}, entry() {}, due: (input: Input) => void due.push(input) },
+    cluster = new Cluster(0, headerOf(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, events)
+  cluster.advance(0)
+  return { cluster, due }
+}
+
+test('[EXTEND-1] one more minute moves the end of every cluster, stands in its recording, and replays to the same digest', async () => {
+  const { session, host, round } = await pausedRound(1)
+  await stepTo(host, round, 50_000)
+  expect(await host.command({ kind: 'extend' })).toBeNull()
+  expect(lobbyFields(session).durationMs).toBe(120_000)
+  await stepTo(host, round, Infinity)
+  await until('the debrief', () => session.record.phase === 'debrief')
+  const stored = await session.store.read(session.id, { round: 1 })
+  expect(round.clusters).toHaveLength(2)
+  for (const { header, index, sim } of round.clusters) {
+    const read = readRecording(encodeRecording({ header, entries: entriesOf(stored, 1, index) }))
+    if (!read.ok) throw new Error(read.error)
+    expect(inputsOf(read.recording).at(-1)).toEqual({ kind: 'end', atMs: 120_000 })
+    expect(lengthOf(read.recording)).toBe(120_000)
+    expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, damage: null, digest: sim.digest() })
+  }
+  expect(await host.command({ kind: 'extend' })).toBe('No round is being played.')
+  await session.dispose()
+})
+
+test('[EXTEND-2] after a kill the round goes on in its extra minute, and ends at the new end', () => {
+  const extended: Entry = { t: 'input', input: EXTENDED },
+    within = restored(extended, { t: 'watermark', toMs: 90_000 })
+  expect([within.cluster.nowMs, within.cluster.durationMs, within.due]).toEqual([90_000, 120_000, []])
+  expect(restored(extended, { t: 'watermark', toMs: 120_000 }).due).toEqual([{ kind: 'end', atMs: 120_000 }])
+  expect(restored({ t: 'watermark', toMs: 60_000 }).due).toEqual([{ kind: 'end', atMs: 60_000 }])
+})
+
+test('[EXTEND-3] a minute that is given at the last millisecond counts if the disk takes it, and only then', () => {
+  for (const isDurable of [true, false]) {
+    const { cluster, due } = restored({ t: 'watermark', toMs: 59_999 }),
+      place = cluster.prepare({ ...EXTENDED, atMs: 60_000 })
+    cluster.durableMs = 60_000
+    cluster.pace.set(60_000, 0)
+    cluster.advance(0)
+    expect([due, cluster.durationMs]).toEqual([[], 60_000])
+    place.settle(isDurable)
+    cluster.advance(0)
+    expect(due).toEqual(isDurable ? [] : [{ kind: 'end', atMs: 60_000 }])
+  }
+})
+
+test('[EXTEND-4] facts, forks and par are those of a round that was as long from its start', () => {
+  const end: Input = { kind: 'end', atMs: 120_000 },
+    outcome = (recording: Recording) => {
+      const played = replay(recording)
+      return {
+        digest: played.digest,
+        forkEndMs: runFork(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] }).inputs.at(-1)?.atMs,
+        par: parRounds(originOf(mission, played, 0))(1),
+      }
+    }
+  const extended = outcome(recordInputs(mission, 1, settings, [EXTENDED, end]))
+  expect(extended).toEqual(outcome(recordInputs(mission, 1, { ...settings, durationMs: 120_000 }, [end])))
+  expect(extended.par).not.toEqual(outcome(recordInputs(mission, 1, settings, [{ ...end, atMs: 60_000 }])).par)
+})
+
+test('[EXTEND-5] a recording whose extension makes the round no longer is damaged there', () => {
+  const read = readRecording(encodeRecording(recordInputs(mission, 1, settings, [{ ...EXTENDED, toMs: 1_000 }])))
+  expect(read.ok && read.damage).toContain('it must extend the round beyond 60000 ms')
+})
+
+test('[EXTEND-6] no round grows beyond the longest, beyond its replay, or when a cluster has reached its end', async () => {
+  const longest = await pausedRound(59)
+  expect(await longest.host.command({ kind: 'extend' })).toBeNull()
+  expect(await longest.host.command({ kind: 'extend' })).toBe('At L2 a round of this mission cannot last longer.')
+  await longest.session.dispose()
+
+  const { session, round } = await pausedRound(1),
+    second = round.clusters[1] as Cluster,
+    { length } = second.facts
+  second.facts.length = REPLAY_FACTS_MAX - 1_000
+  expect(await extend(round, null)).toBe('The replay of this round has no room for one more minute.')
+  second.facts.length = length
+  second.prepare({ kind: 'end', atMs: 60_000 })
+  expect(await extend(round, null)).toBe('The round is over.')
+  expect(round.clusters.map(({ durationMs }) => durationMs)).toEqual([60_000, 60_000])
+  await session.dispose()
+})
