@@ -20,6 +20,7 @@ import type { Admission, Who } from './attendance/admission.ts'
 import { Allowances } from './attendance/allowances.ts'
 import { CommandNumbers } from './commands/command-numbers.ts'
 import type { Commandable } from './commands/run-command.ts'
+import { SessionTeller } from './commands/session-teller.ts'
 import { Connections } from './attendance/connections.ts'
 import type { DISMISSED } from './attendance/connections.ts'
 import { Failures } from './failures.ts'
@@ -88,6 +89,7 @@ export class ClassSession implements Commandable {
   readonly seats: Seats
   readonly idle: IdleStudents
   readonly #parts: ClassParts
+  readonly #sessionTeller = new SessionTeller(this)
   readonly commandNumbers: CommandNumbers
   readonly #rounds: RoundLifecycle
   readonly residency: Residency
@@ -153,6 +155,7 @@ export class ClassSession implements Commandable {
     return this.connections.isEmpty
   }
   changed(): void {
+    this.#sessionTeller.tellNews()
     this.events.changed()
   }
   newSeed(): Seed {
@@ -237,6 +240,7 @@ export class ClassSession implements Commandable {
     })
     this.#tellHostsCount()
     page.send('plan', { plan: this.record.plan ?? null })
+    this.#sessionTeller.tell(page)
     this.connections.tellNews()
     this.round?.showCockpit(page)
     this.questions.tellHost(page)

@@ -38,6 +38,7 @@ export function lobbyFields({ id, record, round, here, residency: { readback } }
     elapsedMs: round === null ? 0 : Math.floor(round.elapsedMs / 1_000) * 1_000,
     durationMs: round?.durationMs ?? record.playing?.durationMs ?? 0,
     here: here.size,
+    shown: record.shown === undefined ? '' : JSON.stringify(record.shown),
     sharedLaptops: record.sharedLaptops === true,
     scoresLive: record.scoresLive === true,
     standInAfterS: record.standInAfterS ?? STAND_IN_S_USUAL,

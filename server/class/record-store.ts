@@ -1,4 +1,5 @@
 import type { Change, ClassRecord } from '../../shared/classroom/class-record.ts'
+import { followClass } from '../../shared/lesson/sessions/moves.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow, Store } from '../store/types.ts'
@@ -20,7 +21,8 @@ export class RecordStore {
   readonly #classId: string
   readonly #ownerEpoch: number
   readonly #lost: (why: string) => void
-  readonly #wallMs: () => number
+  /** The server's clock, in ms since 1970. */
+  readonly wallMs: () => number
   #record: ClassRecord
   readonly #changes = new SerialQueue()
 
@@ -37,7 +39,7 @@ export class RecordStore {
     this.#ownerEpoch = ownerEpoch
     this.#record = record
     this.#lost = lost
-    this.#wallMs = wallMs
+    this.wallMs = wallMs
   }
 
   get record(): ClassRecord {
@@ -68,8 +70,11 @@ export class RecordStore {
   ): Promise<Kept> {
     const change = reckon(this.#record)
     if (!change.ok || change.record === this.#record) return change
+    // Whatever begins or ends a round moves the session in the same write.
+    const nowMs = this.wallMs(),
+      record = followClass(change.record, nowMs)
     try {
-      await this.#store.updateBody(this.#classId, this.#ownerEpoch, change.record, this.#wallMs())
+      await this.#store.updateBody(this.#classId, this.#ownerEpoch, record, nowMs)
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       if (!error.isPassing) this.#lost(error.message)
@@ -77,8 +82,8 @@ export class RecordStore {
       // said: no.
       return { ok: false, reason: 'The server could not write this down, so it was not done. Try again.' }
     }
-    this.#record = change.record
-    await also(change.record)
-    return change
+    this.#record = record
+    await also(record)
+    return { ok: true, record }
   }
 }

@@ -46,5 +46,9 @@ export function wallOf(session: ClassSession): WallView {
       ...scores.wall(cluster),
     })),
     question: session.questions.seenBy({ role: 'wall' }),
+    shown:
+      record.shown === undefined
+        ? null
+        : { ...record.shown, forMs: session.recordStore.wallMs() - record.shown.sinceMs, handedIn: null },
   }
 }

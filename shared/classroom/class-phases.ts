@@ -52,7 +52,7 @@ export function brief(record: ClassRecord, here: readonly string[]): Change {
     return no(
       `${here.length} students do not fit into ${CLUSTERS_MAX} clusters of ${clusterSize}. Choose larger clusters.`,
     )
-  const { question: _asked, ...rest } = record
+  const { question: _asked, shown: _shown, ...rest } = record
   return yes({ ...rest, phase: 'briefing', clusters })
 }
 
@@ -93,7 +93,7 @@ export function startRound(
       }
     }),
   }
-  const { question: _asked, ...rest } = record
+  const { question: _asked, shown: _shown, ...rest } = record
   return yes(noteSeats({ ...rest, phase: 'round', round, playing }, turns))
 }
 

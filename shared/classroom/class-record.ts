@@ -4,6 +4,8 @@ import type { Seating } from './seatings.ts'
 import { FIRST_MISSION, scenarios } from '../scenarios/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
+import type { RunningSession } from './session/plan.ts'
+import type { Shown } from './session/shown.ts'
 import type { Phase } from './phase.ts'
 import type { Question } from './asking/question.ts'
 import type { Sittings } from './asking/sittings.ts'
@@ -51,6 +53,10 @@ export interface ClassRecord {
    * After so many seconds of letting things wait a student's node plays by its rules; 0: never, absent: the usual time.
    */
   standInAfterS?: number
+  /** What the class is shown between rounds; absent: its phase. A briefing and a round take it away. */
+  shown?: Shown
+  /** The session plan that the class follows; absent: none. */
+  session?: RunningSession
   /** Whether one browser may take several seats. */
   sharedLaptops?: boolean
 }

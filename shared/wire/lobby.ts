@@ -57,6 +57,8 @@ export const Lobby = schema(
     standInAfterS: t.number(),
     /** Whether one browser may take several seats. */
     sharedLaptops: t.boolean(),
+    /** What the class is shown between rounds: a `Shown` as JSON, or '' for nothing. */
+    shown: t.string(),
     /** Students with a page here now. */
     here: t.number(),
     clusters: t.array(LobbyCluster),

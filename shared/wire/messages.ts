@@ -11,6 +11,8 @@ import type { Disclosure, RightAnswer } from '../classroom/asking/question.ts'
 import type { SurveyTime } from '../classroom/asking/sittings.ts'
 import type { AskedQuestion } from './question.ts'
 import type { SittingsTold, SurveyTold } from './survey.ts'
+import type { Shown } from '../classroom/session/shown.ts'
+import type { SessionCommand, SessionTold } from './session/messages.ts'
 import type { Refused } from './refused.ts'
 
 /**
@@ -134,6 +136,7 @@ export type HostCommand =
   | { kind: 'scores'; live: boolean }
   /** Ends the class for good. */
   | { kind: 'close' }
+  | SessionCommand
 
 /** Moments that instructors may mark in a round. */
 export const MARKS_MAX = 100
@@ -163,6 +166,8 @@ export interface ToClient extends ToSeat {
   hosts: { pages: number }
   /** Instructor, on joining and when it changes: the plan that the next rounds run; null: the mission's own. */
   plan: { plan: ChaosPlan | null }
+  /** Instructor, on joining and when it changes: the session plan that the class follows. */
+  session: SessionTold
   /** Instructor: everything about every cluster of the round so far. */
   cockpit: { round: number; scenario: string; level: Level; clusters: CockpitCluster[] }
   /**
@@ -290,6 +295,8 @@ export interface WallView {
   live: boolean
   clusters: readonly WallCluster[]
   question: AskedQuestion | null
+  /** With the time for which it has been shown, in ms, and how many have handed in where it is a sheet. */
+  shown: (Shown & { forMs: number; handedIn: number | null }) | null
 }
 export interface WallCluster {
   name: string

@@ -10,6 +10,8 @@ import { SURVEY_TIMES } from '../classroom/asking/sittings.ts'
 import { DISCLOSURES } from '../classroom/asking/question.ts'
 import { ROUND_MINUTES_MAX, STAND_IN_S, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
 import type { HostCommand, JoinOptions, ToServer } from './messages.ts'
+import { line } from './line.ts'
+import { sessionCommands } from './session/shapes.ts'
 import { KEEPS } from './keeping.ts'
 import type { Keep } from './keeping.ts'
 import { SHARE_DAYS_MAX } from './share.ts'
@@ -46,15 +48,6 @@ function isJson(value: unknown, depth = 0): value is Json {
     )
   )
 }
-/**
- * One line of words: not empty, trimmed, without control characters, line ends, and what turns the direction of the
- * words beside it.
- */
-const line = (most: number, least = 1) =>
-  z
-    .string()
-    .transform(text => text.replace(/[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu, ' ').trim())
-    .pipe(z.string().min(least).max(most))
 const json = z.custom<Json>(value => isJson(value), 'must be plain JSON')
 
 const plan = z.unknown().transform((value, context): ChaosPlan => {
@@ -141,6 +134,7 @@ const command = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
   z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
   z.strictObject({ kind: z.literal('close') }),
+  ...sessionCommands,
 ]) satisfies z.ZodType<HostCommand>
 
 const action = z.custom<ToServer['act']['action']>(

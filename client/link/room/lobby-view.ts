@@ -1,6 +1,7 @@
 import { LEVELS } from '../../../shared/sim/model/types.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import type { Lobby } from '../../../shared/wire/lobby.ts'
+import type { Shown } from '../../../shared/classroom/session/shown.ts'
 import { PHASES, READBACKS } from '../../../shared/classroom/phase.ts'
 import type { Phase, Readback } from '../../../shared/classroom/phase.ts'
 
@@ -32,6 +33,8 @@ export interface LobbyView {
   sharedLaptops: boolean
   scoresLive: boolean
   standInAfterS: number
+  /** Absent: nothing is shown but the phase of the class. */
+  shown?: Shown
   clusters: LobbyCluster[]
   readAtMs: number
 }
@@ -69,6 +72,7 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     sharedLaptops: state.sharedLaptops,
     scoresLive: state.scoresLive,
     standInAfterS: state.standInAfterS,
+    ...(state.shown ? { shown: JSON.parse(state.shown) as Shown } : {}),
     clusters: [...state.clusters].map(cluster => ({
       name: cluster.name,
       seats: [...cluster.seats].map(({ node, student, name, here, playedBy, role }) => ({

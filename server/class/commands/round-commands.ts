@@ -5,6 +5,7 @@ import { canDouble, inTheAir } from '../../../shared/sim/network/caught-messages
 import { FAULTS_MAX } from '../../../shared/sim/model/limits.ts'
 import { MARKS_MAX, speedsAt } from '../../../shared/wire/messages.ts'
 import type { HostCommand } from '../../../shared/wire/messages.ts'
+import type { SessionCommand } from '../../../shared/wire/session/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
@@ -50,6 +51,7 @@ type RoundCommand = Exclude<
       | 'stand-in'
       | 'shared-laptops'
       | 'close'
+      | SessionCommand['kind']
   }
 >
 

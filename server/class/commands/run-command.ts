@@ -20,6 +20,7 @@ import { unfitPlan } from './plan-commands.ts'
 import { letBot, message, move, remove } from './roster.ts'
 import type { Listed } from './roster.ts'
 import { inRound } from './round-commands.ts'
+import { inSession } from './session-commands.ts'
 
 /** A class as its instructor commands it. */
 export interface Commandable extends Listed, OwnedClass {
@@ -94,6 +95,12 @@ export async function runCommand(
       return change(context, by, record => renameStudent(record, command.student, command.name))
     case 'remove':
       return remove(context, by, command.student, command.alike)
+    case 'show':
+    case 'blank':
+    case 'session':
+    case 'session-go':
+    case 'session-shorten':
+      return inSession(context, by, command)
     case 'close': {
       if (context.record.phase === 'round') return 'A round is being played. End it first.'
       const refusal = await change(context, by, closeClass)

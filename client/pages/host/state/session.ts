@@ -2,6 +2,7 @@ import { effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import { missionNow, missionToCome } from '../../../localized/missions.ts'
 import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
+import type { RunningSession } from '../../../../shared/classroom/session/plan.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { HostCommand, IdleSeat, ToClient } from '../../../../shared/wire/messages.ts'
 import type { AskedQuestion } from '../../../../shared/wire/question.ts'
@@ -45,6 +46,10 @@ export interface Session {
   readonly alike: Signal<ToClient['alike'] | null>
   /** Students who let things wait. */
   readonly idle: ReadonlySignal<readonly IdleSeat[]>
+  /** The session plan that the class follows; null for none. */
+  readonly running: ReadonlySignal<RunningSession | null>
+  /** The server's clock, in ms since 1970. */
+  serverMs(): number
   /** How many pages of instructors are open. */
   readonly hosts: ReadonlySignal<number>
   readonly secret: string
@@ -78,6 +83,9 @@ export function openSession(code: string, secret: string): Session {
     idle = signal<readonly IdleSeat[]>([]),
     alike = signal<ToClient['alike'] | null>(null),
     sheet = signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>(null)
+  const running = signal<RunningSession | null>(null)
+  /** What the server's clock is ahead of this computer's. */
+  let aheadMs = 0
   let resyncedAtMs = -Infinity
   let saying: ReturnType<typeof setTimeout> | undefined
 
@@ -111,6 +119,10 @@ export function openSession(code: string, secret: string): Session {
     },
     sittings: message => {
       sittings.value = message
+    },
+    session: message => {
+      aheadMs = message.nowMs - Date.now()
+      running.value = message.running
     },
     hostWelcome: message => {
       links.value = message.links
@@ -182,6 +194,8 @@ export function openSession(code: string, secret: string): Session {
     say,
     alike,
     sheet,
+    running,
+    serverMs: () => Date.now() + aheadMs,
     cockpit: shown,
     recordings,
     plan,

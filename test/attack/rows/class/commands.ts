@@ -44,6 +44,11 @@ const all: { readonly [K in HostCommand['kind']]: (student: string) => Extract<H
   brief: () => ({ kind: 'brief' }),
   start: () => ({ kind: 'start', chaos: true }),
   extend: () => ({ kind: 'extend' }),
+  show: () => ({ kind: 'show', slide: { kind: 'card', card: 'cap' } }),
+  blank: () => ({ kind: 'blank', on: true }),
+  session: () => ({ kind: 'session', plan: null }),
+  'session-go': () => ({ kind: 'session-go', step: 0, cue: 0 }),
+  'session-shorten': () => ({ kind: 'session-shorten', step: 0, on: true }),
   end: () => ({ kind: 'end' }),
   close: () => ({ kind: 'close' }),
 }

@@ -1,0 +1,39 @@
+import type { Change, ClassRecord, Commanded } from '../../../shared/classroom/class-record.ts'
+import { beginSession, blank, goTo, shorten, show } from '../../../shared/lesson/sessions/moves.ts'
+import type { Moment } from '../../../shared/lesson/sessions/moves.ts'
+import type { SessionCommand } from '../../../shared/wire/session/messages.ts'
+import type { ClassContext } from '../context.ts'
+import type { Questions } from '../questions.ts'
+import { change } from './apply-change.ts'
+
+type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'changed' | 'connections'> & {
+  readonly questions: Questions
+}
+
+/** Moves the session, or shows the class something; null when it is on disk, else why nothing was changed. */
+export async function inSession(context: Needs, by: Commanded, command: SessionCommand): Promise<string | null> {
+  const { question: asked, plan } = context.record
+  const refusal = await change(context, by, record => {
+    const here = record.students.map(({ id }) => id).filter(id => context.here.has(id))
+    return reckon(record, command, { here, nowMs: context.recordStore.wallMs() })
+  })
+  // A briefing takes the question off all screens.
+  if (context.record.question !== asked) context.questions.tellAll()
+  if (context.record.plan !== plan) context.connections.toHosts('plan', { plan: context.record.plan ?? null })
+  return refusal
+}
+
+function reckon(record: ClassRecord, command: SessionCommand, moment: Moment): Change {
+  switch (command.kind) {
+    case 'show':
+      return show(record, command.slide, moment.nowMs)
+    case 'blank':
+      return blank(record, command.on, moment.nowMs)
+    case 'session':
+      return beginSession(record, command.plan, moment)
+    case 'session-go':
+      return goTo(record, { step: command.step, cue: command.cue }, moment)
+    case 'session-shorten':
+      return shorten(record, command.step, command.on, moment)
+  }
+}

@@ -1,0 +1,179 @@
+import { PLAN_FORMAT } from '../../chaos/plan.ts'
+import type { ChaosPlan } from '../../chaos/plan.ts'
+import { brief, choosePlan, setUp } from '../../classroom/class-phases.ts'
+import { no, yes } from '../../classroom/class-record.ts'
+import type { Change, ClassRecord } from '../../classroom/class-record.ts'
+import type { Cue, CueAt, RunningSession, SessionFaults, SessionPlan } from '../../classroom/session/plan.ts'
+import { SENTENCE_COUNT } from '../../classroom/session/shown.ts'
+import type { Slide } from '../../classroom/session/shown.ts'
+import { MINUTES_USUAL } from '../../classroom/round-length.ts'
+import type { PlannedFault } from '../../sim/model/plan.ts'
+import {
+  cueAt,
+  isSameCue,
+  isSkipped,
+  placesFrom,
+  roundAhead,
+  shortMinutes,
+  unfinishedSheets,
+  wasPlayed,
+} from './cues.ts'
+import { unknownIn, unknownOf } from './known.ts'
+
+/** How a session moves a class, and follows it. Each move is one change of the class's record. */
+
+/** `here`: the ids of the students whose pages are open. `nowMs`: the server's clock, in ms since 1970. */
+export interface Moment {
+  here: readonly string[]
+  nowMs: number
+}
+
+const PLAYING = 'A round is being played. End it first.',
+  NO_SESSION = 'This class follows no session plan.',
+  NO_CUE = 'The session plan has no such step.',
+  UNKNOWN = 'This server has no such card, sheet or mission.'
+
+/** So many of the sentences are read out when time is short. */
+const SENTENCE_COUNT_SHORT = 2
+
+const afterOneMinute = { do: 'fault', atMs: 60_000 } as const
+const FAULTS: { readonly [F in Exclude<SessionFaults, 'mission'>]: readonly PlannedFault[] } = {
+  cut: [{ ...afterOneMinute, type: 'partition', params: { side: ['half'] }, durationMs: 90_000 }],
+  'leader-paused': [{ ...afterOneMinute, type: 'pause', params: { nodes: ['leader'] }, durationMs: 45_000 }],
+  none: [],
+}
+
+/** The chaos plan of a session's rounds, with its id as its title; null for the mission's own. */
+export const chaosOf = (faults: SessionFaults): ChaosPlan | null =>
+  faults === 'mission'
+    ? null
+    : { format: PLAN_FORMAT, title: faults, scenario: null, seed: null, steps: FAULTS[faults] }
+
+/** Shows a slide between rounds; null: nothing. */
+export function show(record: ClassRecord, slide: Slide | null, nowMs: number): Change {
+  const { shown: _before, ...rest } = record
+  if (slide === null) return yes(rest)
+  if (record.phase === 'round') return no(PLAYING)
+  return unknownOf(slide) === null ? yes({ ...rest, shown: { slide, sinceMs: nowMs, isBlanked: false } }) : no(UNKNOWN)
+}
+
+/** Darkens the wall, or brings back what it showed. */
+export function blank(record: ClassRecord, isOn: boolean, nowMs: number): Change {
+  const { shown } = record
+  if (shown === undefined || shown.slide.kind === 'blank') return show(record, isOn ? { kind: 'blank' } : null, nowMs)
+  return yes({ ...record, shown: { ...shown, isBlanked: isOn } })
+}
+
+/** Begins a session at its first cue. A round that runs is the first of its rounds. Null ends the session. */
+export function beginSession(record: ClassRecord, plan: SessionPlan | null, moment: Moment): Change {
+  const { session: _before, ...rest } = record,
+    { nowMs } = moment
+  if (plan === null) return show(rest, null, nowMs)
+  if (unknownIn(plan) !== null) return no(UNKNOWN)
+  const at = { step: 0, cue: 0 },
+    seen = { round: record.round, isPlaying: false },
+    begun = { ...rest, session: { plan, at, beganMs: nowMs, sinceMs: nowMs, shortened: [], played: [], seen } }
+  return record.phase === 'round' ? yes(followClass(begun, nowMs)) : goTo(begun, at, moment)
+}
+
+const movedTo = (running: RunningSession, at: CueAt, nowMs: number): RunningSession => ({
+  ...running,
+  at,
+  sinceMs: at.step === running.at.step ? running.sinceMs : nowMs,
+})
+
+/** Goes to a cue between rounds, and does what it says: shows its slide, or sets up its round and briefs the class. */
+export function goTo(record: ClassRecord, at: CueAt, { here, nowMs }: Moment): Change {
+  if (record.session === undefined) return no(NO_SESSION)
+  if (record.phase === 'round') return no(PLAYING)
+  const session = movedTo(record.session, at, nowMs),
+    cue = cueAt(session.plan, at),
+    moved = { ...record, session }
+  if (cue === undefined) return no(NO_CUE)
+  const round = roundAhead(session, at),
+    // Whoever pages back through a round that is over keeps its results on all screens.
+    isOver =
+      cue.kind === 'round'
+        ? wasPlayed(session, at)
+        : placesFrom(session, at, 1).some(later => wasPlayed(session, later))
+  return (cue.kind === 'rules' || cue.kind === 'round') && !isOver
+    ? briefed(moved, session, round, here)
+    : show(moved, slideOf(session, cue), nowMs)
+}
+
+function slideOf(running: RunningSession, cue: Cue): Slide | null {
+  const { late, ...slide } = cue,
+    isShort = late === 'short' && running.shortened.includes(running.at.step)
+  switch (slide.kind) {
+    case 'rules':
+    case 'round':
+    case 'replay':
+    case 'lab':
+      return null
+    case 'demo':
+      return { kind: 'demo', scenario: running.plan.mission.scenario }
+    case 'sentences':
+      return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SENTENCE_COUNT }
+    case 'sheet':
+      return isShort ? { ...slide, minutes: shortMinutes(slide) } : slide
+    case 'home':
+      return { kind: 'home', sheets: [...new Set([...slide.sheets, ...unfinishedSheets(running)])] }
+    default:
+      return slide
+  }
+}
+
+/** The class in the briefing of a round of the plan. The size of its clusters stays, and what they chose. */
+function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undefined, here: readonly string[]): Change {
+  const { faults, ...mission } = running.plan.mission,
+    cue = at && cueAt(running.plan, at),
+    isShort = at !== undefined && cue?.late === 'short' && running.shortened.includes(at.step),
+    minutes = cue?.kind !== 'round' ? MINUTES_USUAL : isShort ? shortMinutes(cue) : cue.minutes,
+    { clusterSize, chosen, scenario } = record.setUp
+  const set = setUp(record, { ...mission, clusterSize, minutes, ...(scenario === mission.scenario ? { chosen } : {}) })
+  if (!set.ok) return set
+  const planned = choosePlan(set.record, chaosOf(faults))
+  if (!planned.ok) return planned
+  // A class that is briefed already keeps its seats, as the instructor may have moved them.
+  return record.phase === 'briefing' && planned.record.clusters[0]?.seats.length === clusterSize
+    ? show({ ...planned.record, phase: 'briefing' }, null, 0)
+    : brief(planned.record, here)
+}
+
+/** Leaves out of a step what is marked for a late session, or takes that back. The cue that is shown follows at once. */
+export function shorten(record: ClassRecord, step: number, isOn: boolean, moment: Moment): Change {
+  if (record.session === undefined) return no(NO_SESSION)
+  if (record.session.plan.steps[step] === undefined) return no(NO_CUE)
+  const others = record.session.shortened.filter(one => one !== step),
+    session = { ...record.session, shortened: isOn ? [...others, step] : others },
+    changed = { ...record, session },
+    { at, plan } = session
+  if (record.phase === 'round' || at.step !== step || cueAt(plan, at)?.late === undefined) return yes(changed)
+  if (isSkipped(session, at)) return goTo(changed, placesFrom(session, at, 1)[0] ?? at, moment)
+  // A sheet that is being written keeps the time that it has had.
+  return goTo(changed, at, { ...moment, nowMs: record.shown?.sinceMs ?? moment.nowMs })
+}
+
+/**
+ * The record with its session where the class is: a round that begins is the next one of the plan, whoever started it,
+ * and when it ends the results that follow it are shown. The same record when there is nothing to follow.
+ */
+export function followClass(record: ClassRecord, nowMs: number): ClassRecord {
+  const { session, round } = record,
+    isPlaying = record.phase === 'round'
+  if (session === undefined || (session.seen.round === round && session.seen.isPlaying === isPlaying)) return record
+  const running = { ...session, seen: { round, isPlaying } }
+  if (isPlaying) {
+    const at = roundAhead(running, running.at)
+    return {
+      ...record,
+      session: at === undefined ? running : { ...movedTo(running, at, nowMs), played: [...running.played, at] },
+    }
+  }
+  const [next] = placesFrom(running, running.at, 1),
+    last = running.played.at(-1),
+    followed = { ...record, session: running }
+  if (last === undefined || !isSameCue(last, running.at) || next === undefined) return followed
+  const gone = cueAt(running.plan, next)?.kind === 'result' ? goTo(followed, next, { here: [], nowMs }) : null
+  return gone?.ok === true ? gone.record : followed
+}

@@ -1,0 +1,83 @@
+import { z } from 'zod'
+import { CUE_KINDS, SESSION_BYTES_MAX, SESSION_FORMAT } from '../../classroom/session/plan.ts'
+import type { SessionPlan } from '../../classroom/session/plan.ts'
+import { sessionPlan } from '../../wire/session/shapes.ts'
+import { unknownIn } from './known.ts'
+import type { Unknown } from './known.ts'
+
+/** A session plan as a file, and what can be wrong with one. */
+
+// Our pages may not make code from text.
+z.config({ jitless: true })
+
+/** Longest text that is read, in characters: the largest plan with the indentation of any editor. */
+export const SESSION_TEXT_MAX = 65_536
+
+/** What a field must be. `most` and `least` count characters, entries of a list, or the number itself. */
+export type Expected =
+  | { is: 'type'; type: string }
+  | { is: 'most' | 'least'; of: 'text' | 'list' | 'number'; bound: number }
+  | { is: 'one-of'; values: readonly string[] }
+  | { is: 'absent'; name: string }
+
+/** `step`: from 1, where the field lies in one. `field`: its path from there, or from the top. */
+export type SessionError =
+  | { code: 'not-json' | 'not-a-plan' | 'too-large' }
+  | { code: 'field'; step: number | null; field: string; expected: Expected }
+  | ({ code: 'unknown' } & Unknown)
+
+export type ReadSession = { ok: true; plan: SessionPlan } | { ok: false; error: SessionError }
+
+export const encodeSession = (plan: SessionPlan): string => `${JSON.stringify(plan, null, 2)}\n`
+
+function expectedBy(issue: z.core.$ZodIssue): Expected {
+  switch (issue.code) {
+    case 'too_big':
+    case 'too_small':
+      return {
+        is: issue.code === 'too_big' ? 'most' : 'least',
+        of: issue.origin === 'string' ? 'text' : issue.origin === 'array' ? 'list' : 'number',
+        bound: Number(issue.code === 'too_big' ? issue.maximum : issue.minimum),
+      }
+    case 'invalid_value':
+      return { is: 'one-of', values: issue.values.map(String) }
+    case 'invalid_union':
+      return { is: 'one-of', values: CUE_KINDS }
+    case 'unrecognized_keys':
+      return { is: 'absent', name: (issue.keys[0] ?? '').slice(0, 60) }
+    default:
+      return { is: 'type', type: issue.code === 'invalid_type' ? issue.expected : 'string' }
+  }
+}
+
+function fieldError(issue: z.core.$ZodIssue): SessionError {
+  const [first, second, ...rest] = issue.path,
+    isInStep = first === 'steps' && typeof second === 'number'
+  return {
+    code: 'field',
+    step: isInStep ? second + 1 : null,
+    field: (isInStep ? rest : issue.path).map(part => (typeof part === 'number' ? part + 1 : String(part))).join('.'),
+    expected: expectedBy(issue),
+  }
+}
+
+/** Reads a plan from the text of a file or a link, and says the first thing that is wrong with it. Never throws. */
+export function readSession(text: string): ReadSession {
+  if (text.length > SESSION_TEXT_MAX) return { ok: false, error: { code: 'too-large' } }
+  let value: unknown
+  try {
+    // Editors on Windows begin a file with a byte order mark.
+    value = JSON.parse(text.replace(/^\uFEFF/, ''))
+  } catch {
+    return { ok: false, error: { code: 'not-json' } }
+  }
+  if (typeof value !== 'object' || value === null || !('format' in value) || value.format !== SESSION_FORMAT)
+    return { ok: false, error: { code: 'not-a-plan' } }
+  const parsed = sessionPlan.safeParse(value)
+  if (!parsed.success) return { ok: false, error: fieldError(parsed.error.issues[0] as z.core.$ZodIssue) }
+  const plan = parsed.data,
+    unknown = unknownIn(plan)
+  if (unknown !== null) return { ok: false, error: { code: 'unknown', ...unknown } }
+  const isTooLarge = new TextEncoder().encode(JSON.stringify(plan)).length > SESSION_BYTES_MAX
+  return isTooLarge ? { ok: false, error: { code: 'too-large' } } : { ok: true, plan }
+}
