@@ -52,6 +52,7 @@ const kinds: { readonly [K in keyof ToClient]: true } = {
   question: true,
   survey: true,
   sittings: true,
+  session: true,
   score: true,
   quality: true,
   figures: true,
