@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { NAME_LENGTH_MAX } from '../classroom/names.ts'
 import type { Json } from '../sim/model/types.ts'
-import { line } from './parse.ts'
+import { line } from './line.ts'
 import type { Parsed } from './parse.ts'
 import { CONTENT_DEPTH_MAX, ITEM_WORD, LINE_LENGTH_MAX, MARK_LEVELS } from './work.ts'
 import type { PutIn, WantedMark, Write } from './work.ts'
