@@ -15,6 +15,8 @@ import { texts as englishPlay } from '../../client/texts/en/play.ts'
 import { texts as englishPreflight } from '../../client/texts/en/preflight.ts'
 import { texts as englishReplay } from '../../client/texts/en/replay.ts'
 import { texts as englishReport } from '../../client/texts/en/report.ts'
+import { texts as englishSheet } from '../../client/texts/en/sheet.ts'
+import { texts as spanishSheet } from '../../client/texts/es/sheet.ts'
 import { texts as englishPrivacy } from '../../client/texts/en/privacy.ts'
 import { texts as englishWall } from '../../client/texts/en/wall.ts'
 import { texts as spanishCockpit } from '../../client/texts/es/cockpit.ts'
@@ -150,6 +152,7 @@ describe.each([
   ['join', englishJoin, spanishJoin],
   ['lab', englishLab, spanishLab],
   ['report', englishReport, spanishReport],
+  ['sheet', englishSheet, spanishSheet],
   ['preflight', englishPreflight, spanishPreflight],
   ['privacy', englishPrivacy, spanishPrivacy],
   ['the figures of a report', englishFigures, spanishFigures],

@@ -9,7 +9,8 @@ export type ReadAddress = SheetAddress & { unknown?: string }
 /** Reads what `sheetPath` wrote. A part that makes no sense is left out. */
 export function addressIn(search: string): ReadAddress {
   const asked = new URLSearchParams(search),
-    whole = (name: string): number | undefined => (/^\d{1,15}$/.test(asked.get(name) ?? '') ? Number(asked.get(name)) : undefined),
+    whole = (name: string): number | undefined =>
+      /^\d{1,15}$/.test(asked.get(name) ?? '') ? Number(asked.get(name)) : undefined,
     [code, sheet, homework] = [cleanCode(asked.get('class') ?? ''), asked.get('sheet'), asked.get('homework')],
     word = occasionOf(homework === null ? { round: whole('round') ?? -1 } : { homework })
   return {

@@ -16,7 +16,9 @@ import { SheetPage } from './sheet-page.tsx'
 /** A server that did not answer is asked again after so long, in ms. */
 const ASK_AGAIN_MS = 5_000
 
-async function open(address: ReadAddress): Promise<{ is: 'ready'; sitter: Sitter; sheet: OpenSheet | null } | Unanswered> {
+async function open(
+  address: ReadAddress,
+): Promise<{ is: 'ready'; sitter: Sitter; sheet: OpenSheet | null } | Unanswered> {
   const sitter = await findSitter(address.code)
   if (sitter.is === 'unanswered') return sitter
   const sheet = address.sheet === undefined ? null : await openSheet(address.sheet, address, sitter)

@@ -55,7 +55,15 @@ function filledBy(sheet: SheetId): string {
 }
 
 /** All worksheets, each with how far the sitter is. Printed, it is the sheets themselves, blank. */
-export function SheetList({ sitter, address: { code, isHanded = false }, children }: { sitter: Sitter; address: SheetAddress; children: ComponentChildren }) {
+export function SheetList({
+  sitter,
+  address: { code, isHanded = false },
+  children,
+}: {
+  sitter: Sitter
+  address: SheetAddress
+  children: ComponentChildren
+}) {
   const [printing, setPrinting] = useState<{ sheets: readonly SheetId[] } | null>(null)
   useEffect(() => {
     if (printing !== null) print()
@@ -88,7 +96,10 @@ export function SheetList({ sitter, address: { code, isHanded = false }, childre
                 <div>
                   <Progress sheet={sheet} sitter={sitter} />
                 </div>
-                <Button label={say.printBlankOf(sheetTitle(sheet, language))} onClick={() => setPrinting({ sheets: [sheet] })}>
+                <Button
+                  label={say.printBlankOf(sheetTitle(sheet, language))}
+                  onClick={() => setPrinting({ sheets: [sheet] })}
+                >
                   {say.printBlank}
                 </Button>
               </li>

@@ -56,7 +56,11 @@ function freshOf(sheet: SheetId, begun: SheetWork | null, question?: number): Pi
 }
 
 /** Opens a sheet: what was kept of it, or else a blank one about the student's round. Never rejects. */
-export async function openSheet(sheet: SheetId, address: SheetAddress, sitter: Sitter): Promise<OpenSheet | Unanswered> {
+export async function openSheet(
+  sheet: SheetId,
+  address: SheetAddress,
+  sitter: Sitter,
+): Promise<OpenSheet | Unanswered> {
   const handed = address.isHanded === true ? handedOver() : null
   if (sitter.is === 'alone') {
     const begun = freshOf(sheet, handed === null ? beginWork(sheet) : await beginAlone(sheet, handed), address.question)

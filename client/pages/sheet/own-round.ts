@@ -31,7 +31,11 @@ async function replayOf(source: { id: string } | { text: string }): Promise<Repl
  * A blank sheet about the student's newest round that can fill it, of `rounds` (the latest first); without one, about
  * the example. Null when the server did not tell of a round.
  */
-export async function beginInClass(sheet: SheetId, { code, key }: Access, rounds: readonly PlayedRound[]): Promise<SheetWork | null> {
+export async function beginInClass(
+  sheet: SheetId,
+  { code, key }: Access,
+  rounds: readonly PlayedRound[],
+): Promise<SheetWork | null> {
   for (const { clusters } of rounds.filter(({ scenario }) => isFilledBy(sheet, scenario)).slice(0, ROUNDS_TRIED_MAX)) {
     for (const { id } of clusters) {
       // With this key alone: a browser that also holds the instructor's would be told of no own seat.

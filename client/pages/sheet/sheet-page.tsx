@@ -35,7 +35,12 @@ export interface SheetPageProps {
 }
 
 /** One worksheet: on the screen to write in, and the same for the printer. */
-export function SheetPage({ sheet: { keeper, fresh }, address: { code, untilMs, isHanded = false }, name, children }: SheetPageProps) {
+export function SheetPage({
+  sheet: { keeper, fresh },
+  address: { code, untilMs, isHanded = false },
+  name,
+  children,
+}: SheetPageProps) {
   const work = keeper.work.value,
     { from } = work
   return (

@@ -136,7 +136,11 @@ export function After({ solo, onAgain, ways }: AfterProps) {
                   />
                 )}
                 {figures !== null && <MissionFigures scenario={mission} values={figures} over />}
-                <SheetLinks mission={mission.id} pathOf={sheet => sheetPath({ sheet, isHanded: true })} onFollow={() => handOver(text())} />
+                <SheetLinks
+                  mission={mission.id}
+                  pathOf={sheet => sheetPath({ sheet, isHanded: true })}
+                  onFollow={() => handOver(text())}
+                />
                 <Button icon="save" onClick={save}>
                   {texts.save}
                 </Button>

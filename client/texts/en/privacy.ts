@@ -43,6 +43,7 @@ export const texts = {
     kept: [
       'your name and your seat in each class, so that you find your way back',
       'language, colours, sound, which course you follow, and what you have practised',
+      'what you typed on a worksheet: in a class until the server has it, without a class for good',
       'the moments that you marked in a replay, with your notes',
       'if you teach: the keys of your classes, where your lesson stands, and who breaks the network',
       'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the wall',

@@ -42,6 +42,7 @@ export const texts: Words<typeof english> = {
     kept: [
       'tu nombre y tu puesto en cada clase, para que encuentres el camino de vuelta',
       'idioma, colores, sonido, qué curso sigues, y qué has practicado',
+      'lo que escribiste en una ficha: en una clase hasta que lo tenga el servidor, sin clase para siempre',
       'los momentos que marcaste en una repetición, con tus notas',
       'si das clase: las claves de tus clases, por dónde va tu lección, y quién rompe la red',
       'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del muro',

@@ -21,10 +21,10 @@ export const texts: Words<typeof english> = {
   unknown: name => `No hay ninguna ficha «${name}». Estas son todas las que hay.`,
   fromRound: mission => `de tu ronda: ${mission}`,
   youWere: node => `eras ${node}`,
-  left: 'por delante',
+  left: 'restantes',
   timeOver: 'Se acabó el tiempo. Aún puedes entregar.',
   alone: {
-    noSeat: code => `Este navegador no tiene sitio en la clase ${code}, así que no se puede entregar nada.`,
+    noSeat: code => `Este navegador no tiene puesto en la clase ${code}, así que no se puede entregar nada.`,
     join: 'Entrar en la clase',
     gone: 'Esta clase ya no existe, ni lo que se entregó. Aún puedes rellenar una ficha e imprimirla.',
   },

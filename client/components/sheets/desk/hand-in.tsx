@@ -12,7 +12,12 @@ const say = texts.handIn
 /** When a piece was handed in, and whether it was changed since; '' for one that never was. */
 export function handedWords({ handed, hasDraft }: OwnHead, isAhead = false): string {
   if (handed === null) return ''
-  const time = new Date(handed.atMs).toLocaleString(language, { day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' })
+  const time = new Date(handed.atMs).toLocaleString(language, {
+    day: 'numeric',
+    month: 'short',
+    hour: 'numeric',
+    minute: '2-digit',
+  })
   return hasDraft || isAhead ? `${say.at(time)} ${say.changed}` : say.at(time)
 }
 

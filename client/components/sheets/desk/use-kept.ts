@@ -13,7 +13,9 @@ export function useKept(keeper: SheetKeeper): void {
       timer = setInterval(() => {
         if (!document.hidden && keeper.head.value?.handed) void keeper.refresh()
       }, MARK_EVERY_MS)
-    document.addEventListener('visibilitychange', () => void (document.hidden ? keeper.save() : keeper.refresh()), { signal })
+    document.addEventListener('visibilitychange', () => void (document.hidden ? keeper.save() : keeper.refresh()), {
+      signal,
+    })
     addEventListener('online', () => void keeper.save(), { signal })
     addEventListener(
       'beforeunload',

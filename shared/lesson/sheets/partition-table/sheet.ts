@@ -14,12 +14,17 @@ function interestOf({ about, other, far, near }: State, own: NodeId): number {
   return (about.by === own || other?.by === own ? 100 : 0) + values.size
 }
 
-/** One state of each of the first four kinds that happened, each about another write where that can be. */
+const copiesOf = ({ key, far, near }: State): string => JSON.stringify([key, far, near])
+
+/**
+ * One state of each of the first four kinds that happened: no two with the same copies, and each about another write
+ * where that can be. Examples of other kinds fill up.
+ */
 function givenOf(round: OwnRound): Given | null {
   const all = statesOf(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node)),
     own: State[] = []
   for (const kind of KINDS) {
-    const ofKind = all.filter(state => state.kind === kind),
+    const ofKind = all.filter(state => state.kind === kind && !own.some(taken => copiesOf(taken) === copiesOf(state))),
       best = ofKind.find(({ about }) => !own.some(taken => taken.about.value === about.value)) ?? ofKind[0]
     if (best !== undefined && own.length < ROWS_GIVEN) own.push(best)
   }
@@ -28,7 +33,7 @@ function givenOf(round: OwnRound): Given | null {
   return { states: [...own.toSorted((a, b) => a.atMs - b.atMs), ...examples].slice(0, ROWS_GIVEN) }
 }
 
-/** States that copies pass in a cut: safe to leave, or to be repaired. Either mark can be defended, so none is wrong. */
+/** States that copies pass in a cut: safe to leave, or to be repaired. A good reason can defend either mark. */
 export const partitionTable: Worksheet<Given, Answers, PartitionWords> = {
   id: 'partition-table',
   givenShape,

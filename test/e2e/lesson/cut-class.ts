@@ -1,0 +1,35 @@
+import type { Page } from 'playwright-core'
+import { done, factsOf, joinAt, openAt, startRound, until } from '../../server/harness/classroom.ts'
+
+export interface CutClass {
+  code: string
+  /** The instructor's key. */
+  secret: string
+  /** The token of the one student, Ana, who was node A. */
+  token: string
+}
+
+/** A class that has played `quorum-store` through its first cut. At L3 the rules play, forty times as fast. */
+export async function cutClass(url: string): Promise<CutClass> {
+  const { code, secret } = await openAt(url),
+    host = await joinAt(url, code, { role: 'host', secret }),
+    ana = await joinAt(url, code, { role: 'student', name: 'Ana' }),
+    { token } = await ana.first('welcome')
+  await startRound(host, 5, true, { scenario: 'quorum-store', level: 'L3' })
+  await until('the end of the cut', () =>
+    factsOf(host, 0).some(fact => fact.kind === 'fault-ended' && fact.type === 'partition'),
+  )
+  await done(host.command({ kind: 'end' }))
+  await host.first('recordings')
+  await until('the debrief', () => host.lobby.phase === 'debrief')
+  await Promise.all([ana.leave(), host.leave()])
+  return { code, secret, token }
+}
+
+/** Makes the browser of a page one that holds Ana's seat. */
+export async function holdSeat(page: Page, { code, token }: CutClass): Promise<void> {
+  await page.evaluate(([key, seat]) => localStorage.setItem(key, seat), [
+    `netsplit-seat-${code}`,
+    JSON.stringify({ name: 'Ana', token }),
+  ] as const)
+}

@@ -1,0 +1,50 @@
+import { describe, expect, test } from 'vitest'
+import type { ClassWork, ReadPiece } from '../../../shared/wire/work.ts'
+import { needs } from '../../needs.ts'
+import { ask } from '../../server/harness/shared-class.ts'
+import { site } from '../browser.ts'
+import { cutClass, holdSeat } from './cut-class.ts'
+
+describe.skipIf(needs('chromium'))('a worksheet in a class', () => {
+  const at = site('sheet')
+
+  test('[SHEET-PAGE-1] is about the own round, goes on on another laptop, is handed in by keyboard, and shows its mark', async () => {
+    const { url } = at.served,
+      played = await cutClass(url),
+      { code, secret, token } = played,
+      address = `/sheet?class=${code}&sheet=partition-table`,
+      first = await at.visit(address)
+    await first.getByText('This browser has no seat').waitFor()
+    await holdSeat(first, played)
+    await first.reload()
+    await first.getByText('Ana, you were A').waitFor()
+    expect(
+      await first
+        .getByRole('link', { name: /^see it/ })
+        .first()
+        .getAttribute('href'),
+    ).toMatch(/^\/replay\/.+#t=\d+$/)
+    await first.keyboard.type('1Reads ask 2 or 3.\n')
+    await first.keyboard.press('Control+Enter')
+    await first.getByRole('button', { name: /^Hand in anyway/ }).waitFor()
+    await first.getByText('Saved.', { exact: true }).waitFor()
+
+    const second = await at.visit(`${address}#name=Ana&seat=${token}`)
+    await second.getByRole('main').getByText('Reads ask 2 or 3.').waitFor()
+    await second.keyboard.type('2Send it.\n2Merge.\n2Finish it.')
+    await second.keyboard.press('Control+Enter')
+    await second.getByText(/^Handed in .+\.$/).waitFor()
+
+    const work = `/api/classes/${code}/work`,
+      keys = [secret],
+      [piece] = (await ask<ClassWork>(url, work, { keys })).body.pieces,
+      path = `${work}/handed/sheet.partition-table.r1/${piece?.student}`
+    expect((await ask<ReadPiece>(url, path, { keys })).body.content).toMatchObject({
+      from: { mission: 'quorum-store', node: 'A' },
+      answers: { rows: [{ mark: 'safe', how: 'Reads ask 2 or 3.' }, {}, {}, { mark: 'repair', how: 'Finish it.' }] },
+    })
+    await ask(url, `${path}/mark`, { keys, method: 'PUT', body: { of: 1, level: 'target', line: 'Who merges?' } })
+    await first.getByRole('link', { name: 'All sheets' }).click()
+    await first.getByText('Who merges?').waitFor()
+  })
+})

@@ -1,0 +1,184 @@
+import { describe, expect, test } from 'vitest'
+import { z } from 'zod'
+import {
+  isFilledBy,
+  missionsOfSheet,
+  SHEET_IDS,
+  sheetsAfter,
+  sheetTitle,
+} from '../../../../shared/lesson/sheets/ids.ts'
+import { sheets } from '../../../../shared/lesson/sheets/registry.ts'
+import {
+  beginWork,
+  countsOf,
+  isBlank,
+  levelWithinReach,
+  markersCountsOf,
+  readWork,
+  SHEET_CHARS_MAX,
+} from '../../../../shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import { atLeast } from '../../../../shared/lesson/sheets/worksheet.ts'
+import type { OwnRound } from '../../../../shared/lesson/sheets/worksheet.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { draws } from '../../../draws.ts'
+import { botsRound } from './bots-round.ts'
+
+/** What every worksheet owes. It runs over the registry: a new sheet is tested from its first line. */
+
+const LANGUAGES = ['en', 'es'] as const
+const throughJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
+const isObject = (value: unknown): value is { [key: string]: unknown } => typeof value === 'object' && value !== null
+
+/** Every text in a value, by its path. */
+const textsIn = (value: unknown, path = ''): [string, string][] =>
+  typeof value === 'string'
+    ? [[path, value]]
+    : isObject(value)
+      ? Object.entries(value).flatMap(([key, part]) => textsIn(part, `${path}.${key}`))
+      : []
+
+/** The value with one part replaced, for each of its parts in turn and for the whole. */
+function* withOnePart(value: unknown, replace: (part: unknown) => unknown): Generator {
+  yield replace(value)
+  if (!isObject(value)) return
+  for (const [key, part] of Object.entries(value).slice(0, Array.isArray(value) ? 2 : undefined))
+    for (const other of withOnePart(part, replace))
+      yield Array.isArray(value) ? value.with(Number(key), other) : { ...value, [key]: other }
+}
+
+/** Where a JSON Schema lets through a text, a list or an object of any size. */
+function unbounded(schema: unknown, path = ''): string[] {
+  if (!isObject(schema)) return []
+  const has = (...names: string[]): boolean => names.some(name => name in schema),
+    isOpen =
+      (schema['type'] === 'string' && !has('maxLength', 'enum', 'const')) ||
+      (schema['type'] === 'array' && !has('maxItems', 'prefixItems')) ||
+      (schema['type'] === 'object' && schema['additionalProperties'] !== false)
+  return [
+    ...(isOpen ? [path] : []),
+    ...Object.entries(schema).flatMap(([key, part]) => unbounded(part, `${path}.${key}`)),
+  ]
+}
+
+const HOSTILE: readonly ((part: unknown) => unknown)[] = [
+  ...[null, -1, 0, 0.5, 7, 1e300, true, '', 'K', '__proto__', '<img src=x>\u202e\ud800', [], {}].map(
+    value => () => value,
+  ),
+  part => (Array.isArray(part) ? [...part, ...part] : part),
+  part => (Array.isArray(part) ? part.toReversed().slice(1) : part),
+]
+
+let played: OwnRound[] | undefined
+/** Of each mission: rounds with its own faults, and with hostile ones in its largest cluster. */
+const rounds = (): OwnRound[] =>
+  (played ??= Object.entries(scenarios).flatMap(([id, { nodes }]) =>
+    Array.from({ length: draws({ test: 1, soak: 20 }) }, (_, at) => [
+      botsRound(id, { seed: at + 1 }),
+      botsRound(id, { seed: at + 1, chaos: 'monkey', nodes: nodes.max, durationMs: 40_000 }),
+    ]).flat(),
+  ))
+
+describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s', (id, sheet) => {
+  const exampleIn = async (language: 'en' | 'es'): Promise<SheetWork> => ({
+    sheet: id,
+    from: null,
+    given: sheet.exampleGiven,
+    answers: (await sheet.words[language]()).words.example,
+  })
+
+  test('[SHEET-1] bounds every text, list and object that it takes', () => {
+    expect(unbounded(z.toJSONSchema(sheet.givenShape, { io: 'input' }))).toEqual([])
+    expect(unbounded(z.toJSONSchema(sheet.answersShape, { io: 'input' }))).toEqual([])
+  })
+
+  test('[SHEET-2] begins blank, can be read back, and misses the minimum then', () => {
+    const work = beginWork(id)
+    expect(readWork(throughJson(work))).toEqual({ ok: true, work })
+    expect(isBlank(work)).toBe(true)
+    expect(levelWithinReach(countsOf(work))).toBeNull()
+  })
+
+  test.each(LANGUAGES)('[SHEET-3] has an example in %s that meets all that is counted', async language => {
+    const work = await exampleIn(language)
+    expect(readWork(throughJson(work))).toEqual({ ok: true, work })
+    expect(isBlank(work)).toBe(false)
+    expect(markersCountsOf(work).filter(({ isMet }) => !isMet)).toEqual([])
+  })
+
+  test('[SHEET-4] says every count, its title and every sentence in both languages', async () => {
+    const [english, spanish] = [(await sheet.words.en()).words, (await sheet.words.es()).words],
+      counts = [beginWork(id), await exampleIn('en')].flatMap(markersCountsOf),
+      said = (words: typeof english) =>
+        textsIn([words, counts.map(count => words.counts[count.code]?.(count) ?? 'undefined')]),
+      there = new Map(said(spanish))
+    expect([...there.keys()].toSorted()).toEqual(
+      said(english)
+        .map(([path]) => path)
+        .toSorted(),
+    )
+    expect([...said(english), ...there].filter(([, text]) => /undefined|NaN/.test(text))).toEqual([])
+    expect(said(english).filter(([path, text]) => /[a-z]{2} [a-z]{2}/.test(text) && there.get(path) === text)).toEqual(
+      [],
+    )
+    expect(sheetTitle(id, 'es')).not.toBe(sheetTitle(id, 'en'))
+  })
+
+  test('[SHEET-5] refuses hostile content with the place of the fault, or else can count it', async () => {
+    const example = await exampleIn('en'),
+      outcomes = new Set<boolean>()
+    for (const replace of HOSTILE)
+      for (const value of withOnePart(example, replace)) {
+        const read = readWork(value)
+        outcomes.add(read.ok)
+        if (!read.ok) expect(read.error).toMatch(/^This is no worksheet: (work|given|answers)/)
+        else expect(markersCountsOf(read.work).every(({ have, want }) => Number.isFinite(have + want))).toBe(true)
+        if (read.ok) isBlank(read.work)
+      }
+    expect(outcomes.size).toBe(2)
+    for (const value of withOnePart(example, () => 'x'.repeat(SHEET_CHARS_MAX))) expect(readWork(value).ok).toBe(false)
+  })
+
+  test("[SHEET-6] takes its left half from bots' rounds of its missions, from any seat, and from no other round", () => {
+    const fromRounds = rounds().flatMap(round =>
+      [round, { ...round, facts: [] }, ...round.header.nodes.slice(-2).map(node => ({ ...round, node }))].flatMap(
+        seen => {
+          const work = beginWork(id, seen, 'abc')
+          expect(readWork(throughJson(work)), `${round.header.scenario}, seed ${round.header.seed}`).toEqual({
+            ok: true,
+            work,
+          })
+          expect(levelWithinReach(markersCountsOf(work))).toBeNull()
+          return work.from?.mission ?? []
+        },
+      ),
+    )
+    const missions = missionsOfSheet(id)
+    expect(fromRounds.filter(mission => !isFilledBy(id, mission))).toEqual([])
+    if (missions === 'any') expect(new Set(fromRounds).size).toBeGreaterThan(2)
+    else expect(new Set(fromRounds)).toEqual(new Set(missions))
+  })
+})
+
+describe('all worksheets', () => {
+  test('[SHEET-7] each that is offered is there, once', () => {
+    expect(sheets.map(({ id }) => id).toSorted()).toEqual(SHEET_IDS.toSorted())
+  })
+
+  test('[SHEET-8] after a round, the sheets made for its mission come first', () => {
+    expect(sheetsAfter('quorum-store')).toEqual(['partition-table', 'explain', 'time-budget', 'reflection'])
+    expect(sheetsAfter('cap')).toEqual(['time-budget', 'reflection'])
+  })
+
+  test('[SHEET-9] a level is out of reach when it, or one below it, lacks something', () => {
+    const reach = (minimum: number, target: number) =>
+      levelWithinReach([atLeast('a', minimum, 1, 'minimum'), atLeast('b', target, 1, 'target')])
+    expect([reach(0, 1), reach(1, 0), reach(1, 1)]).toEqual([null, 'minimum', 'excellent'])
+  })
+
+  test('[SHEET-10] the round of a sheet cannot be a way to another address', () => {
+    const from = { mission: 'cap', cluster: 'Heron', round: 1, node: 'A' }
+    expect(readWork({ ...beginWork('explain'), from: { ...from, recording: 'abc' } }).ok).toBe(true)
+    expect(readWork({ ...beginWork('explain'), from: { ...from, recording: '../host#x' } }).ok).toBe(false)
+  })
+})

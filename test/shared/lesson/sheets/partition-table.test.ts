@@ -1,0 +1,182 @@
+import { describe, expect, test } from 'vitest'
+import { words } from '../../../../shared/lesson/sheets/partition-table/en.ts'
+import { EXAMPLE_STATES } from '../../../../shared/lesson/sheets/partition-table/example.ts'
+import { EMPTY_ROW, KINDS } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
+import type { Row, State } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
+import { partitionTable } from '../../../../shared/lesson/sheets/partition-table/sheet.ts'
+import { statesOf } from '../../../../shared/lesson/sheets/partition-table/states.ts'
+import type { OwnRound } from '../../../../shared/lesson/sheets/worksheet.ts'
+import type { Message, Operation, QuorumStore, Reply } from '../../../../shared/scenarios/quorum-store/types.ts'
+import type { Fact, FactKind, FactOf } from '../../../../shared/sim/model/facts.ts'
+import { draws } from '../../../draws.ts'
+import { botsRound } from './bots-round.ts'
+
+const all = <K extends FactKind>(facts: readonly Fact[], kind: K): FactOf<K>[] =>
+  facts.filter((fact): fact is FactOf<K> => fact.kind === kind)
+
+/** Bots never say "failed". Here they do, wherever a customer would have left. */
+const withRefusals = (round: OwnRound): OwnRound => ({
+  ...round,
+  facts: round.facts.map(fact =>
+    fact.kind === 'expired' && fact.node !== null
+      ? { ...fact, kind: 'replied', node: fact.node, local: 0, tookMs: 0, reply: { kind: 'failed' } }
+      : fact,
+  ),
+})
+
+const rounds = Array.from({ length: draws({ test: 8, soak: 200 }) }, (_, at) => at + 1).flatMap(seed => {
+  const [good, wrong] = ['good', 'no-overlap'].map(rules =>
+    botsRound('quorum-store', { seed, rules, durationMs: 110_000 }),
+  )
+  return good === undefined || wrong === undefined ? [] : [good, withRefusals(good), wrong]
+})
+
+/** Whether a row's picture and each of its English sentences hold after these facts: read from the words alone. */
+function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): boolean {
+  const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStore['disk']).copies[state.key]?.value ?? null,
+    stored = all(facts, 'stored'),
+    on = (node: string) =>
+      stored
+        .filter(fact => fact.node === node)
+        .map(valueIn)
+        .at(-1) ?? null,
+    having = (value = '') => nodes.filter(node => on(node) === value).join(''),
+    letters = (names = '') => names.replace(/and|[, ]/g, ''),
+    asked = (value = '') =>
+      all(facts, 'requested').find(({ operation }) => 'value' in operation && operation.value === value),
+    end = (value = '') =>
+      [...all(facts, 'replied'), ...all(facts, 'expired')].find(({ request }) => request === asked(value)?.request),
+    heard = (value = '') => {
+      const fact = end(value)
+      return fact?.kind === 'replied' ? `${fact.node} ${fact.reply.kind}` : fact?.kind
+    },
+    /** Whether the answers on which a write was built had the other one. */
+    knew = (value = '', other = '') => {
+      const sent = all(facts, 'sent').filter(({ body }) => body.kind === 'store'),
+        version = (of: string) =>
+          sent.flatMap(({ body }) =>
+            (body as Extract<Message, { kind: 'store' }>).copy.value === of
+              ? [body as Extract<Message, { kind: 'store' }>]
+              : [],
+          )[0]
+      const [own, its] = [version(value), version(other)]
+      return (
+        own !== undefined &&
+        its !== undefined &&
+        own.copy.version[0] > its.copy.version[0] &&
+        all(facts, 'delivered').some(
+          ({ body }) =>
+            body.kind === 'value' && (body as Message).op === own.op && JSON.stringify(body).includes(`"${other}"`),
+        )
+      )
+    },
+    about = state.about.value ?? ''
+  const claims: [RegExp, (...found: string[]) => boolean][] = [
+    [/^(?:So far only|Only) (.+) had (\d+)$/, (who, value) => having(value) === letters(who)],
+    [
+      /^(.+) had (\d+); (.+) (?:did not yet|still did not)$/,
+      (who, value, rest) => having(value) === letters(who) && letters(who + rest).length === nodes.length,
+    ],
+    [/^([A-G ,and]+) had (\d+)$/, (who, value) => having(value) === letters(who)],
+    [/^(.) told the customer: (\w+)$/, (who, what) => heard(about) === `${who} ${what}`],
+    [/^The customer got no answer$/, () => heard(about) === 'expired'],
+    [/^The customer was still waiting$/, () => heard(about) === undefined],
+    [
+      /^(.) had to write (\d+), but no disk took it$/,
+      (who, value) => asked(value)?.node === who && !stored.map(valueIn).includes(value),
+    ],
+    [
+      /^(.) wrote (\d+), (.) wrote (\d+)$/,
+      (a, x, b, y) => asked(x)?.node === a && asked(y)?.node === b && having(x) !== '' && having(y) !== '',
+    ],
+    [
+      /^Neither write knew of the other$/,
+      () => !knew(about, state.other?.value ?? '') && !knew(state.other?.value ?? '', about),
+    ],
+    [/^(\d+) was already confirmed$/, value => heard(value)?.endsWith('stored') === true],
+    [
+      /^(.) answered a later read with (\w+)$/,
+      (who, value) =>
+        all(facts, 'replied').some(({ node, atMs, reply, request }) => {
+          const [said, read] = [reply as Reply, all(facts, 'requested').find(fact => fact.request === request)]
+          return (
+            node === who &&
+            atMs === state.atMs &&
+            said.kind === 'value' &&
+            (said.value ?? 'nothing') === value &&
+            value !== about &&
+            (read?.operation as Operation).key === state.key &&
+            (read?.n ?? 0) > (end(about)?.n ?? Infinity)
+          )
+        }),
+    ],
+    [
+      /^The cut had just ended$/,
+      () => all(facts, 'fault-ended').some(({ type, atMs }) => type === 'partition' && atMs === state.atMs),
+    ],
+  ]
+  const cut = all(facts, 'fault-started').findLast(({ type }) => type === 'partition'),
+    isCut = state.far.every(far =>
+      state.near.every(near => cut?.links.some(([a, b]) => a === far.node && b === near.node)),
+    )
+  return (
+    isCut &&
+    (state.kind === 'healed' || state.atMs < (cut?.endsAtMs ?? 0)) &&
+    [...state.far, ...state.near].every(({ node, value }) => on(node) === value) &&
+    words
+      .tell(state, null)
+      .replaceAll('*', '')
+      .split(/\. ?/)
+      .slice(0, -1)
+      .every(sentence => {
+        const [pattern, isTrue] = claims.find(([one]) => one.test(sentence)) ?? []
+        return isTrue?.(...(pattern?.exec(sentence)?.slice(1) ?? [])) === true
+      })
+  )
+}
+
+describe('the partition table', () => {
+  test('[PARTITION-1] every row that a round could give is true at its time, and every kind is met', () => {
+    const kinds = new Set<string>()
+    for (const round of rounds)
+      for (const state of statesOf(round)) {
+        kinds.add(state.kind)
+        const { facts, header } = round,
+          isTrue = facts.some(({ atMs, n }) => atMs === state.atMs && holds(state, facts.slice(0, n + 1), header.nodes))
+        expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${words.tell(state, null)}`).toBe(true)
+      }
+    expect(KINDS.filter(kind => !kinds.has(kind))).toEqual([])
+  })
+
+  test("[PARTITION-2] gives four kinds, the student's own first, no copies twice, and examples marked as such", () => {
+    for (const round of rounds) {
+      const states = partitionTable.given(round)?.states ?? EXAMPLE_STATES,
+        own = states.filter(({ isExample }) => !isExample)
+      expect(new Set(states.map(({ kind }) => kind)).size).toBe(4)
+      expect(states.slice(0, own.length)).toEqual(own.toSorted((a, b) => a.atMs - b.atMs))
+      expect(statesOf(round)).toEqual(expect.arrayContaining(own))
+      expect(new Set(own.map(({ key, far, near }) => JSON.stringify([key, far, near]))).size).toBe(own.length)
+      expect(own.every(({ near }) => near.some(({ node }) => node === round.node))).toBe(true)
+    }
+  })
+
+  test('[PARTITION-3] takes nothing from a round without a cut', () => {
+    expect(partitionTable.given(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
+  })
+
+  test('[PARTITION-4] counts no row without a state, no state twice, and no reason without a letter', () => {
+    const count = (...added: Partial<Row>[]) =>
+      partitionTable
+        .count(partitionTable.exampleGiven, {
+          rows: [{ mark: 'safe', how: '...' } as const, {}, { how: 'Why' }, {}, ...added].map(row => ({
+            ...EMPTY_ROW,
+            ...row,
+          })),
+        })
+        .map(({ have }) => have)
+    const added = { state: 'Only A has it', mark: 'repair', how: 'Send it' } as const
+    expect(count()).toEqual([1, 0])
+    expect(count({ ...added, state: ' ' })).toEqual([1, 0])
+    expect(count(added, { ...added, state: 'only a has it ' })).toEqual([2, 1])
+  })
+})
