@@ -1,8 +1,8 @@
-import type { LineStyle, Mark, Point, TextStyle, Tone } from '../sim/model/shown/drawing.ts'
+import type { LineStyle, PlainMark, Point, TextStyle, Tone } from '../sim/model/shown/drawing.ts'
 
 /** Short names for the marks of a mission's drawing. Lengths in px of its canvas. */
 
-export const box = (at: Point, width: number, height: number, tone: Tone): Mark => ({
+export const box = (at: Point, width: number, height: number, tone: Tone): PlainMark => ({
   kind: 'box',
   at,
   width,
@@ -10,14 +10,14 @@ export const box = (at: Point, width: number, height: number, tone: Tone): Mark 
   tone,
 })
 
-export const text = (at: Point, words: string, style: TextStyle = {}): Mark => ({
+export const text = (at: Point, words: string, style: TextStyle = {}): PlainMark => ({
   kind: 'text',
   at,
   text: words,
   ...style,
 })
 
-export const line = (points: readonly Point[], style: LineStyle = {}): Mark => ({ kind: 'line', points, ...style })
+export const line = (points: readonly Point[], style: LineStyle = {}): PlainMark => ({ kind: 'line', points, ...style })
 
 /** The ink that can be read on a box of this tone. */
 export const inkOn = (tone: Tone): TextStyle =>
@@ -31,7 +31,7 @@ export const labelled = (
   tone: Tone,
   words: string,
   style: TextStyle = {},
-): Mark[] => [
+): PlainMark[] => [
   box([x, y], width, height, tone),
   text([x + width / 2, y + height / 2], words, { ...inkOn(tone), ...style }),
 ]

@@ -15,16 +15,13 @@ export interface PacketGlyphProps {
   label?: string
 }
 
+/** The colour of what is written on a packet. */
+export const packetInk = (family: PacketFamily, hollow: boolean): string =>
+  `var(--${hollow ? family : family === 'ask' ? 'on-ask' : family === 'customer' ? 'stage' : 'on-packet'})`
+
 /** Shape says the family, letter the kind, hollow says no. */
 export function PacketGlyph({ family, letter, hollow = false, sizePx = 24, dim = false, label }: PacketGlyphProps) {
   const colour = `var(--${family})`
-  const ink = hollow
-    ? colour
-    : family === 'ask'
-      ? 'var(--on-ask)'
-      : family === 'customer'
-        ? 'var(--stage)'
-        : 'var(--on-packet)'
   const spoken = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
   return (
     <svg
@@ -47,7 +44,7 @@ export function PacketGlyph({ family, letter, hollow = false, sizePx = 24, dim =
         text-anchor="middle"
         font-size=".64"
         font-weight="800"
-        fill={ink}
+        fill={packetInk(family, hollow)}
       >
         {letter}
       </text>

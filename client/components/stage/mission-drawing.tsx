@@ -1,11 +1,11 @@
 import { useRef } from 'preact/hooks'
-import { unreachable } from '../../../shared/sim/model/assert.ts'
 import { CANVASES } from '../../../shared/sim/model/shown/drawing.ts'
 import type { Mark, Point } from '../../../shared/sim/model/shown/drawing.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Json, OpenRequest, Self } from '../../../shared/sim/model/types.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { PacketGlyph } from './glyphs.tsx'
+import { classes, Marked } from './marked.tsx'
 import { frameOf, layoutNodes } from '../../stage/layout.ts'
 import type { Spot } from '../../stage/scene.ts'
 
@@ -45,7 +45,7 @@ export function MissionDrawing({ scenario, self, request, charted }: Props) {
     ((y < room.top ? room.top : y - r - TIE_GAP_PX) - top) / scale,
   ]
   const drawn = (mark: Mark) => {
-    if (mark.kind !== 'tie') return <Marked mark={mark} scenario={scenario} />
+    if (mark.kind !== 'tie') return <MissionMarked mark={mark} scenario={scenario} />
     const spot = spots[mark.to]
     return (
       spot && (
@@ -75,59 +75,13 @@ export function MissionDrawing({ scenario, self, request, charted }: Props) {
   )
 }
 
-const classes = (base: string, ...states: (string | false | undefined)[]): string =>
-  [base, ...states.flatMap(state => (state ? `is-${state}` : []))].join(' ')
-
-function Marked({ mark, scenario }: { mark: Exclude<Mark, { kind: 'tie' }>; scenario: Scenario }) {
-  if (mark.kind === 'line')
-    return (
-      <polyline
-        class={classes('mark-line', mark.dash, mark.ink)}
-        points={mark.points.join(' ')}
-        marker-end={mark.arrow && 'url(#mark-arrow)'}
-      />
-    )
-  const [x, y] = mark.at
-  switch (mark.kind) {
-    case 'box':
-      return <rect class={classes('mark-box', mark.tone)} x={x} y={y} width={mark.width} height={mark.height} />
-    case 'text':
-      return (
-        <text
-          class={classes('mark-text', mark.ink, mark.mono && 'mono')}
-          x={x}
-          y={y}
-          font-size={mark.sizePx ?? 13}
-          text-anchor={mark.anchor ?? 'middle'}
-        >
-          {mark.text}
-        </text>
-      )
-    case 'node':
-      return (
-        <g class={classes('mark-node', mark.own && 'own')}>
-          <circle cx={x} cy={y} r="19" />
-          <text x={x} y={y}>
-            {mark.id}
-          </text>
-        </g>
-      )
-    case 'packet': {
-      const spec = scenario.messages[mark.message]
-      return spec === undefined ? null : (
-        <g transform={`translate(${x - 18} ${y - 18})`}>
-          <PacketGlyph
-            family={spec.family}
-            letter={spec.letter}
-            hollow={mark.hollow === true}
-            dim={mark.dim === true}
-          />
-        </g>
-      )
-    }
-    case 'cross':
-      return <path class="mark-line is-strong" d={`M${x - 8} ${y - 8}l16 16m0-16l-16 16`} />
-    default:
-      return unreachable(mark)
-  }
+function MissionMarked({ mark, scenario }: { mark: Exclude<Mark, { kind: 'tie' }>; scenario: Scenario }) {
+  if (mark.kind !== 'packet') return <Marked mark={mark} />
+  const [x, y] = mark.at,
+    spec = scenario.messages[mark.message]
+  return spec === undefined ? null : (
+    <g transform={`translate(${x - 18} ${y - 18})`}>
+      <PacketGlyph family={spec.family} letter={spec.letter} hollow={mark.hollow === true} dim={mark.dim === true} />
+    </g>
+  )
 }

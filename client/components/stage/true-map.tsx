@@ -4,30 +4,13 @@ import type { Spot } from '../../stage/scene.ts'
 import { NodeGlyph } from './glyphs.tsx'
 import type { NodeGlyphProps } from './glyphs.tsx'
 import type { NodeId } from '../../../shared/sim/model/types.ts'
-import type { Tear } from '../../stage/layout.ts'
 import type { TrueMap } from '../../../shared/reveal/truth.ts'
 import { isClosed, isParted } from '../../../shared/reveal/truth.ts'
 import { between, tearsOf } from '../../stage/layout.ts'
+import { tornLine, tornRing } from './torn.ts'
 import './true-map.css'
 
 type Spots = Record<NodeId, Spot>
-
-/** How far the n-th tooth of a tear stands out, in px. */
-const tooth = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
-
-function tornLine([from, to]: Tear['line']): string {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1,
-    x = (to.x - from.x) / length,
-    y = (to.y - from.y) / length,
-    teeth = Math.ceil(length / 16)
-  return `M${Array.from({ length: teeth + 1 }, (_, n) => `${from.x + (x * length * n) / teeth + y * tooth(n)} ${from.y + (y * length * n) / teeth - x * tooth(n)}`).join('L')}`
-}
-
-function tornRing({ x, y, r }: Spot): string {
-  const radius = r * 1.8 + 8,
-    teeth = 2 * Math.round(radius / 5)
-  return `M${Array.from({ length: teeth }, (_, n) => `${x + Math.cos((2 * Math.PI * n) / teeth) * (radius + tooth(n))} ${y + Math.sin((2 * Math.PI * n) / teeth) * (radius + tooth(n))}`).join('L')}z`
-}
 
 /** The tears that one node meets: a ring where it is cut off alone, a line through a partition, else one a link. */
 function tearsAt(map: TrueMap, id: NodeId, spots: Spots, width: number, height: number): string[] {
@@ -36,7 +19,7 @@ function tearsAt(map: TrueMap, id: NodeId, spots: Spots, width: number, height: 
     far = ids.filter(one => isParted(map, id, one)),
     near = ids.filter(one => !far.includes(one))
   if (far.length === 0 || spot === undefined) return []
-  if (near.length === 1) return [tornRing(spot)]
+  if (near.length === 1) return [tornRing(spot, spot.r * 1.8 + 8)]
   const whole = near.every(a => far.every(b => isParted(map, a, b)))
     ? tearsOf({ sides: [near, far] }, spots, width, height)
     : []

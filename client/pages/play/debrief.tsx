@@ -17,6 +17,7 @@ import { Scores } from './round/scores.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked } from '../../model/cluster/has-clients.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
+import { useCardLinks } from '../../components/cards/use-card-links.ts'
 import { AgainstPar } from './against-par.tsx'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { revealParts } from './reveal/load.ts'
@@ -33,6 +34,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
     seat = game.student.seat.value,
     score = game.student.score.value,
     parts = revealParts(),
+    cards = useCardLinks(),
     isAsking = game.student.question.value !== null
   const [rematch, setRematch] = useState<SoloChoice | null>(null),
     [picture, setPicture] = useState<'coming' | 'shown' | 'failed'>('coming'),
@@ -138,6 +140,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                   </ol>
                 </Explained>
               )}
+              {cards && <cards.MissionCards mission={lobby.scenario} />}
               {mission !== undefined && game.student.figures.value !== null && (
                 <MissionFigures scenario={mission} values={game.student.figures.value} over />
               )}

@@ -3,6 +3,7 @@ import { useMemo, useState } from 'preact/hooks'
 import { worstFirst } from '../../../shared/analysis/worst-first.ts'
 import { encodeRecording } from '../../../shared/recording/format.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
+import { MissionCards } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
 import { breachSentence } from '../../localized/fact-words.ts'
 import { HANDED_OVER, handOver } from '../../link/storage/hand-over.ts'
@@ -122,6 +123,7 @@ export function After({ solo, onAgain, ways }: AfterProps) {
                   })}
                 </ul>
                 <AgainstPar score={solo.score()} par={par} />
+                <MissionCards mission={mission.id} />
               </section>
               <section class="solo-next">
                 <Scores score={solo.score()} asked={isAsked(mission, nodes)} par={par} over />

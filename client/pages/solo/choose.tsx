@@ -3,6 +3,7 @@ import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { LEVELS } from '../../../shared/sim/model/types.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
+import { MissionCards } from '../../components/cards/card-links.tsx'
 import { Button, Segmented } from '../../components/controls.tsx'
 import { ChosenLine, CourseMap } from '../../components/course/course-map.tsx'
 import { follow } from '../../components/course/followed.ts'
@@ -107,6 +108,7 @@ export function Choose({
             <div class="solo-brief">
               {stop !== undefined && <ChosenLine stop={stop} progress={progress} />}
               <p class="quiet">{mission.lesson.brief}</p>
+              <MissionCards mission={mission.id} />
             </div>
           </section>
           <section class="solo-dials">

@@ -1,4 +1,5 @@
 import { simulatedMs } from '../../../../shared/classroom/round-length.ts'
+import { MissionCards } from '../../../components/cards/card-links.tsx'
 import { Button } from '../../../components/index.ts'
 import { elapsedAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -118,6 +119,7 @@ export function RunbookList({ session }: { session: Session }) {
           )
         })}
       </ol>
+      {mission !== null && <MissionCards mission={mission.id} />}
     </section>
   )
 }

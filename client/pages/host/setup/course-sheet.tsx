@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
+import { MissionCards } from '../../../components/cards/card-links.tsx'
 import { ChosenLine, CourseMap } from '../../../components/course/course-map.tsx'
 import { follow, followed } from '../../../components/course/followed.ts'
 import { ReadyCourses } from '../../../components/course/ready-courses.tsx'
@@ -53,6 +54,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
           <p class="quiet">
             {texts.plans[chosen.plan](classMinutes(chosen))} {texts.anyTime}
           </p>
+          <MissionCards mission={chosen.id} />
         </div>
         <p class="course-count" role="status">
           {played === 'unknown'

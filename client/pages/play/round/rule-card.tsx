@@ -1,5 +1,6 @@
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { Level } from '../../../../shared/sim/model/types.ts'
+import { useCardLinks } from '../../../components/cards/use-card-links.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { Sheet } from '../../../components/sheet.tsx'
 import { rulesAt, saidAt } from '../../../../shared/scenarios/said-at.ts'
@@ -100,7 +101,8 @@ export function RuleSheet({
   onClose: () => void
 }) {
   const { brief, ruleCard, glossary } = scenario.lesson,
-    terms = Object.entries(glossary)
+    terms = Object.entries(glossary),
+    cards = useCardLinks()
   return (
     <Sheet title={scenario.title} closeWords={texts.rulesClose} onClose={onClose}>
       <div class="rule-sheet">
@@ -135,7 +137,10 @@ export function RuleSheet({
               {terms.map(([word, meaning]) => (
                 <div>
                   <dt>{word}</dt>
-                  <dd>{meaning}</dd>
+                  <dd>
+                    {meaning}
+                    {cards && <cards.TermCards term={word} />}
+                  </dd>
                 </div>
               ))}
             </dl>

@@ -77,6 +77,9 @@ export type Mark =
   /** A dotted thread to where a node stands on the stage. */
   | { kind: 'tie'; at: Point; to: NodeId }
 
+/** The marks that mean the same without a mission and its stage. */
+export type PlainMark = Extract<Mark, { kind: 'box' | 'text' | 'line' }>
+
 export interface Drawing {
   /** All that it shows, in a sentence or two, for a screen reader. */
   summary: string

@@ -1,0 +1,52 @@
+import type { CardId } from '../../../shared/lesson/cards/ids.ts'
+import { isSourceId } from '../../../shared/lesson/reading/sources.ts'
+import { cardOf } from '../../localized/cards.ts'
+import { texts } from '../../texts/cards.ts'
+import { Icon } from '../icon.tsx'
+import { Cited } from './cited.tsx'
+import './card-notes.css'
+
+/** What the lecturer has beside a card: what to say, what to ask, the answer, replies, and sources. Not for the wall. */
+export function CardNotes({ id }: { id: CardId }) {
+  const { say, ask, answer, heard, sources } = cardOf(id)
+  return (
+    <div class="card-notes" key={id}>
+      <section>
+        <h3>{texts.notes.say}</h3>
+        <p class="card-notes-aloud">{say}</p>
+      </section>
+      <section>
+        <h3>{texts.notes.ask}</h3>
+        <p class="card-notes-aloud">{ask}</p>
+        <div class="card-notes-answer">
+          <Icon name="check" label={texts.notes.answer} />
+          <p>{answer}</p>
+        </div>
+      </section>
+      <section>
+        <h3>{texts.notes.heard}</h3>
+        <dl>
+          {heard.map(({ said, reply }) => (
+            <div>
+              <dt>{texts.notes.quoted(said)}</dt>
+              <dd>{reply}</dd>
+            </div>
+          ))}
+        </dl>
+      </section>
+      <section>
+        <h3>{texts.notes.sources}</h3>
+        <ul>
+          {Object.entries(sources).map(
+            ([source, where]) =>
+              isSourceId(source) && (
+                <li>
+                  <Cited id={source} where={where} />
+                </li>
+              ),
+          )}
+        </ul>
+      </section>
+    </div>
+  )
+}

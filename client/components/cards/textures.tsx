@@ -1,0 +1,63 @@
+import { useId } from 'preact/hooks'
+import type { CardMark } from '../../../shared/lesson/cards/picture.ts'
+
+/** The textures of the stage as lines and dots, which stay sharp on any wall and in a PDF. Lengths in px of a picture. */
+
+const DOT_STEP = 9
+/** Dots grow to these widths with their distance from what is known. */
+const DOT_WIDTHS = [1.6, 2.8, 4] as const
+const HATCH_STEP = 9
+
+/** What nobody knows: a halftone that thins out towards its edges and its clearings. */
+export function Fog({ at: [left, top], width, height, clearings }: Extract<CardMark, { kind: 'fog' }>) {
+  const paths = DOT_WIDTHS.map(() => '')
+  for (let row = 0, y = top + 2; y < top + height; row++, y += DOT_STEP * 0.75)
+    for (let x = left + 2 + ((row % 2) * DOT_STEP) / 2; x < left + width; x += DOT_STEP) {
+      const depth = Math.min(
+        x - left,
+        left + width - x,
+        y - top,
+        top + height - y,
+        ...clearings.map(({ at, radius }) => Math.hypot(x - at[0], y - at[1]) - radius),
+      )
+      if (depth > 0) paths[Math.min(DOT_WIDTHS.length - 1, Math.floor(depth / DOT_STEP))] += `M${x} ${y}h.01`
+    }
+  return (
+    <g stroke="var(--fog-dot)" stroke-linecap="round">
+      {paths.map((path, index) => (
+        <path d={path} stroke-width={DOT_WIDTHS[index]} />
+      ))}
+    </g>
+  )
+}
+
+/** A time in which something is broken. */
+export function Hatch({ at: [x, y], width, height }: Extract<CardMark, { kind: 'hatch' }>) {
+  const strokes = Array.from(
+    { length: Math.ceil((width + height) / HATCH_STEP) },
+    (_, n) => `M${n * HATCH_STEP} 0l${-height} ${height}`,
+  )
+  return (
+    <g stroke="var(--fault)" stroke-width="2">
+      <rect x={x} y={y} width={width} height={height} fill="var(--stage)" />
+      <svg x={x} y={y} width={width} height={height}>
+        <path d={strokes.join('')} stroke-width="1.5" />
+      </svg>
+    </g>
+  )
+}
+
+/** A cut along a torn path: two edges that match, void and hatch between. */
+export function Tear({ path }: { path: string }) {
+  const hatch = useId()
+  return (
+    <g fill="none">
+      <pattern id={hatch} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect width="1" height="6" fill="var(--fault)" />
+      </pattern>
+      <path d={path} stroke="var(--fault)" stroke-width="19" />
+      <path d={path} stroke="var(--void)" stroke-width="15" />
+      <path d={path} stroke={`url(#${hatch})`} stroke-width="15" />
+    </g>
+  )
+}

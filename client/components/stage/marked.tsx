@@ -1,0 +1,47 @@
+import { unreachable } from '../../../shared/sim/model/assert.ts'
+import type { Mark } from '../../../shared/sim/model/shown/drawing.ts'
+
+export const classes = (base: string, ...states: (string | false | undefined)[]): string =>
+  [base, ...states.flatMap(state => (state ? `is-${state}` : []))].join(' ')
+
+/** A mark that needs neither a mission nor a stage. Its page loads `style/marks.css`. */
+export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' }> }) {
+  if (mark.kind === 'line')
+    return (
+      <polyline
+        class={classes('mark-line', mark.dash, mark.ink)}
+        points={mark.points.join(' ')}
+        marker-end={mark.arrow && 'url(#mark-arrow)'}
+      />
+    )
+  const [x, y] = mark.at
+  switch (mark.kind) {
+    case 'box':
+      return <rect class={classes('mark-box', mark.tone)} x={x} y={y} width={mark.width} height={mark.height} />
+    case 'text':
+      return (
+        <text
+          class={classes('mark-text', mark.ink, mark.mono && 'mono')}
+          x={x}
+          y={y}
+          font-size={mark.sizePx ?? 13}
+          text-anchor={mark.anchor ?? 'middle'}
+        >
+          {mark.text}
+        </text>
+      )
+    case 'node':
+      return (
+        <g class={classes('mark-node', mark.own && 'own')}>
+          <circle cx={x} cy={y} r="19" />
+          <text x={x} y={y}>
+            {mark.id}
+          </text>
+        </g>
+      )
+    case 'cross':
+      return <path class="mark-line is-strong" d={`M${x - 8} ${y - 8}l16 16m0-16l-16 16`} />
+    default:
+      return unreachable(mark)
+  }
+}

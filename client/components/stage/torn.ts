@@ -1,0 +1,22 @@
+interface Place {
+  x: number
+  y: number
+}
+
+/** How far the n-th tooth of a tear stands out, in px. */
+const tooth = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
+
+/** The middle of a tear between two places, as an SVG path. */
+export function tornLine([from, to]: readonly [Place, Place]): string {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1,
+    x = (to.x - from.x) / length,
+    y = (to.y - from.y) / length,
+    teeth = Math.ceil(length / 16)
+  return `M${Array.from({ length: teeth + 1 }, (_, n) => `${from.x + (x * length * n) / teeth + y * tooth(n)} ${from.y + (y * length * n) / teeth - x * tooth(n)}`).join('L')}`
+}
+
+/** The same, closed round a place. */
+export function tornRing({ x, y }: Place, radius: number): string {
+  const teeth = 2 * Math.round(radius / 5)
+  return `M${Array.from({ length: teeth }, (_, n) => `${x + Math.cos((2 * Math.PI * n) / teeth) * (radius + tooth(n))} ${y + Math.sin((2 * Math.PI * n) / teeth) * (radius + tooth(n))}`).join('L')}z`
+}

@@ -1,0 +1,67 @@
+import { CARD_IDS } from '../../../shared/lesson/cards/ids.ts'
+import type { CardId } from '../../../shared/lesson/cards/ids.ts'
+import { CARD_PARTS, cardsOfPart } from '../../../shared/lesson/cards/registry.ts'
+import { CardNotes } from '../../components/cards/card-notes.tsx'
+import { ConceptCard } from '../../components/cards/concept-card.tsx'
+import { Button } from '../../components/controls.tsx'
+import { cardOf } from '../../localized/cards.ts'
+import { texts } from '../../texts/cards.ts'
+import { partName, Readings } from './reading.tsx'
+import { printCards } from './state.ts'
+
+/** So much of a wrong address is quoted, in characters. */
+const QUOTED_LENGTH_MAX = 40
+
+/** All cards by the lesson's parts. Printed, they are the slides. `unknown`: what the address asked for in vain. */
+export function AllCards({ unknown }: { unknown: string | null }) {
+  return (
+    <main class="cards-all">
+      <div class="cards-head">
+        <div>
+          <h1>{texts.title}</h1>
+          <p class="quiet">{texts.lead}</p>
+          {unknown !== null && <p role="alert">{texts.unknown(unknown.slice(0, QUOTED_LENGTH_MAX))}</p>}
+        </div>
+        <div class="cards-print">
+          <Button icon="save" onClick={() => printCards('slides')}>
+            {texts.print.slides}
+          </Button>
+          <Button onClick={() => printCards('notes')}>{texts.print.withNotes}</Button>
+          <small>{texts.print.how}</small>
+        </div>
+      </div>
+      {CARD_PARTS.map(part => (
+        <section class="cards-part" key={part}>
+          <h2>{partName(part)}</h2>
+          <ul class="cards-grid">
+            {cardsOfPart(part).map(id => (
+              <Small key={id} id={id} />
+            ))}
+          </ul>
+          <aside aria-label={texts.reading.ofPart(partName(part))}>
+            <h3>{texts.views.reading}</h3>
+            <Readings part={part} />
+          </aside>
+        </section>
+      ))}
+    </main>
+  )
+}
+
+function Small({ id }: { id: CardId }) {
+  const { title, minutes } = cardOf(id)
+  return (
+    <li class="cards-slide">
+      <div class="cards-face" aria-hidden="true">
+        <ConceptCard id={id} />
+      </div>
+      <p class="cards-name">
+        <a href={`#${id}`}>
+          {CARD_IDS.indexOf(id) + 1}. {title}
+        </a>{' '}
+        <small>{texts.minutes(minutes)}</small>
+      </p>
+      <CardNotes id={id} />
+    </li>
+  )
+}

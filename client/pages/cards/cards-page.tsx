@@ -1,0 +1,58 @@
+import { useLayoutEffect } from 'preact/hooks'
+import { isCardId } from '../../../shared/lesson/cards/ids.ts'
+import { Button } from '../../components/controls.tsx'
+import { Wordmark } from '../../components/stage/brand.tsx'
+import { pathTo } from '../../link/page/paths.ts'
+import { cardOf } from '../../localized/cards.ts'
+import { texts } from '../../texts/cards.ts'
+import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
+import { AllCards } from './all-cards.tsx'
+import { Glossary } from './glossary.tsx'
+import { OneCard } from './one-card.tsx'
+import { ReadingList } from './reading.tsx'
+import { asked, theme, toggleTheme } from './state.ts'
+
+const VIEWS = ['all', 'reading', 'terms'] as const
+
+/** A button that the mouse pressed does not keep the focus: Space would press it again instead of turning the card. */
+function letGo({ detail }: MouseEvent): void {
+  if (detail > 0 && document.activeElement instanceof HTMLButtonElement) document.activeElement.blur()
+}
+
+/** `/cards`: all cards, one of them (`#ID`), the reading list (`#reading`) or the glossary (`#terms`). */
+export function CardsPage() {
+  const fragment = asked.value,
+    card = isCardId(fragment) ? fragment : null,
+    view = card === null ? (VIEWS.find(one => one === fragment) ?? 'all') : null,
+    other = language === 'en' ? 'es' : 'en'
+  useLayoutEffect(() => {
+    document.title = card === null ? texts.pageTitle : cardOf(card).title
+    scrollTo(0, 0)
+  }, [card, view])
+  return (
+    <div class={card === null ? 'cards-page' : 'cards-page is-one'} onClick={card === null ? undefined : letGo}>
+      <header class="topbar topbar-tall">
+        <a class="cards-home" href={pathTo('/')}>
+          <Wordmark sizePx={28} />
+        </a>
+        <nav class="topbar-left" aria-label={texts.viewsLabel}>
+          {VIEWS.map(one => (
+            <a href={`#${one}`} aria-current={one === view ? 'page' : undefined}>
+              {texts.views[one]}
+            </a>
+          ))}
+        </nav>
+        <div class="topbar-right">
+          <button type="button" class="link" lang={other} onClick={() => chooseLanguage(other)}>
+            {LANGUAGES[other]}
+          </button>
+          <Button onClick={toggleTheme}>{texts.themes[theme.value === 'dark' ? 'light' : 'dark']}</Button>
+        </div>
+      </header>
+      {card !== null && <OneCard id={card} />}
+      {view === 'all' && <AllCards unknown={fragment === '' || fragment === 'all' ? null : fragment} />}
+      {view === 'reading' && <ReadingList />}
+      {view === 'terms' && <Glossary />}
+    </div>
+  )
+}

@@ -1,0 +1,46 @@
+import { CARD_PARTS, cardsOfPart } from '../../../shared/lesson/cards/registry.ts'
+import type { CardPart } from '../../../shared/lesson/cards/registry.ts'
+import { readings } from '../../../shared/lesson/reading/list.ts'
+import { CardLinks } from '../../components/cards/card-links.tsx'
+import { Cited } from '../../components/cards/cited.tsx'
+import { readingWords } from '../../localized/reading.ts'
+import { texts } from '../../texts/cards.ts'
+import { texts as courseTexts } from '../../texts/course.ts'
+
+export const partName = (part: CardPart): string => ({ ...courseTexts.parts, ...texts.parts })[part]
+
+/** What there is to read about one part: each source with its minutes, and the question that it answers. */
+export function Readings({ part }: { part: CardPart }) {
+  return (
+    <ul class="readings">
+      {readings
+        .filter(reading => reading.part === part)
+        .map(({ id, source, minutes, url }) => (
+          <li key={id}>
+            <span class="readings-minutes">{texts.minutes(minutes)}</span>
+            <span class="readings-source">
+              <Cited id={source} where={readingWords.readings[id].where} url={url} />
+            </span>
+            <p>{readingWords.readings[id].question}</p>
+          </li>
+        ))}
+    </ul>
+  )
+}
+
+/** The whole reading list, by the lesson's parts. */
+export function ReadingList() {
+  return (
+    <main class="cards-text">
+      <h1>{texts.views.reading}</h1>
+      <p class="quiet">{texts.reading.lead}</p>
+      {CARD_PARTS.map(part => (
+        <section key={part}>
+          <h2>{partName(part)}</h2>
+          <Readings part={part} />
+          <CardLinks ids={cardsOfPart(part)} isHere />
+        </section>
+      ))}
+    </main>
+  )
+}

@@ -1,0 +1,6 @@
+import type { texts as english } from '../en/card-links.ts'
+import type { Words } from '../language.ts'
+
+export const texts: Words<typeof english> = {
+  cards: count => (count === 1 ? 'Tarjeta:' : 'Tarjetas:'),
+}

@@ -1,0 +1,51 @@
+import type { texts as english } from '../en/cards.ts'
+import type { Words } from '../language.ts'
+
+export const texts: Words<typeof english> = {
+  pageTitle: 'Netsplit: tarjetas de conceptos',
+  title: 'Tarjetas de conceptos',
+  lead: 'Una idea, una imagen, una pregunta. Elige una tarjeta y sigue con Espacio.',
+  views: { all: 'Tarjetas', reading: 'Para leer', terms: 'Glosario' },
+  viewsLabel: 'Partes de esta página',
+  parts: { basics: 'Qué es', further: 'Para ir más allá' },
+  minutes: minutes => `${minutes} min`,
+  notes: {
+    title: 'Notas para quien enseña',
+    say: 'Di',
+    ask: 'Pregunta, y cuenta hasta diez',
+    answer: 'Respuesta',
+    heard: 'Si oyes',
+    quoted: said => `«${said}»`,
+    sources: 'Fuentes',
+  },
+  themes: { light: 'Claro', dark: 'Oscuro' },
+  one: {
+    place: (number, all) => `Tarjeta ${number} de ${all}`,
+    notes: 'Notas',
+    fill: 'Pantalla completa',
+    before: 'Atrás',
+    next: 'Siguiente',
+    last: 'Todas las tarjetas',
+    isLast: 'Esta es la última tarjeta.',
+    space: 'Espacio',
+    keys: 'Flechas: atrás y adelante. N: notas. F: pantalla completa.',
+  },
+  print: {
+    slides: 'Imprimir, o guardar como PDF',
+    withNotes: 'Lo mismo con notas',
+    how: 'Una tarjeta por página. Para tener diapositivas, elige «Guardar como PDF» como impresora.',
+  },
+  unknown: asked => `No hay ninguna tarjeta «${asked}». Aquí están todas.`,
+  reading: {
+    lead: 'Los textos están en inglés; los minutos son para quien lo tiene como segunda lengua. Tras cada uno sabrás responder su pregunta.',
+    ofPart: part => `Para leer: ${part}`,
+  },
+  terms: {
+    search: 'Busca un término',
+    found: count => (count === 1 ? '1 término' : `${count} términos`),
+    none: asked => `Ningún término contiene «${asked}». Prueba con una palabra más corta.`,
+    inMissions: names => `En ${names}.`,
+    loading: 'Los términos de las misiones están en camino.',
+    failed: 'Los términos de las misiones no se cargaron. Mira tu red y vuelve a cargar la página.',
+  },
+}

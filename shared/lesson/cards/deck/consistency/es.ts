@@ -1,0 +1,57 @@
+import type { english } from './en.ts'
+
+export const spanish: typeof english = {
+  cap: {
+    idea: ['Aislado, un nodo puede responder ya,', 'o estar seguro. No las dos cosas.'],
+    say: 'Sin corte no hay que elegir. Durante un corte eliges de nuevo para cada clase de petición.',
+    ask: 'Un cajero queda aislado de su banco. Quieres 20. ¿Qué debe hacer?',
+    answer: 'Cada respuesta tiene un precio. Muchos cajeros pagan hasta un límite, y el banco ajusta cuentas después.',
+    vote: { options: ['Pagar', 'Negarse', 'Pagar, hasta un límite', 'Esperar a que el banco responda'], right: null },
+    heard: [
+      { said: 'Elegimos dos de tres.', reply: 'Nadie puede elegir «sin cortes». Los cortes ocurren.' },
+      {
+        said: 'Nuestra base de datos tiene las tres.',
+        reply: 'Pregunta qué hace en un corte. ¿Qué peticiones rechaza, y qué respuestas pueden ser antiguas?',
+      },
+    ],
+    sources: { 'gilbert-2002': '', 'brewer-2012': 'el cajero' },
+    summary:
+      'Un corte entre A y B. Un banco tiene 100, y en los dos lados un cliente pide sacar 80: A dice sí, B dice ahora no. En un chat los dos lados reciben un mensaje, y los dos dicen enviado.',
+    labels: {
+      bank: 'Banco',
+      holds: 'tiene 100',
+      take: 'sacar 80',
+      ok: 'sí',
+      notNow: 'ahora no',
+      chat: 'Chat',
+      lunch: '¿Comemos?',
+      hungry: '¿Hay hambre?',
+      sent: 'enviado',
+    },
+  },
+  degrade: {
+    idea: ['En un corte, decide por clase de petición:', 'seguir, esperar, o seguir y reparar luego.'],
+    say: 'Decídelo antes del corte. Durante el corte nadie tiene tiempo de preguntar al responsable del producto.',
+    ask: 'Acaba el corte. Ambos lados cambiaron un carrito. ¿Cuál es el bueno?',
+    answer: 'Ninguno por sí solo. Únelos: conserva lo que añadió cada lado, y pregunta al cliente donde no coincidan.',
+    vote: { options: ['El más nuevo', 'El del lado más grande', 'Ninguno por sí solo'], right: 2 },
+    heard: [
+      { said: 'Gana el carrito más nuevo.', reply: '¿Según qué reloj? Y el otro cambio se pierde sin avisar.' },
+      {
+        said: 'Pues que todo pare en un corte.',
+        reply: 'Unos precios de hace una hora dañan a pocos clientes. Detén solo lo que pueda romper una promesa.',
+      },
+    ],
+    sources: { 'brewer-2012': '', 'decandia-2007': 'el carrito' },
+    summary:
+      'Un corte entre A y B. Tres peticiones: ver el precio, añadir al carrito, pagar. Junto a cada una hay tres casillas vacías: seguir, esperar, reparar luego.',
+    labels: {
+      price: 'ver el precio',
+      cart: 'añadir al carrito',
+      pay: 'pagar',
+      goOn: 'seguir',
+      wait: 'esperar',
+      repair: 'reparar luego',
+    },
+  },
+}

@@ -1,0 +1,49 @@
+import { box } from '../../../../scenarios/marks.ts'
+import { heading, label, LEFT, node, rowName, slip, tear } from '../../picture.ts'
+import type { CardMark } from '../../picture.ts'
+import type { Pictures } from '../../card.ts'
+import type { english } from './en.ts'
+
+/** A node on one side of the cut, with what a customer asks and what it answers. */
+function desk(letter: 'A' | 'B', y: number, asked: string, answer: string, look: { hollow?: true } = {}): CardMark[] {
+  const side = letter === 'A' ? -1 : 1,
+    x = 550 + side * 286
+  return [
+    node([550 + side * 130, y], letter, { radius: 38 }),
+    slip([x, y - 25], 176, 'customer', asked),
+    slip([x, y + 25], 176, 'answer', answer, letter === 'A' ? { ...look, back: true } : look),
+  ]
+}
+
+export const pictures: Pictures<typeof english> = {
+  cap: say => [
+    tear(550),
+    ...rowName(90, say.bank, say.holds),
+    ...desk('A', 90, say.take, say.ok),
+    ...desk('B', 90, say.take, say.notNow, { hollow: true }),
+    heading([LEFT, 244], say.chat, { anchor: 'start' }),
+    ...desk('A', 244, say.lunch, say.sent),
+    ...desk('B', 244, say.hungry, say.sent),
+  ],
+
+  degrade(say) {
+    const columns = [
+      [632, say.goOn],
+      [748, say.wait],
+      [864, say.repair],
+    ] as const
+    return [
+      tear(166),
+      node([72, 186], 'A', { radius: 38 }),
+      node([260, 186], 'B', { radius: 38 }),
+      ...columns.map(([x, name]) => label([x, 48], name)),
+      ...[say.price, say.cart, say.pay].flatMap((request, row) => {
+        const y = 104 + row * 82
+        return [
+          slip([450, y], 210, 'customer', request, { height: 48 }),
+          ...columns.map(([x]) => box([x - 24, y - 24], 48, 48, 'empty')),
+        ]
+      }),
+    ]
+  },
+}

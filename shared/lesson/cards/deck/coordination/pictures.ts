@@ -1,0 +1,199 @@
+import { box, labelled, line } from '../../../../scenarios/marks.ts'
+import {
+  arrow,
+  between,
+  bracket,
+  event,
+  hatch,
+  heading,
+  icon,
+  label,
+  lane,
+  LEFT,
+  lost,
+  node,
+  note,
+  packet,
+  RIGHT,
+  rowName,
+  slip,
+  tearRing,
+  timeLine,
+} from '../../picture.ts'
+import type { CardMark, NodeLook } from '../../picture.ts'
+import type { Pictures } from '../../card.ts'
+import type { english } from './en.ts'
+
+/** Five nodes in a row. */
+const five = (x: number, y: number, step: number, radius: number): CardMark[] =>
+  ['A', 'B', 'C', 'D', 'E'].map((letter, index) => node([x + index * step, y], letter, { radius }))
+
+/** What stands below a step of the ladder: its name, and how long one waits there. */
+const step = (x: number, top: number, name: string, wait: number): CardMark[] => [
+  heading([x + 18, top + 28], name, { anchor: 'start', sizePx: 28 }),
+  icon([x + 30, 310], 'clock'),
+  box([x + 52, 303], wait, 14, 'quiet'),
+]
+
+/** A link from A to B with a breaker in it, and the calls that are on it. */
+const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: NodeLook): CardMark[] => [
+  line([[352, y], [440, y], isOpen ? [512, y - 42] : [524, y]], { ink: 'strong' }),
+  ...(isOpen
+    ? [
+        line(
+          [
+            [524, y],
+            [856, y],
+          ],
+          { dash: 'dotted' },
+        ),
+      ]
+    : arrow([524, y], [856, y])),
+  event([440, y]),
+  event([524, y]),
+  node([320, y], 'A', { radius: 32 }),
+  node([894, y], 'B', { radius: 32, ...callee }),
+  ...calls.map(x => packet([x, y], 'ask', 'Q', 34)),
+]
+
+export const pictures: Pictures<typeof english> = {
+  ladder: say => [
+    line(
+      [
+        [LEFT, 330],
+        [LEFT, 236],
+        [330, 236],
+        [330, 180],
+        [620, 180],
+        [620, 124],
+        [RIGHT, 124],
+        [RIGHT, 330],
+      ],
+      { ink: 'strong' },
+    ),
+    node([84, 186], 'A', { radius: 30 }),
+    node([280, 186], 'B', { radius: 30 }),
+    ...arrow([122, 168], [242, 168]),
+    ...arrow([242, 204], [122, 204]),
+    packet([178, 168], 'beat', 'L', 28),
+    packet([186, 204], 'beat', 'L', 28),
+    ...step(LEFT, 236, say.merge, 20),
+    node([475, 118], 'A', { radius: 36, ring: 0.7 }),
+    ...step(330, 180, say.lease, 100),
+    ...five(653, 50, 60, 25),
+    ...labelled([628, 84], 170, 28, 'told', say.majority, { sizePx: 18 }),
+    ...step(620, 124, say.agree, 236),
+  ],
+
+  quorum: say => [
+    heading([330, 40], say.copies),
+    bracket(LEFT, 626, 66, 'below'),
+    ...five(LEFT + 46, 146, 125, 46),
+    ...labelled([LEFT, 220], 467, 60, 'told', say.write, { sizePx: 28 }),
+    line(
+      [
+        [860, 220],
+        [690, 220],
+        [690, 280],
+        [860, 280],
+      ],
+      { ink: 'strong' },
+    ),
+    ...[220, 280].map(y =>
+      line(
+        [
+          [864, y],
+          [RIGHT, y],
+        ],
+        { ink: 'strong', dash: 'dashed' },
+      ),
+    ),
+    heading([712, 250], say.read, { anchor: 'start', sizePx: 28 }),
+  ],
+
+  lease: say => [
+    tearRing([186, 170], 138),
+    node([186, 162], 'A', { radius: 42, leads: true, ring: 1 / 3 }),
+    note([186, 242], say.left),
+    node([520, 66], 'B', { radius: 34 }),
+    node([430, 170], 'C', { radius: 34 }),
+    node([520, 274], 'D', { radius: 34 }),
+    node([610, 170], 'E', { radius: 34 }),
+    ...arrow([690, 170], [652, 170]),
+    slip([811, 170], 230, 'customer', say.who),
+  ],
+
+  fencing(say) {
+    const [a, b, store] = [66, 170, 280]
+    return [
+      ...lane(a, 'A'),
+      ...lane(b, 'B'),
+      ...timeLine(store),
+      icon([LEFT + 26, store], 'disk', 50),
+      note([LEFT + 66, store + 22], say.store, { anchor: 'start' }),
+      slip([196, a], 150, 'answer', say.first),
+      hatch([296, a - 16], 320, 32),
+      label([456, a - 36], say.paused),
+      slip([490, b], 150, 'answer', say.second),
+      event([650, a]),
+      ...arrow([650, a], [850, store], 14),
+      slip([720, 120], 160, 'order', say.write),
+    ]
+  },
+
+  idempotency(say) {
+    const [till, bank] = [56, 270]
+    const order = (x: number): CardMark[] => [
+      event([x, till]),
+      ...arrow([x, till], [x + 110, bank], 12),
+      slip(between([x, till], [x + 110, bank]), 216, 'order', say.order, { height: 44 }),
+    ]
+    return [
+      ...lane(till, 'A'),
+      note([LEFT + 26, till + 44], say.till),
+      ...lane(bank, 'B'),
+      note([LEFT + 26, bank + 44], say.bank),
+      slip([176, till], 124, 'customer', say.pay),
+      ...order(270),
+      event([380, bank]),
+      event([450, bank]),
+      line(
+        [
+          [450, bank],
+          [550, 140],
+        ],
+        { ink: 'strong' },
+      ),
+      packet([497, 210], 'answer', 'K', 34),
+      lost([550, 140]),
+      note([550, 104], say.lost),
+      ...order(740),
+    ]
+  },
+
+  backpressure(say) {
+    const y = 262
+    const customer = (x: number, secondsLeft: number): CardMark[] => [
+      box([x - 16, y - 30 - secondsLeft * 7], 32, secondsLeft * 7, 'quiet'),
+      slip([x, y], 72, 'customer', `${secondsLeft} s`),
+    ]
+    return [
+      heading([LEFT, 40], say.left, { anchor: 'start' }),
+      node([LEFT + 46, y - 6], 'A', { radius: 38 }),
+      note([LEFT + 46, y + 50], say.each),
+      ...[2, 5, 8, 12, 15, 19, 22, 26].flatMap((secondsLeft, place) => customer(176 + place * 80, secondsLeft)),
+      ...arrow([846, y], [782, y]),
+      ...customer(890, 30),
+      note([890, y + 50], say.arrives),
+    ]
+  },
+
+  'circuit-breaker': say => [
+    ...rowName(58, say.closed, say.all),
+    ...breaker(58, false, [600, 690, 780], {}),
+    ...rowName(170, say.open, say.none),
+    ...breaker(170, true, [], { state: 'crashed' }),
+    ...rowName(282, say.half, say.one),
+    ...breaker(282, false, [690], { state: 'suspected' }),
+  ],
+}

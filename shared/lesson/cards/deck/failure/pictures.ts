@@ -1,0 +1,108 @@
+import { line } from '../../../../scenarios/marks.ts'
+import {
+  bracket,
+  fog,
+  hatch,
+  heading,
+  label,
+  lane,
+  LEFT,
+  lost,
+  node,
+  note,
+  packet,
+  RIGHT,
+  slip,
+  tear,
+  timeLine,
+} from '../../picture.ts'
+import type { CardMark, NodeLook } from '../../picture.ts'
+import type { Pictures } from '../../card.ts'
+import type { english } from './en.ts'
+
+/** A waits, and cannot see what became of B. */
+const silent = (y: number, look: NodeLook, cause: string): CardMark[] => [
+  node([110, y], 'A', { radius: 30, ring: 0 }),
+  fog([180, y - 36], 400, 72),
+  node([710, y], 'B', { radius: 32, ...look }),
+  heading([775, y], cause, { anchor: 'start', sizePx: 28 }),
+]
+
+const sevens = (y: number, xs: readonly number[]): CardMark[] => xs.map(x => packet([x, y], 'answer', '7', 36))
+
+export const pictures: Pictures<typeof english> = {
+  silence: say => [
+    note([110, 22], say.waits),
+    note([678, 22], say.behind, { anchor: 'start' }),
+    ...silent(88, { state: 'crashed' }, say.dead),
+    ...silent(186, { state: 'paused' }, say.slow),
+    ...silent(284, {}, say.cut),
+    tear(630, 236, 332),
+  ],
+
+  'slow-or-dead'(say) {
+    const y = 180,
+      xAt = (seconds: number): number => 140 + seconds * 15,
+      beats = [0, 6, 20, 26]
+    const timeout = (seconds: number, name: string): CardMark[] => [
+      line(
+        [
+          [xAt(seconds), 76],
+          [xAt(seconds), 264],
+        ],
+        { ink: 'strong', dash: 'dashed' },
+      ),
+      heading([xAt(seconds), 52], name),
+    ]
+    return [
+      fog([xAt(28), 100], RIGHT - xAt(28), 160),
+      ...lane(y, 'A'),
+      note([xAt(0) - 26, 128], say.heard, { anchor: 'start' }),
+      note([RIGHT, 286], say.time, { anchor: 'end' }),
+      ...beats.map(seconds => packet([xAt(seconds), y], 'beat', 'H', 42)),
+      ...beats.slice(1).flatMap((seconds, index) => {
+        const before = beats[index] ?? 0
+        return [
+          bracket(xAt(before) + 4, xAt(seconds) - 4, 228, 'above'),
+          heading([xAt((before + seconds) / 2), 254], `${seconds - before} s`),
+        ]
+      }),
+      ...timeout(34, say.short),
+      ...timeout(47, say.long),
+    ]
+  },
+
+  failures(say) {
+    const [crash, omission, timing, byzantine] = [76, 144, 212, 286],
+      rows = [
+        [crash, say.crash],
+        [omission, say.omission],
+        [timing, say.timing],
+        [byzantine, say.byzantine],
+      ] as const
+    return [
+      note([256, 22], say.should, { anchor: 'start' }),
+      label([650, 22], say.deadline),
+      line(
+        [
+          [650, 40],
+          [650, 326],
+        ],
+        { ink: 'strong', dash: 'dashed' },
+      ),
+      ...rows.flatMap(([y, name]) => [
+        heading([LEFT, y], name, { anchor: 'start' }),
+        ...timeLine(y, 222),
+        node([196, y], 'A', { radius: 22 }),
+      ]),
+      ...sevens(crash, [280, 376]),
+      hatch([430, crash - 14], 470, 28),
+      ...sevens(omission, [280, 472, 568]),
+      lost([374, omission]),
+      ...sevens(timing, [690, 750, 810, 870]),
+      ...sevens(byzantine, [280, 376, 472]),
+      slip([584, byzantine - 19], 100, 'answer', say.toB, { height: 32 }),
+      slip([584, byzantine + 19], 100, 'answer', say.toC, { height: 32 }),
+    ]
+  },
+}

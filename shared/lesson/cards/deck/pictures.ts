@@ -1,0 +1,33 @@
+import type { Pictures } from '../card.ts'
+import type { CardId } from '../ids.ts'
+import type { CardMark } from '../picture.ts'
+import { pictures as basics } from './basics/pictures.ts'
+import { pictures as consistency } from './consistency/pictures.ts'
+import { pictures as coordination } from './coordination/pictures.ts'
+import type { english } from './en.ts'
+import { pictures as failure } from './failure/pictures.ts'
+import { pictures as further } from './further/pictures.ts'
+import { pictures as observability } from './observability/pictures.ts'
+import { pictures as replication } from './replication/pictures.ts'
+import { pictures as time } from './time/pictures.ts'
+
+/** The words of all cards in one language. */
+export type Deck = typeof english
+
+const pictures: Pictures<Deck> = {
+  ...basics,
+  ...failure,
+  ...replication,
+  ...consistency,
+  ...time,
+  ...coordination,
+  ...observability,
+  ...further,
+}
+
+/** The picture of a card, with the labels of a deck. Later marks lie on earlier ones. */
+export function pictureOf(id: CardId, deck: Deck): CardMark[] {
+  // Picture and labels are of the same card, which the compiler cannot see through a union of ids.
+  const draw = pictures[id] as (say: Deck[CardId]['labels']) => CardMark[]
+  return draw(deck[id].labels)
+}

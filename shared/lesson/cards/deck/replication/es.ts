@@ -1,0 +1,52 @@
+import type { english } from './en.ts'
+
+export const spanish: typeof english = {
+  'replication-sharding': {
+    idea: ['La replicación copia las mismas claves.', 'La fragmentación las reparte.'],
+    say: 'Copia, porque los nodos mueren. Parte, porque los datos crecen.',
+    ask: 'B muere. ¿Qué claves no puede leer nadie?',
+    answer: 'Izquierda: ninguna. Derecha: 3 y 4.',
+    vote: {
+      options: [
+        'Ninguna, en los dos lados',
+        'Izquierda: ninguna. Derecha: 3 y 4',
+        '3 y 4, en los dos lados',
+        'Izquierda: todas. Derecha: 3 y 4',
+      ],
+      right: 1,
+    },
+    heard: [
+      {
+        said: 'Entonces copiar es mejor.',
+        reply: 'Mira los huecos. ¿Dónde iría la clave 7 a la izquierda, si todos los nodos están llenos?',
+      },
+      {
+        said: 'Una réplica es una copia de seguridad.',
+        reply: 'No, una réplica repite al instante un borrado por error.',
+      },
+    ],
+    sources: { 'kleppmann-2017': 'capítulos 5 y 6' },
+    summary:
+      'Izquierda, replicación: A, B y C tienen cada uno las claves 1 a 6. Derecha, fragmentación: A tiene 1 y 2, B tiene 3 y 4, C tiene 5 y 6, y sus demás sitios están vacíos.',
+    labels: { replication: 'Replicación', sharding: 'Fragmentación' },
+  },
+  'copy-or-split': {
+    idea: ['Copia primero, porque los nodos mueren.', 'Parte cuando una máquina se quede pequeña.'],
+    say: 'Partir cuesta desde el principio: las peticiones deben hallar su fragmento, los datos deben moverse, y una clave popular aún puede llenar una máquina. Casi todos los sistemas grandes parten, y copian cada parte.',
+    ask: 'Una tienda: 10 GB, muchos leen, pocos escriben. ¿Copiar o partir?',
+    answer:
+      'Copiar. Los datos caben en una máquina, y las copias se reparten las lecturas. Parte cuando los datos o las escrituras sean demasiado para una máquina.',
+    vote: { options: ['Copiar', 'Partir', 'Las dos cosas'], right: 0 },
+    heard: [
+      { said: 'Con más copias se escribe más rápido.', reply: 'No, cada copia debe hacer cada escritura.' },
+      {
+        said: 'Cada copia muestra el valor más nuevo.',
+        reply: 'No si se actualiza después de la respuesta. Entonces una lectura puede ser antigua.',
+      },
+    ],
+    sources: { 'kleppmann-2017': 'capítulos 5 y 6' },
+    summary:
+      'Izquierda: A, B y C están llenos con las claves 1 a 3, y la clave 4 no cabe en ninguno. Derecha: A, B y C tienen 1 y 2; D, E y F tienen 3 y 4; a cada uno le queda un sitio.',
+    labels: { copies: 'Copias', both: 'Dos fragmentos, cada uno con copias', full: 'no cabe' },
+  },
+}

@@ -1,0 +1,44 @@
+import { box, labelled } from '../../../../scenarios/marks.ts'
+import { heading, LEFT, node, note } from '../../picture.ts'
+import type { CardMark } from '../../picture.ts'
+import type { Pictures } from '../../card.ts'
+import type { english } from './en.ts'
+
+const PLACE = 48
+const STEP = 55
+
+/** Nodes one below the other, each with its places. A place holds a key, or null. */
+const shelves = (x: number, letters: string, placesOf: (row: number) => readonly (number | null)[]): CardMark[] =>
+  letters.split('').flatMap((letter, row) => {
+    const y = 104 + row * 84
+    return [
+      node([x + 28, y], letter),
+      ...placesOf(row).flatMap((key, place) => {
+        const at = [x + 70 + place * STEP, y - PLACE / 2] as const
+        return key === null
+          ? box(at, PLACE, PLACE, 'empty')
+          : labelled(at, PLACE, PLACE, 'told', String(key), { sizePx: 28 })
+      }),
+    ]
+  })
+
+const KEYS = [1, 2, 3, 4, 5, 6]
+
+export const pictures: Pictures<typeof english> = {
+  'replication-sharding': say => [
+    heading([LEFT, 42], say.replication, { anchor: 'start' }),
+    ...shelves(LEFT, 'ABC', () => KEYS),
+    heading([533, 42], say.sharding, { anchor: 'start' }),
+    ...shelves(533, 'ABC', row => KEYS.map(key => (Math.ceil(key / 2) === row + 1 ? key : null))),
+  ],
+
+  'copy-or-split': say => [
+    heading([LEFT, 42], say.copies, { anchor: 'start' }),
+    ...shelves(LEFT, 'ABC', () => [1, 2, 3]),
+    ...labelled([302, 164], PLACE, PLACE, 'told', '4', { sizePx: 28 }),
+    note([326, 232], say.full),
+    heading([434, 42], say.both, { anchor: 'start' }),
+    ...shelves(434, 'ABC', () => [1, 2, null]),
+    ...shelves(698, 'DEF', () => [3, 4, null]),
+  ],
+}

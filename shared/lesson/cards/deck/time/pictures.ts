@@ -1,0 +1,71 @@
+import { labelled } from '../../../../scenarios/marks.ts'
+import type { Point } from '../../../../sim/model/shown/drawing.ts'
+import { arrow, event, heading, icon, lane, LEFT, node, note, slip } from '../../picture.ts'
+import type { CardMark } from '../../picture.ts'
+import type { Pictures } from '../../card.ts'
+import type { english } from './en.ts'
+
+/** What a node's clock shows, and whose clock that is. */
+const reading = ([x, y]: Point, time: string, whose: string): CardMark[] => [
+  icon([x - 50, y], 'clock', 30),
+  heading([x - 28, y], time, { anchor: 'start', sizePx: 28 }),
+  note([x + 60, y + 2], whose, { anchor: 'start' }),
+]
+
+/** A square round a point, with a count in it or with room for one. */
+const count = ([x, y]: Point, size: number, shown = ''): CardMark[] =>
+  labelled([x - size / 2, y - size / 2], size, size, 'empty', shown, { sizePx: 28 })
+
+const COLUMNS = [500, 630, 760] as const
+
+const stamp = (y: number, letter: string, where: string, counts: readonly number[]): CardMark[] => [
+  node([LEFT + 38, y], letter, { radius: 38 }),
+  heading([130, y], where, { anchor: 'start' }),
+  slip([630, y], 500, 'order', '', { height: 112 }),
+  ...COLUMNS.flatMap((x, place) => count([x, y], 76, String(counts[place]))),
+]
+
+export const pictures: Pictures<typeof english> = {
+  clocks: say => [
+    ...lane(96, 'A'),
+    ...lane(244, 'B'),
+    slip([220, 96], 180, 'order', say.red, { height: 46 }),
+    ...reading([220, 44], '12:05', say.byA),
+    event([360, 96]),
+    ...arrow([360, 96], [490, 244], 11),
+    event([490, 244]),
+    note([442, 162], say.tells, { anchor: 'start' }),
+    slip([650, 244], 180, 'order', say.blue, { height: 46 }),
+    ...reading([650, 296], '12:03', say.byB),
+  ],
+
+  lamport() {
+    const [a, b, c] = [54, 170, 286]
+    return [
+      ...lane(a, 'A'),
+      ...lane(b, 'B'),
+      ...lane(c, 'C'),
+      ...arrow([320, a], [470, b], 38),
+      ...arrow([630, b], [780, c], 38),
+      ...count([180, a], 54, '1'),
+      ...count([320, a], 54, '2'),
+      ...(
+        [
+          [560, a],
+          [470, b],
+          [630, b],
+          [250, c],
+          [780, c],
+        ] as const
+      ).flatMap(at => count(at, 54)),
+    ]
+  },
+
+  vectors: say => [
+    note([COLUMNS[0], 26], say.ofA),
+    note([COLUMNS[1], 26], say.ofB),
+    note([COLUMNS[2], 26], say.ofC),
+    ...stamp(110, 'A', say.atA, [2, 1, 0]),
+    ...stamp(252, 'C', say.atC, [1, 1, 3]),
+  ],
+}

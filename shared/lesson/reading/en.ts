@@ -1,0 +1,83 @@
+/** The words of the reading list, and the terms that the cards add to those of the missions. */
+export const english = {
+  readings: {
+    reliable: { where: 'the first half', question: 'Why do cuts still happen where every switch is doubled?' },
+    stories: {
+      where: 'the blog post behind that article: three stories of your choice',
+      question: 'Which of these cuts could happen where you work?',
+    },
+    github: { where: '', question: 'Why did 43 seconds without a link cost a day?' },
+    foundations: { where: 'chapters 1 and 2', question: 'What is the difference between a fault and a failure?' },
+    backoff: { where: '', question: 'How can trying again turn a small failure into a large one?' },
+    copies: {
+      where: 'chapter 5, with “Problems with replication lag” as the last section',
+      question: 'What can a reader see from a copy that is behind?',
+    },
+    shards: {
+      where: 'chapter 6, before “Rebalancing partitions”',
+      question: 'Why can a split by first letter make one machine too busy?',
+    },
+    video: {
+      where: 'a search: choose one video',
+      question: 'Does the video say “two of three”? What is wrong with that?',
+    },
+    brewer: { where: '', question: 'What should a service write down during a cut, to repair later?' },
+    linearizable: {
+      where: 'chapter 9, the section “Linearizability”, which has CAP in it',
+      question: 'What does it cost to act like one copy, even without a cut?',
+    },
+    jepsen: {
+      where: 'the report on a database that you use',
+      question: 'Which promise broke, and which fault broke it?',
+    },
+    order: {
+      where: 'before “Ordering the events totally”',
+      question: 'Why is “happened before” not an order of all events?',
+    },
+    locks: { where: '', question: 'Why is a lock with a timeout not enough to protect a file?' },
+    raft: { where: 'sections 5.1 and 5.2', question: 'Why can a term not have two leaders?' },
+    paxos: { where: 'section 2.1', question: 'Which three rules must hold when nodes choose one value?' },
+    tail: { where: '', question: 'Why do more machines make slow answers more frequent?' },
+    signals: { where: 'chapter 6', question: 'Which four figures come first, and why these?' },
+    spanner: { where: 'section 3', question: 'What does TrueTime return, instead of a time?' },
+    dynamo: { where: 'sections 4.4 and 4.5', question: 'Who merges two versions of a cart, and why not the store?' },
+    figma: { where: '', question: 'Who decides when two designers change one colour?' },
+  },
+  terms: [
+    { term: 'available', meaning: 'Every request to a running node gets an answer that is not an error.' },
+    { term: 'backpressure', meaning: 'A sign from a busy receiver that makes senders slow down.' },
+    { term: 'Byzantine failure', meaning: 'A node says something wrong, perhaps to each peer something else.' },
+    {
+      term: 'circuit breaker',
+      meaning: 'A switch that stops calls to a service after many failures, and tests it later.',
+    },
+    { term: 'clock skew', meaning: 'The difference between two clocks at one moment.' },
+    { term: 'commit wait', meaning: 'To wait with an answer until its time stamp is surely past.' },
+    { term: 'consensus', meaning: 'Several nodes choose one value, and none of them ever chooses another.' },
+    { term: 'crash failure', meaning: 'A node stops, and sends nothing more until it is started again.' },
+    { term: 'CRDT', meaning: 'Data whose copies can change alone, and be merged in any order with the same result.' },
+    {
+      term: 'distributed system',
+      meaning: 'Programs that fail one by one, know each other only by messages, and offer one service together.',
+    },
+    { term: 'eventual consistency', meaning: 'When the changes stop and messages arrive, all copies become the same.' },
+    { term: 'exactly once', meaning: 'The effect of a message counts once, however often the message came.' },
+    { term: 'fan-out', meaning: 'The number of nodes that one request has to ask.' },
+    {
+      term: 'fencing token',
+      meaning: 'A number that grows with each lease, so that a store can refuse an old holder.',
+    },
+    { term: 'hot spot', meaning: 'A node or a key that gets far more requests than the others.' },
+    { term: 'idempotency key', meaning: 'A name for one piece of work, the same at every try.' },
+    { term: 'idempotent', meaning: 'Doing it again changes nothing more.' },
+    { term: 'load shedding', meaning: 'To turn some requests away, so that the others are served in time.' },
+    { term: 'omission failure', meaning: 'A node or a link loses some messages.' },
+    { term: 'p99', meaning: 'The time within which 99 of 100 requests are answered.' },
+    { term: 'partial failure', meaning: 'Some parts have failed, and the others go on.' },
+    { term: 'reconcile', meaning: 'To make one state out of copies that have changed apart.' },
+    { term: 'replication', meaning: 'To keep the same data on several nodes.' },
+    { term: 'replication lag', meaning: 'How far a copy is behind the newest data.' },
+    { term: 'shard', meaning: 'One part of the data, kept apart from the other parts.' },
+    { term: 'timing failure', meaning: 'An answer is right, but comes too late.' },
+  ],
+}

@@ -1,0 +1,44 @@
+import type { CardPart } from '../cards/registry.ts'
+import type { english } from './en.ts'
+import type { SourceId } from './sources.ts'
+
+/** Something to read or to watch. Which piece of the source, and what one can answer afterwards, is in its words. */
+export interface Reading {
+  id: keyof typeof english.readings
+  part: CardPart
+  source: SourceId
+  /** An estimate, for a reader whose second language is English. */
+  minutes: number
+  /** The address of that piece, where it has one of its own. */
+  url?: string
+}
+
+/** The reading list, each part in the order in which it is best read. */
+export const readings: readonly Reading[] = [
+  { id: 'reliable', part: 'basics', source: 'bailis-2014a', minutes: 25 },
+  { id: 'stories', part: 'basics', source: 'kingsbury-2013', minutes: 10 },
+  { id: 'github', part: 'basics', source: 'github-2018', minutes: 20 },
+  { id: 'foundations', part: 'basics', source: 'kleppmann-2017', minutes: 120 },
+  { id: 'backoff', part: 'failure', source: 'brooker-2019', minutes: 20 },
+  { id: 'copies', part: 'replication', source: 'kleppmann-2017', minutes: 45 },
+  { id: 'shards', part: 'replication', source: 'kleppmann-2017', minutes: 30 },
+  { id: 'video', part: 'consistency', source: 'cap-video', minutes: 20 },
+  { id: 'brewer', part: 'consistency', source: 'brewer-2012', minutes: 30 },
+  { id: 'linearizable', part: 'consistency', source: 'kleppmann-2017', minutes: 45 },
+  { id: 'jepsen', part: 'consistency', source: 'jepsen', minutes: 30 },
+  { id: 'order', part: 'time', source: 'lamport-1978', minutes: 40 },
+  { id: 'locks', part: 'coordination', source: 'kleppmann-2016', minutes: 25 },
+  { id: 'raft', part: 'coordination', source: 'ongaro-2014', minutes: 20 },
+  { id: 'paxos', part: 'coordination', source: 'lamport-2001', minutes: 5 },
+  { id: 'tail', part: 'observability', source: 'dean-2013', minutes: 30 },
+  {
+    id: 'signals',
+    part: 'observability',
+    source: 'beyer-2016',
+    minutes: 35,
+    url: 'https://sre.google/sre-book/monitoring-distributed-systems/',
+  },
+  { id: 'spanner', part: 'further', source: 'corbett-2012', minutes: 10 },
+  { id: 'dynamo', part: 'further', source: 'decandia-2007', minutes: 20 },
+  { id: 'figma', part: 'further', source: 'wallace-2019', minutes: 25 },
+]

@@ -1,0 +1,21 @@
+import type { Walk } from './tour-class.ts'
+
+/** The concept cards: all, one with and without notes, the longest notes in the other language, reading, glossary. */
+export async function cards({ look, visit }: Walk): Promise<void> {
+  const page = await visit('/cards')
+  await page.getByRole('link', { name: '8. CAP' }).waitFor()
+  await look('cards-all', page)
+  await page.getByRole('link', { name: '8. CAP' }).click()
+  await page.getByText('Card 8 of').waitFor()
+  await look('cards-one', page, true)
+  await page.getByRole('link', { name: 'To read' }).click()
+  await page.getByRole('heading', { name: 'To read', level: 1 }).waitFor()
+  await look('cards-reading', page)
+  await page.getByRole('link', { name: 'Glossary' }).click()
+  await page.getByRole('searchbox').fill('lease')
+  await page.getByText('The right to act as leader').waitFor()
+  await look('cards-terms', page)
+  const spanish = await visit('/cards?lang=es&notes#vectors')
+  await spanish.getByRole('button', { name: 'Claro' }).click()
+  await look('cards-notes-light-es', spanish, true)
+}
