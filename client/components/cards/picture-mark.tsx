@@ -56,16 +56,16 @@ export function PictureMark({ mark }: { mark: CardMark }) {
 /** `NodeGlyph` at this size has a node of this radius, its outer ring at that, and its middle there. */
 const GLYPH = { size: 102, radius: 28, ringRadius: 36, middle: [51, 54] } as const
 
-function Node({ at, letter, radius = GLYPH.radius, state = 'ok', leads = false, ring }: Of<'node'>) {
+function Node({ at, letter, radius = GLYPH.radius, state, leads, ring }: Of<'node'>) {
   return (
     <g transform={`translate(${at.join(' ')}) scale(${radius / GLYPH.radius})`}>
       {ring !== undefined && <circle r={GLYPH.ringRadius} fill="none" stroke="var(--line)" stroke-width="4" />}
       <g transform={`translate(${-GLYPH.middle[0]} ${-GLYPH.middle[1]})`}>
         <NodeGlyph
           letter={letter}
-          state={state}
+          state={state ?? 'ok'}
           fill={leads ? 'full' : 'empty'}
-          pennant={leads}
+          pennant={leads === true}
           ring={ring === undefined ? null : { fraction: ring }}
           sizePx={GLYPH.size}
         />
@@ -95,7 +95,7 @@ function Slip({ at, family, words, width, height, hollow, back }: Of<'slip'>) {
   // The flat end of a tag is nearer to its middle than its point; all slips of one width end at one line.
   const start = -end - (family === 'answer' ? size * 0.14 : 0)
   return (
-    <g class="card-slip" transform={`translate(${at.join(' ')})`}>
+    <g class="card-slip" data-width={width} transform={`translate(${at.join(' ')})`}>
       <g transform={back ? 'scale(-1 1)' : undefined}>
         {slice(start + half - 1, end - start - 2 * half + 2, half - 1, 2)}
         {slice(start, half, 0, half)}

@@ -1,0 +1,54 @@
+import type { Page } from 'playwright-core'
+
+/**
+ * What would look wrong on a wall, a line for each thing, of all cards on a page: words that leave their card, picture
+ * or packet, words that lie on words, and yellow.
+ */
+export function blemishes(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
+    const found: string[] = []
+    const isIn = (inner: DOMRect, outer: DOMRect): boolean =>
+      inner.left >= outer.left && inner.right <= outer.right && inner.top >= outer.top && inner.bottom <= outer.bottom
+    /** Where the letters are: without the empty room that a font keeps above and below them. */
+    const inkOf = (words: Element): DOMRect => {
+      const range = document.createRange()
+      range.selectNodeContents(words)
+      const { x, y, width, height } = (words instanceof SVGElement ? words : range).getBoundingClientRect()
+      return new DOMRect(x, y + height * 0.15, width, height * 0.7)
+    }
+    for (const card of document.querySelectorAll<HTMLElement>('.concept-card')) {
+      const tell = (what: string): number => found.push(`${card.dataset['card']}: ${what}`),
+        all = [...card.querySelectorAll('.concept-idea span, .concept-ask, text')]
+          .filter(words => words.textContent !== '')
+          .map(words => ({ words, said: `"${words.textContent}"`, ink: inkOf(words) }))
+      for (const [index, { words, said, ink }] of all.entries()) {
+        const frame = words.closest('.concept-picture')?.getBoundingClientRect() ?? card.getBoundingClientRect(),
+          margin = frame.width / 100,
+          room = new DOMRect(frame.x + margin, frame.y, frame.width - 2 * margin, frame.height)
+        if (!isIn(ink, room)) tell(`${said} leaves its place`)
+        const slipWidth = Number(words.closest<SVGElement>('.card-slip')?.dataset['width'] ?? Infinity)
+        if (words instanceof SVGTextElement && words.getComputedTextLength() > slipWidth - 24)
+          tell(`${said} is too wide for its packet`)
+        for (const other of all.slice(index + 1))
+          if (
+            ink.left < other.ink.right &&
+            other.ink.left < ink.right &&
+            ink.top < other.ink.bottom &&
+            other.ink.top < ink.bottom
+          )
+            tell(`${said} lies on ${other.said}`)
+      }
+      const lamp = document.createElement('i')
+      lamp.style.color = 'var(--lamp)'
+      card.append(lamp)
+      const yellow = getComputedStyle(lamp).color
+      lamp.remove()
+      const isYellow = (part: Element): boolean => {
+        const { fill, stroke, color, backgroundColor } = getComputedStyle(part)
+        return [fill, stroke, color, backgroundColor].includes(yellow)
+      }
+      if ([...card.querySelectorAll('*')].some(isYellow)) tell('has yellow')
+    }
+    return found
+  })
+}

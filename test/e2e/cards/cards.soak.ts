@@ -1,0 +1,64 @@
+import { describe, expect, test } from 'vitest'
+import { CARD_IDS } from '../../../shared/lesson/cards/ids.ts'
+import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
+import { site } from '../browser.ts'
+
+describe('the page of the cards', () => {
+  const here = site('cards-page')
+
+  test('Space and arrows turn the cards, also after a click; the answer is there only with the notes', async () => {
+    const page = await here.visit('/cards#definition'),
+      shown = () => page.locator('.concept-card').getAttribute('data-card')
+    await page.getByText('Card 1 of 26').waitFor()
+    await page.keyboard.press('ArrowLeft')
+    expect(await shown()).toBe('definition')
+    expect(await page.getByText('The threads share memory').count()).toBe(0)
+    await page.getByRole('button', { name: 'Notes' }).click()
+    await page.getByText('The threads share memory').waitFor()
+    await page.keyboard.press('Space')
+    await expect.poll(shown).toBe('illusions')
+    await page.keyboard.press('PageDown')
+    await page.reload()
+    await page.getByText('Only that no answer has reached you').waitFor()
+    await page.keyboard.press('f')
+    await expect
+      .poll(() => page.evaluate(() => document.fullscreenElement?.textContent))
+      .toMatch(/^A silent node.*for sure\?$/)
+  })
+
+  test('an address that names no card says so, above all of them', async () => {
+    const page = await here.visit('/cards#paxos')
+    expect(await page.getByRole('alert').textContent()).toContain('There is no card “paxos”')
+    expect(await page.locator('.concept-card').count()).toBe(CARD_IDS.length)
+  })
+
+  test.each(['Print, or save as PDF', 'The same with notes'])('"%s" gives one page a card', async key => {
+    const page = await here.visit('/cards')
+    await page.getByRole('button', { name: key }).click()
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
+    expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(CARD_IDS.length)
+  })
+
+  test('a student comes to a card from a term of the round, and from the debrief', async () => {
+    const { url } = here.served,
+      { code, secret } = await openAt(url),
+      host = await joinAt(url, code, { role: 'host', secret, device: 'cards' }),
+      student = await here.visit(`/play?code=${code}#name=Ada`)
+    await student.getByText('You are A.').waitFor()
+    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3, minutes: 10 }))
+    await done(host.command({ kind: 'brief' }))
+    await done(host.command({ kind: 'start', chaos: false }))
+    await student.locator('.rules-title').click()
+    const [tab] = await Promise.all([
+      student.waitForEvent('popup'),
+      student.getByRole('dialog').getByRole('link', { name: 'Quorums' }).click(),
+    ])
+    await tab.getByText('Five copies. A write waits for 4.').waitFor()
+    await tab.close()
+    await done(host.command({ kind: 'end' }))
+    expect(await student.locator('.debrief').getByRole('link', { name: 'Leases' }).getAttribute('href')).toBe(
+      '/cards#lease',
+    )
+    await host.leave()
+  })
+})

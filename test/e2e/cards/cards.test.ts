@@ -1,0 +1,37 @@
+import { describe, expect, test } from 'vitest'
+import { CARD_IDS } from '../../../shared/lesson/cards/ids.ts'
+import { site } from '../browser.ts'
+import { blemishes } from './blemishes.ts'
+
+describe('the concept cards', () => {
+  const here = site('cards')
+
+  test('in no language do words leave their place or lie on words, and nothing is yellow', async () => {
+    const page = await here.laptop()
+    for (const language of ['es', 'en']) {
+      await page.goto(`${here.served.url}/cards?lang=${language}`)
+      await page
+        .locator('.concept-card')
+        .nth(CARD_IDS.length - 1)
+        .waitFor()
+      await page.evaluate(() => document.fonts.ready)
+      expect(await blemishes(page), language).toEqual([])
+    }
+    // The same look finds what is spoilt on purpose.
+    await page.evaluate(() => {
+      const [bank, holds, take] = ['Bank', 'holds 100', 'take 80'].map(said =>
+        [...document.querySelectorAll('[data-card="cap"] text')].find(words => words.textContent === said),
+      )
+      holds?.setAttribute('y', bank?.getAttribute('y') ?? '')
+      take?.replaceChildren('take eighty of them all')
+      take?.setAttribute('fill', 'var(--lamp)')
+      document.querySelector('[data-card="tail"] .concept-ask')?.append(' And how many of them are fast?')
+    })
+    expect(await blemishes(page)).toEqual([
+      'cap: "Bank" lies on "holds 100"',
+      'cap: "take eighty of them all" is too wide for its packet',
+      'cap: has yellow',
+      expect.stringMatching(/^tail: .* leaves its place$/),
+    ])
+  })
+})

@@ -1,0 +1,109 @@
+import { describe, expect, test } from 'vitest'
+import { ASK_LENGTH_MAX, IDEA_LENGTH_MAX } from '../../../shared/lesson/cards/card.ts'
+import type { CardWords } from '../../../shared/lesson/cards/card.ts'
+import { english } from '../../../shared/lesson/cards/deck/en.ts'
+import { spanish } from '../../../shared/lesson/cards/deck/es.ts'
+import { pictureOf } from '../../../shared/lesson/cards/deck/pictures.ts'
+import { CARD_IDS, isCardId } from '../../../shared/lesson/cards/ids.ts'
+import { CARD_PARTS, cardPlaces, cardsOfMission, cardsOfPart } from '../../../shared/lesson/cards/registry.ts'
+import { english as englishReading } from '../../../shared/lesson/reading/en.ts'
+import { spanish as spanishReading } from '../../../shared/lesson/reading/es.ts'
+import { glossaryOf, lookUp } from '../../../shared/lesson/reading/glossary.ts'
+import { readings } from '../../../shared/lesson/reading/list.ts'
+import { sources } from '../../../shared/lesson/reading/sources.ts'
+import { missions } from '../../../shared/scenarios/registry.ts'
+import { OPTION_LENGTH_MAX } from '../../../shared/wire/messages.ts'
+
+async function glossaryIn(language: 'en' | 'es') {
+  const ofMissions = await Promise.all(
+    Object.entries(missions).map(async ([id, mission]) => [id, (await mission[language]()).lesson.glossary] as const),
+  )
+  return glossaryOf(
+    (language === 'en' ? englishReading : spanishReading).terms,
+    Object.fromEntries(ofMissions),
+    language,
+  )
+}
+const glossaries = { en: await glossaryIn('en'), es: await glossaryIn('es') }
+
+describe.each([
+  ['en', english, englishReading],
+  ['es', spanish, spanishReading],
+] as const)('the cards in %s', (language, deck, reading) => {
+  const all: CardWords[] = CARD_IDS.map(id => deck[id])
+
+  test('no line on the wall is longer than the last row can read', () => {
+    expect(
+      all.flatMap(({ idea }) => idea).filter(line => line.length > IDEA_LENGTH_MAX || line.split(' ').length > 12),
+    ).toEqual([])
+    expect(all.map(({ ask }) => ask).filter(ask => ask.length > ASK_LENGTH_MAX)).toEqual([])
+  })
+
+  test('a vote has two to four different options that a class can be asked, and its right one is among them', () => {
+    for (const { options, right } of all.flatMap(({ vote }) => vote ?? [])) {
+      expect([2, 3, 4]).toContain(options.length)
+      expect(new Set(options).size).toBe(options.length)
+      expect(options.filter(option => option.length > OPTION_LENGTH_MAX)).toEqual([])
+      if (right !== null) expect(options[right]).toBeDefined()
+    }
+  })
+
+  test('each label stands in its picture', () => {
+    for (const id of CARD_IDS) {
+      const said = pictureOf(id, deck).flatMap(mark =>
+        mark.kind === 'text' ? mark.text : mark.kind === 'slip' ? mark.words : [],
+      )
+      expect(said, id).toEqual(expect.arrayContaining(Object.values<string>(deck[id].labels)))
+    }
+  })
+
+  test('each term of a card can be looked up, and each term of the lesson has a card', () => {
+    const known = glossaries[language].map(({ term }) => term),
+      ofCards = CARD_IDS.flatMap(id => cardPlaces[id][language].terms)
+    expect(ofCards.filter(term => !known.includes(term))).toEqual([])
+    expect(reading.terms.filter(({ term }) => !ofCards.includes(term))).toEqual([])
+  })
+})
+
+test('both languages have the same right answers, among as many options', () => {
+  const votes = (deck: typeof english) => CARD_IDS.map(id => [id, deck[id].vote?.right, deck[id].vote?.options.length])
+  expect(votes(spanish)).toEqual(votes(english))
+})
+
+test('the parts, one after the other, are the deck', () => expect(CARD_PARTS.flatMap(cardsOfPart)).toEqual(CARD_IDS))
+
+test('cards name only missions that can be played, and each mission has cards of its own', () => {
+  const named = CARD_IDS.map(id => cardPlaces[id].missions).flatMap(ids => (ids === 'all' ? [] : ids))
+  expect(new Set(named)).toEqual(new Set(Object.keys(missions)))
+  expect(cardsOfMission('sharding')).toEqual(['replication-sharding', 'copy-or-split', 'illusions'])
+})
+
+test('a text from outside names a card only if it is its id', () =>
+  expect(['cap', 'CAP', '', 'constructor', 'terms', 'reading', 'all'].filter(isCardId)).toEqual(['cap']))
+
+test('each part has something to read, and each source is cited', () => {
+  expect([...new Set(readings.map(({ part }) => part))]).toEqual(CARD_PARTS)
+  const cited = [...readings.map(({ source }) => source), ...CARD_IDS.flatMap(id => Object.keys(english[id].sources))]
+  expect(new Set(cited)).toEqual(new Set(Object.keys(sources)))
+})
+
+describe('the glossary', () => {
+  const first = (typed: string, language: 'en' | 'es') => lookUp(glossaries[language], typed, language)[0]
+
+  test('a term comes before those that only mention it, with all of its meanings and its cards', () => {
+    expect(first(' Lease', 'en')).toMatchObject({ term: 'lease', cards: ['ladder', 'lease', 'fencing'] })
+    expect(first('quorum', 'en')?.meanings.map(meaning => meaning.missions)).toEqual([['quorum-store'], ['election']])
+    expect(first('hot', 'en')?.term).toBe('hot')
+  })
+
+  test('accents and hyphens need not be typed, and a Spanish reader finds a term by its English name', () => {
+    expect(first('quorum', 'es')?.term).toBe('quórum')
+    expect(first('fan out', 'en')?.term).toBe('fan-out')
+    expect(lookUp(glossaries.es, 'lease', 'es').map(({ term }) => term)).toContain('permiso')
+  })
+
+  test('nothing typed finds all; signs of a pattern are only signs', () => {
+    expect(lookUp(glossaries.en, '', 'en')).toEqual(glossaries.en)
+    expect(lookUp(glossaries.en, '.*(', 'en')).toEqual([])
+  })
+})
