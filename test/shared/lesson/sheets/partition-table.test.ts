@@ -8,7 +8,7 @@ import { statesOf } from '../../../../shared/lesson/sheets/partition-table/state
 import type { OwnRound } from '../../../../shared/lesson/sheets/worksheet.ts'
 import type { Message, Operation, QuorumStore, Reply } from '../../../../shared/scenarios/quorum-store/types.ts'
 import type { Fact, FactKind, FactOf } from '../../../../shared/sim/model/facts.ts'
-import { draws } from '../../../draws.ts'
+import { draws, seedsTo } from '../../../draws.ts'
 import { botsRound } from './bots-round.ts'
 
 const all = <K extends FactKind>(facts: readonly Fact[], kind: K): FactOf<K>[] =>
@@ -24,7 +24,7 @@ const withRefusals = (round: OwnRound): OwnRound => ({
   ),
 })
 
-const rounds = Array.from({ length: draws({ test: 8, soak: 200 }) }, (_, at) => at + 1).flatMap(seed => {
+const rounds = seedsTo(draws({ test: 8, soak: 200 }), [16]).flatMap(seed => {
   const [good, wrong] = ['good', 'no-overlap'].map(rules =>
     botsRound('quorum-store', { seed, rules, durationMs: 110_000 }),
   )
