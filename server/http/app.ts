@@ -21,7 +21,7 @@ import { refuse, TOO_MANY } from './errors.ts'
 import { keepingRoutes } from './retention-routes.ts'
 import { isOurs, refuseOrigin, securityHeaders } from './site/same-origin.ts'
 import { shareRoutes } from './shares.ts'
-import { opensWall, wallOf } from './wall.ts'
+import { handedInOf, opensWall, wallOf } from './wall.ts'
 import { workRoutes } from './work/routes.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
@@ -124,14 +124,15 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     else refuse(response, REFUSED.unavailable, refusal)
   })
 
-  web.get('/api/wall/:code', (request, response) => {
+  web.get('/api/wall/:code', async (request, response) => {
     const network = networkOf(request.ip)
     const code = readCode(request.params.code)
     const session = code === null ? null : classes.find(code)
     const key = onlyKeyShown(request.headers)
     response.setHeader('Cache-Control', 'no-store')
     // Who has the key comes in, however many others of the network guessed wrong.
-    if (session !== null && opensWall(session, key)) return void response.json(wallOf(session))
+    if (session !== null && opensWall(session, key))
+      return void response.json(wallOf(session, await handedInOf(session)))
     if (failures.isOver(network, performance.now())) return refuse(response, REFUSED.tooMany, TOO_MANY)
     failures.note(network, performance.now())
     if (session === null) return refuse(response, REFUSED.noClass, NO_CLASS)

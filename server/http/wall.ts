@@ -1,5 +1,7 @@
 import { NODE_IDS } from '../../shared/sim/model/types.ts'
 import type { WallView } from '../../shared/wire/messages.ts'
+import { itemKey, occasionOf } from '../../shared/wire/work.ts'
+import { StoreError } from '../store/types.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { fits } from '../infra/secrets.ts'
 import { lobbyClusters, lobbyFields } from '../class/lobby.ts'
@@ -11,8 +13,20 @@ export function opensWall(session: ClassSession, key: string): boolean {
   return known.some(hash => fits(key, hash))
 }
 
+/** How many have handed in the sheet that is shown; null where none is shown, and while the store cannot tell. */
+export async function handedInOf({ id, store, record: { shown, round } }: ClassSession): Promise<number | null> {
+  if (shown?.slide.kind !== 'sheet') return null
+  const item = itemKey({ kind: 'sheet', name: shown.slide.sheet, occasion: occasionOf({ round }) })
+  try {
+    return (await store.listWork(id, null)).filter(head => head.item === item && head.handedIn > 0).length
+  } catch (error) {
+    if (!(error instanceof StoreError)) throw error
+    return null
+  }
+}
+
 /** What the wall shows of a class now. Nobody's name or number is in it. A wall counts as somebody who watches. */
-export function wallOf(session: ClassSession): WallView {
+export function wallOf(session: ClassSession, handedIn: number | null = null): WallView {
   session.residency.want('wall')
   const { record, round, here, scores } = session
   const { title, code, phase, paused, readback, speed, elapsedMs, durationMs } = lobbyFields(session)
@@ -49,6 +63,6 @@ export function wallOf(session: ClassSession): WallView {
     shown:
       record.shown === undefined
         ? null
-        : { ...record.shown, forMs: session.recordStore.wallMs() - record.shown.sinceMs, handedIn: null },
+        : { ...record.shown, forMs: session.recordStore.wallMs() - record.shown.sinceMs, handedIn },
   }
 }

@@ -1,4 +1,5 @@
-import { minutesOf, sessionPlans } from '../../../shared/classroom/lesson-plans.ts'
+import { minutesOf } from '../../../shared/lesson/sessions/clock.ts'
+import { readyPlans } from '../../../shared/lesson/sessions/ready.ts'
 import type { Stop } from '../../../shared/scenarios/place.ts'
 
 export const COURSES = ['hour', 'weeks', 'term'] as const
@@ -22,7 +23,4 @@ export const nextStop = (stops: readonly Stop[], { course, played }: Progress): 
   stopsIn(stops, course).find(stop => !played.has(stop.id)) ?? null
 
 /** How long the class of a stop takes, by its session plan. */
-export function classMinutes(stop: Stop): number {
-  const plan = sessionPlans[stop.plan]
-  return plan === undefined ? 0 : minutesOf(plan)
-}
+export const classMinutes = (stop: Stop): number => minutesOf(readyPlans[stop.plan])

@@ -13,16 +13,17 @@ import { Debrief } from './class/debrief.tsx'
 import { EndSheet, KeepOrDelete, titleOf } from './class/end.tsx'
 import { PeopleSheet } from './class/people.tsx'
 import { runbookNow } from './lesson/runbook-panel.tsx'
-import { SessionSheet } from './lesson/lesson-clock.tsx'
+import { SessionFrame } from './session/frame.tsx'
+import { linkedSession, takeSessionLink } from './session/from-link.ts'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { ShareSheet } from './class/share.tsx'
 import './class/people.css'
-import './lesson/lesson-clock.css'
 import { LobbyPage } from './class/lobby.tsx'
 import { NoSecret, OpenClass } from './class/open.tsx'
 import { Round } from './cockpit/round.tsx'
 import { PlayedRounds, RoundsSheet } from './class/rounds.tsx'
 import { openSession } from './state/session.ts'
-import type { Session } from './state/session.ts'
+import type { InRound, Session } from './state/session.ts'
 import { theme } from './state/theme.ts'
 import { takePlan } from './faults/plans.ts'
 import { takeAddress } from './state/class-key.ts'
@@ -39,9 +40,11 @@ export function App() {
   useEffect(() => {
     const follow = (): void => {
       void takePlan()
+      takeSessionLink()
       address.value = takeAddress()
     }
     void takePlan()
+    takeSessionLink()
     addEventListener('hashchange', follow)
     return () => removeEventListener('hashchange', follow)
   }, [])
@@ -62,6 +65,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   const [session, setSession] = useState<Session | null>(null)
   useEffect(() => {
     const opened = openSession(code, secret)
+    if (linkedSession.peek() !== null) opened.sheet.value = 'session'
     setSession(opened)
     return () => opened.close()
   }, [])
@@ -84,13 +88,15 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   if (lobby.phase === 'closed') return <Ended session={session} />
   return (
     <div class="host" onClick={releaseFocus}>
-      {lobby.phase === 'round' ? (
-        <Round session={session} lobby={lobby} />
-      ) : lobby.phase === 'debrief' ? (
-        <Debrief session={session} lobby={lobby} />
-      ) : (
-        <LobbyPage session={session} lobby={lobby} />
-      )}
+      <SessionFrame session={session} lobby={lobby}>
+        {lobby.phase === 'round' ? (
+          <Round session={session} lobby={lobby} />
+        ) : lobby.phase === 'debrief' ? (
+          <Debrief session={session} lobby={lobby} />
+        ) : (
+          <LobbyPage session={session} lobby={lobby} />
+        )}
+      </SessionFrame>
       <Sheets session={session} lobby={lobby} />
       <div class="host-say">
         {link.state.value === 'lost' && (
@@ -119,7 +125,7 @@ function Sheets({ session, lobby }: { session: Session; lobby: LobbyView }) {
     case 'people':
       return <PeopleSheet session={session} lobby={lobby} />
     case 'session':
-      return <SessionSheet session={session} />
+      return <Plans session={session} lobby={lobby} />
     case 'share':
       return <ShareSheet session={session} lobby={lobby} />
     case 'rounds':
@@ -129,6 +135,12 @@ function Sheets({ session, lobby }: { session: Session; lobby: LobbyView }) {
     case null:
       return null
   }
+}
+
+/** The sheet of session plans has their reader and their editor, which a cockpit does not load at first. */
+function Plans(props: InRound) {
+  const parts = useLoaded(() => import('./session/plans/plans-sheet.tsx'), [])
+  return parts && <parts.PlansSheet {...props} />
 }
 
 function Refused({ session }: { session: Session }) {

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import type { ComponentChildren, JSX } from 'preact'
 import { texts } from '../../texts/reveal.ts'
 import { useKeys } from '../../components/hooks/use-keys.ts'
@@ -9,6 +9,8 @@ import { Icon } from '../../components/icon.tsx'
 import type { Par } from '../../../shared/report/par.ts'
 import { ParAxis } from './par-axis.tsx'
 import type { WallView } from '../../../shared/wire/messages.ts'
+import { RESULT_PARTS } from '../../../shared/classroom/session/shown.ts'
+import type { ResultPart } from '../../../shared/classroom/session/shown.ts'
 import { clockText } from '../../../shared/i18n/format.ts'
 import { highlightSteps } from '../../../shared/reveal/highlight.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
@@ -23,9 +25,12 @@ const STEPS: { readonly [key: string]: number } = { ' ': 1, ArrowRight: 1, PageD
 /** The wall after a round. `clusters` draws the last step, which is the only one where no recording can be played. */
 export function AfterRound({
   view,
+  part,
   clusters,
 }: {
   view: WallView
+  /** Where the cockpit has turned to; the wall's own keys go on from there. */
+  part: ResultPart | null
   clusters: (pars: ReadonlyMap<string, Par>, next: ComponentChildren) => JSX.Element
 }) {
   const ids = view.clusters.flatMap(({ recording }) => recording ?? []),
@@ -37,6 +42,9 @@ export function AfterRound({
     ),
     pars = usePars(ids),
     [step, setStep] = useState(0)
+  useLayoutEffect(() => {
+    if (part !== null) setStep(RESULT_PARTS.indexOf(part))
+  }, [part])
   const go = (by: number): void => setStep(at => (at + by + NEXT.length) % NEXT.length)
   useKeys(event => {
     const by = STEPS[event.key]

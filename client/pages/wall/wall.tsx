@@ -10,10 +10,13 @@ import { isAsked } from '../../model/cluster/has-clients.ts'
 import { rulesAt } from '../../../shared/scenarios/said-at.ts'
 import { Island, Ticket } from './island.tsx'
 import { WallLobby } from './lobby.tsx'
+import { WallSlide } from './shown.tsx'
 import { Sea } from './sea.tsx'
 import { lengthText } from '../../../shared/i18n/format.ts'
 import { AfterRound } from './after-round.tsx'
 import type { Par } from '../../../shared/report/par.ts'
+
+const BLANK = { kind: 'blank' } as const
 
 /** One sentence on an empty wall, with what to do. */
 export function WallNotice({ title, note = null }: { title: string; note?: string | null }) {
@@ -47,10 +50,15 @@ export function Wall({ link }: { link: WallLink }) {
     )
   if (state === 'deleted') return <WallNotice title={texts.over} note={common.rounds.deleted} />
   if (view.phase === 'closed' || state === 'gone') return <WallNotice title={texts.over} note={texts.overNote} />
+  const slide = view.shown?.isBlanked === true ? BLANK : (view.shown?.slide ?? null)
   return (
     <>
       {view.question !== null ? (
         <Asking view={view} question={view.question} />
+      ) : slide?.kind === 'code' ? (
+        <WallLobby view={view} />
+      ) : slide !== null && slide.kind !== 'result' ? (
+        <WallSlide slide={slide} view={view} link={link} />
       ) : view.readback !== '' ? (
         <WallNotice title={texts.round(view.round)} note={common.readback[view.readback]} />
       ) : view.phase === 'lobby' ? (
@@ -60,6 +68,7 @@ export function Wall({ link }: { link: WallLink }) {
       ) : view.phase === 'debrief' ? (
         <AfterRound
           key={view.round}
+          part={slide?.part ?? null}
           view={view}
           clusters={(pars, next) => <Islands view={view} link={link} pars={pars} next={next} />}
         />

@@ -1,32 +1,6 @@
-import type { StepKind } from '../../../shared/classroom/lesson-plans.ts'
-
-/** Words with which an instructor runs a lesson: its plan, questions, students and links. */
+/** Words with which an instructor runs a lesson: its runbook, questions, students and links. */
 export const texts = {
   close: 'Close',
-  plan: {
-    label: 'Session',
-    start: 'Start the session timer',
-    begin: 'Start',
-    titles: { game: '50 minutes of play', lesson: '60 minutes of lesson' } satisfies { [plan: string]: string },
-    steps: {
-      orient: 'Begin',
-      concepts: 'Concepts',
-      brief: 'Brief',
-      demo: 'Demo',
-      play: 'Play',
-      debrief: 'Debrief',
-      replay: 'Replay',
-      worksheet: 'Worksheet',
-      close: 'Insights',
-      slack: 'Slack',
-    } satisfies { [K in StepKind]: string },
-    step: (name: string, n: number | undefined, minutes: number): string =>
-      `${name}${n === undefined ? '' : ` ${n}`}, ${minutes} min`,
-    left: (clock: string): string => `${clock} left`,
-    over: (clock: string): string => `${clock} over`,
-    next: 'Next step',
-    stop: 'Stop the timer',
-  },
   runbook: 'Runbook',
   minute: (minute: number): string => `Runbook, minute ${minute}`,
   nextAt: (clock: string): string => `next at ${clock}`,

@@ -26,8 +26,11 @@ export function placesFrom(way: Way, from: CueAt, by: 1 | -1): CueAt[] {
 export const shortMinutes = ({ kind, minutes }: Extract<Cue, { minutes: number }>): number =>
   Math.max(1, kind === 'round' ? minutes - 1 : Math.floor(minutes / 2))
 
+export const hasShortForm = ({ kind }: Cue): boolean => ['round', 'sheet', 'sentences', 'replay'].includes(kind)
+
 /** Whether there is anything to leave out of a step. */
-export const canShorten = ({ cues }: SessionStep): boolean => cues.some(({ late }) => late !== undefined)
+export const canShorten = ({ cues }: SessionStep): boolean =>
+  cues.some(cue => cue.late === 'skip' || (cue.late === 'short' && hasShortForm(cue)))
 
 /** The sheets that were skipped or cut short, and so are for home. */
 export const unfinishedSheets = ({ plan, shortened }: Way): string[] =>

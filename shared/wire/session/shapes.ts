@@ -55,8 +55,8 @@ const step = z.strictObject({
   minutes,
   cues: z.array(cue).min(1).max(CUES_MAX),
   script: id.exactOptional(),
-  students: line(STEP_WORDS_LENGTH_MAX).exactOptional(),
-  say: line(STEP_WORDS_LENGTH_MAX).exactOptional(),
+  students: line(STEP_WORDS_LENGTH_MAX, 0).exactOptional(),
+  say: line(STEP_WORDS_LENGTH_MAX, 0).exactOptional(),
 })
 
 export const sessionPlan = z.strictObject({

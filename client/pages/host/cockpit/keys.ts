@@ -18,7 +18,7 @@ export interface Keys {
 }
 
 /** Keys belong to a field or a button that has the focus first. */
-function taken(event: KeyboardEvent): boolean {
+export function isTaken(event: KeyboardEvent): boolean {
   // A sheet that lies over the page has the keyboard to itself.
   if (document.querySelector('dialog[open]') !== null) return true
   if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return true
@@ -38,7 +38,7 @@ export function useKeys(keys: Keys): void {
   latest.current = keys
   useLayoutEffect(() => {
     const press = (event: KeyboardEvent): void => {
-      if (taken(event)) return
+      if (isTaken(event)) return
       const letter = latinKey(event).toLowerCase()
       if (event.key === ' ' && !event.repeat) latest.current.pause()
       else if (event.key === 'ArrowRight') latest.current.step()

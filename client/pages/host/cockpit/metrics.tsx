@@ -7,7 +7,7 @@ import { safetyText } from '../../../model/cluster/standing-words.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
 import { Charts } from './charts/charts.tsx'
 import { Script } from '../faults/timeline.tsx'
-import { SessionStrip } from '../lesson/lesson-clock.tsx'
+import { SessionStrip } from '../session/strip.tsx'
 import { followFacts, followTime } from '../state/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 
@@ -24,7 +24,7 @@ export function Metrics({ session, lobby, cluster }: InRound & { cluster: Cluste
       </button>
       <Numbers session={session} cluster={cluster} />
       <Charts session={session} cluster={cluster} />
-      <SessionStrip session={session} />
+      <SessionStrip session={session} lobby={lobby} />
       <Script session={session} lobby={lobby} cluster={cluster} />
     </div>
   )

@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import { MissionCards } from '../../../components/cards/card-links.tsx'
+import type { SessionPlan } from '../../../../shared/classroom/session/plan.ts'
+import { coursePlans } from '../../../../shared/lesson/sessions/ready.ts'
 import { ChosenLine, CourseMap } from '../../../components/course/course-map.tsx'
 import { follow, followed } from '../../../components/course/followed.ts'
 import { ReadyCourses } from '../../../components/course/ready-courses.tsx'
@@ -9,6 +11,7 @@ import { stopOf, stops } from '../../../localized/course.ts'
 import { classMinutes, nextStop } from '../../../model/course/ready-courses.ts'
 import { texts } from '../../../texts/course.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
+import { texts as sessionTexts } from '../../../texts/session.ts'
 import type { Session } from '../state/session.ts'
 import './course-sheet.css'
 
@@ -32,6 +35,11 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
   const progress = { course: followed.value, played: new Set(played === 'unknown' ? [] : played) },
     chosen = stopOf(picked ?? nextStop(stops, progress)?.id ?? current)
   if (chosen === undefined) return null
+  const plan = coursePlans[chosen.classNumber - 1]
+  const run = (wanted: SessionPlan): void => {
+    onClose()
+    void session.command({ kind: 'session', plan: wanted })
+  }
   return (
     <Sheet title={texts.title} closeWords={directTexts.close} onClose={onClose}>
       {/* A form of this method closes its dialog, which gives the focus back. Enter on a mission sends it too. */}
@@ -52,7 +60,12 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
         <div class="course-dock">
           <ChosenLine stop={chosen} progress={progress} />
           <p class="quiet">
-            {texts.plans[chosen.plan](classMinutes(chosen))} {texts.anyTime}
+            {texts.plans[chosen.plan](classMinutes(chosen))} {texts.anyTime}{' '}
+            {plan !== undefined && (
+              <button type="button" class="link" onClick={() => run(plan)}>
+                {sessionTexts.choose.ofStop(chosen.classNumber)}
+              </button>
+            )}
           </p>
           <MissionCards mission={chosen.id} />
         </div>

@@ -10,6 +10,7 @@ import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
+import { texts as sessionTexts } from '../../../texts/session.ts'
 import { download, isMonkey, loaded, monkey, planRuns, readFile, setPlanRuns } from '../faults/plans.ts'
 import { Choices } from './choices.tsx'
 import { MissionField } from './mission-field.tsx'
@@ -264,7 +265,8 @@ export function planWords(session: Session, lobby: LobbyView): string {
         : chosenSteps(plan, mission, lobby.clusterSize, durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   const faults = words.faults(count),
-    title = plan?.title ?? ''
+    // The chaos plan of a session has an id for its title.
+    title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
   switch (whoOf(session)) {
     case 'none':
       return words.ofNobody

@@ -8,7 +8,8 @@ import {
   withAdded,
   without,
 } from '../../../../client/model/faults/plan-edit.ts'
-import { PLAN_LINK_MAX, planFragment, planInFragment } from '../../../../client/link/storage/plan-link.ts'
+import { FRAGMENT_MAX } from '../../../../client/link/storage/packed-fragment.ts'
+import { planFragment, planInFragment } from '../../../../client/link/storage/plan-link.ts'
 import { drawnSteps } from '../../../../shared/chaos/mission-plan.ts'
 import { lapsOf, monkeyLap } from '../../../../shared/chaos/repeat-plan.ts'
 import { readPlan } from '../../../../shared/chaos/validate-plan.ts'
@@ -227,7 +228,7 @@ describe('a plan in a link', () => {
       '#plan=AAAA',
       whole.slice(0, -3),
       `${whole}x`,
-      `#plan=${'A'.repeat(PLAN_LINK_MAX)}`,
+      `#plan=${'A'.repeat(FRAGMENT_MAX)}`,
     ])
       expect(await planInFragment(broken)).toEqual({ ok: false, error: null })
     const wrong = (await planFragment({ ...plan([]), format: 'netsplit-plan/9' } as never)) ?? ''
@@ -249,7 +250,7 @@ describe('a plan in a link', () => {
       .replaceAll('+', '-')
       .replaceAll('/', '_')
       .replace(/=+$/, '')}`
-    expect(huge.length).toBeLessThan(PLAN_LINK_MAX)
+    expect(huge.length).toBeLessThan(FRAGMENT_MAX)
     expect(await planInFragment(huge)).toEqual({ ok: false, error: null })
   })
 })

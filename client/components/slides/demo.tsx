@@ -1,0 +1,11 @@
+import { useMemo } from 'preact/hooks'
+import { missionNow } from '../../localized/missions.ts'
+import { demoScenes } from '../../model/cluster/demo.ts'
+import { Stage } from '../stage/stage.tsx'
+
+/** A cluster of bots from above, as far into its round as the slide is old. */
+export function DemoStage({ scenario, forMs }: { scenario: string; forMs(): number }) {
+  const mission = missionNow(scenario),
+    sceneAt = useMemo(() => (mission === null ? null : demoScenes(mission)), [mission])
+  return sceneAt && <Stage theme="light" scene={() => sceneAt(forMs())} />
+}

@@ -1,0 +1,135 @@
+import type { ComponentChildren } from 'preact'
+import type { Slide } from '../../../shared/classroom/session/shown.ts'
+import { lengthText } from '../../../shared/i18n/format.ts'
+import { isCardId } from '../../../shared/lesson/cards/ids.ts'
+import { isSheetId, sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
+import { bare, joinUrl, ownAddress } from '../../link/api/origins.ts'
+import { language } from '../../texts/language.ts'
+import { texts } from '../../texts/slides.ts'
+import { ConceptCard } from '../cards/concept-card.tsx'
+import { spaced } from '../class/code-boxes.tsx'
+import { QrCode } from '../class/qr-code.tsx'
+import { useLoaded } from '../hooks/use-loaded.ts'
+import { KeyTerms } from './terms.tsx'
+import './slides.css'
+
+export interface SlideViewProps {
+  /** The results of a round are no picture of their own: the wall draws them. */
+  slide: Exclude<Slide, { kind: 'result' }>
+  /** Of the class. */
+  code: string
+  /** For how long it has been shown by now, in ms. */
+  forMs(): number
+  /** How many have handed in, where it is a sheet and that is known. */
+  handedIn: number | null
+}
+
+/** A sheet's title in the page's language; its id where this version has no such sheet. */
+export const titleOfSheet = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
+
+/** The largest box of 16:9 that fits the place which it is given, light in every theme. */
+export function SlideBox({ children }: { children: ComponentChildren }) {
+  return (
+    <div class="slide-place">
+      <div class="slide-box" data-theme="light">
+        {children}
+      </div>
+    </div>
+  )
+}
+
+/** What a class is shown between rounds, alike on the wall and in the cockpit. It fills a `SlideBox`. */
+export function SlideView({ slide, code, forMs, handedIn }: SlideViewProps) {
+  switch (slide.kind) {
+    case 'card':
+      return isCardId(slide.card) ? <ConceptCard id={slide.card} /> : null
+    case 'blank':
+      return <div class="slide slide-blank" role="img" aria-label={texts.blank} />
+    case 'code':
+      return (
+        <div class="slide slide-code">
+          <p>{texts.join(bare(ownAddress()))}</p>
+          <b class="mono">{spaced(code)}</b>
+          <QrCode text={joinUrl(code)} sizePx={216} label={joinUrl(code)} />
+        </div>
+      )
+    case 'sheet':
+      return <SheetSlide slide={slide} leftMs={slide.minutes * 60_000 - forMs()} handedIn={handedIn} />
+    case 'sentences':
+      return <Sentences count={slide.count} />
+    case 'terms':
+      return <KeyTerms />
+    case 'home':
+      return (
+        <div class="slide">
+          <h2>{texts.home.title}</h2>
+          <ul class="slide-list">
+            {slide.sheets.map(id => (
+              <li key={id}>{titleOfSheet(id)}</li>
+            ))}
+          </ul>
+          <p class="slide-foot">
+            {slide.sheets.length === 0
+              ? texts.home.nothing
+              : texts.home.where(`${bare(ownAddress())}/sheet?class=${code}`)}
+          </p>
+        </div>
+      )
+    case 'demo':
+      return <Demo scenario={slide.scenario} forMs={forMs} />
+  }
+}
+
+export function Sentences({ count }: { count: number }) {
+  return (
+    <div class="slide">
+      <h2>{texts.sentences.title}</h2>
+      <ol class="slide-list">
+        {texts.sentences.all.slice(0, count).map(sentence => (
+          <li key={sentence}>{sentence}</li>
+        ))}
+      </ol>
+    </div>
+  )
+}
+
+interface SheetSlideProps extends Pick<SlideViewProps, 'handedIn'> {
+  slide: Extract<Slide, { kind: 'sheet' }>
+  leftMs: number
+}
+
+function SheetSlide({ slide: { sheet, question }, leftMs, handedIn }: SheetSlideProps) {
+  return (
+    <div class="slide slide-sheet">
+      <p>{texts.sheet.kicker}</p>
+      <h2>{titleOfSheet(sheet)}</h2>
+      <p class="slide-time" role="timer">
+        {leftMs > 0 ? (
+          <>
+            <b>{lengthText(leftMs)}</b> {texts.sheet.left}
+          </>
+        ) : (
+          texts.sheet.over
+        )}
+      </p>
+      <p class="slide-foot">
+        <span>
+          {texts.sheet.onScreen} {question !== undefined && texts.sheet.question(question)}
+        </span>
+        <span role="status">{handedIn !== null && texts.sheet.handedIn(handedIn)}</span>
+      </p>
+    </div>
+  )
+}
+
+/** The simulation and the stage are loaded when bots are to play. */
+function Demo(props: { scenario: string; forMs(): number }) {
+  const parts = useLoaded(() => import('./demo.tsx'), [])
+  return (
+    <div class="slide slide-demo">
+      <h2>{texts.demo.title}</h2>
+      <div class="slide-stage">{parts && <parts.DemoStage key={props.scenario} {...props} />}</div>
+      <p class="slide-foot">{texts.demo.note}</p>
+    </div>
+  )
+}

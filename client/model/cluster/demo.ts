@@ -1,0 +1,42 @@
+import { faults } from '../../../shared/faults/index.ts'
+import { playRound } from '../../../shared/recording/play-headless.ts'
+import { nodeIds } from '../../../shared/sim/create.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { start } from '../../../shared/sim/simulation.ts'
+import type { StageScene } from '../../stage/scene.ts'
+import { above } from './observer.ts'
+
+/** One seed: the wall and every cockpit play the same round, each for itself. */
+const SEED = 1
+/** After so long it begins again, in ms. */
+const DEMO_MS = 180_000
+
+/** A round of bots under its mission's own faults. Gives the picture from above at a time, in ms since it began. */
+export function demoScenes(scenario: Scenario): (forMs: number) => StageScene {
+  const { inputs, settings } = playRound(
+    scenario,
+    { seed: SEED, nodes: scenario.nodes.usual, durationMs: DEMO_MS, rules: 'good', chaos: 'default' },
+    () => {},
+  )
+  const begin = (lap: number) => {
+    const seen = above(nodeIds(settings.nodes), scenario, Infinity, settings.clockOffsetsMs),
+      sim = start({ scenario, faults, sink: fact => seen.add([fact]) }, SEED, settings)
+    return { lap, seen, sim, coming: [...inputs] }
+  }
+  let round = begin(0)
+  return forMs => {
+    const sinceMs = Math.max(0, Math.floor(forMs)),
+      lap = Math.floor(sinceMs / DEMO_MS)
+    if (lap !== round.lap) round = begin(lap)
+    const { seen, sim, coming } = round,
+      // The wall hears of the time twice a second, and what it hears may lie a little back.
+      nowMs = Math.max(sim.world.nowMs, sinceMs % DEMO_MS)
+    for (let input = coming[0]; input !== undefined && input.atMs <= nowMs; input = coming[0]) {
+      sim.submit(input)
+      coming.shift()
+    }
+    sim.runUntil(nowMs)
+    const badges = sim.world.nodes.map(({ self }) => scenario.badge(self, self))
+    return seen.sceneAt(nowMs, badges, {})
+  }
+}

@@ -1,0 +1,112 @@
+import type { RunningSession } from '../../../../shared/classroom/session/plan.ts'
+import { cueAt } from '../../../../shared/lesson/sessions/cues.ts'
+import { readyPlans } from '../../../../shared/lesson/sessions/ready.ts'
+import { Button } from '../../../components/index.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import { texts } from '../../../texts/session.ts'
+import type { InRound, Session } from '../state/session.ts'
+import { backMove, nextMove } from './lead.ts'
+import { cueName, planNameAndLength, wordsOfStep } from './names.ts'
+import { SessionStrip, WhenLate } from './strip.tsx'
+import type { Led } from './strip.tsx'
+
+/** Below every page between rounds: the steps, what to leave out, and what the space bar does. */
+export function SessionDock({ session, lobby, hasGuide }: InRound & { hasGuide: boolean }) {
+  const running = session.running.value,
+    next = nextMove({ session, lobby }),
+    back = backMove({ session, lobby })
+  if (next === null) return lobby.phase === 'lobby' && lobby.round === 0 ? <Offer session={session} /> : null
+  return (
+    <footer class="session-dock">
+      {running !== null && <SessionStrip session={session} lobby={lobby} />}
+      {running !== null && hasGuide && <Guide session={session} lobby={lobby} running={running} />}
+      <div class="session-keys">
+        {running !== null && <WhenLate session={session} lobby={lobby} running={running} />}
+        {back !== null && (
+          <Button kind="quiet" icon="left" onClick={back.run}>
+            {back.words}
+          </Button>
+        )}
+        <NextKey words={next.words} onClick={next.run} />
+      </div>
+    </footer>
+  )
+}
+
+function NextKey({ words, onClick }: { words: string; onClick(): void }) {
+  return (
+    <button type="button" class="key key-hot session-next" aria-keyshortcuts="Space" onClick={onClick}>
+      <span class="key-cap" aria-hidden="true">
+        {texts.next.key}
+      </span>
+      <span class="key-words">
+        <small>{texts.next.label}</small> <b>{words}</b>
+      </span>
+    </button>
+  )
+}
+
+/** For a class that has not begun. */
+function Offer({ session }: { session: Session }) {
+  return (
+    <footer class="session-offer">
+      <p>{texts.choose.offer}</p>
+      {Object.values(readyPlans).map(plan => (
+        <Button key={plan.ready} icon="play" onClick={() => void session.command({ kind: 'session', plan })}>
+          {planNameAndLength(plan)}
+        </Button>
+      ))}
+    </footer>
+  )
+}
+
+/** What is on the wall in this step, what students do, and what to say. */
+export function Guide({ session, running }: Led) {
+  const { plan, at } = running,
+    step = plan.steps[at.step],
+    cue = cueAt(plan, at)
+  if (step === undefined || cue === undefined) return null
+  const { students, say } = wordsOfStep(step)
+  return (
+    <dl class="session-guide">
+      <div class="session-wall">
+        <dt>{texts.guide.wall}</dt>
+        <dd>
+          {cueName(plan, cue)} <OtherPages session={session} running={running} />
+        </dd>
+      </div>
+      {students !== '' && (
+        <div>
+          <dt>{texts.guide.students}</dt>
+          <dd>{students}</dd>
+        </div>
+      )}
+      {say !== '' && (
+        <div class="session-say">
+          <dt>{texts.guide.say}</dt>
+          <dd>{say}</dd>
+        </div>
+      )}
+    </dl>
+  )
+}
+
+/** The page that a cue asks the instructor to open: the lab, or the replay of the cluster with the worst breach. */
+function OtherPages({ session, running: { plan, at } }: { session: Session; running: RunningSession }) {
+  const kind = cueAt(plan, at)?.kind,
+    link = (path: string, words: string) => (
+      <a class="link" href={pathTo(path)} target="_blank" rel="noopener">
+        {words}
+      </a>
+    )
+  if (kind === 'lab') return link('/lab', texts.presenter.openLab)
+  if (kind !== 'replay') return null
+  const worst = session.cockpit.value?.feed(1)[0],
+    recording = session.recordings.value?.recordings.find(({ cluster }) => cluster === (worst?.cluster ?? 0))
+  return recording === undefined
+    ? null
+    : link(
+        `/replay/${recording.id}${worst === undefined ? '' : `#breach=${worst.n}`}`,
+        texts.presenter.openReplay(recording.name),
+      )
+}

@@ -1,0 +1,28 @@
+import type { ComponentChildren } from 'preact'
+import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import type { InRound } from '../state/session.ts'
+import { SessionDock } from './dock.tsx'
+import { useSessionKeys } from './keys.ts'
+import { isOneScreen } from './lead.ts'
+import './session.css'
+
+/** The page of the class's phase with what a session adds to it, or in its place the presenter's view or the wall. */
+export function SessionFrame({ session, lobby, children }: InRound & { children: ComponentChildren }) {
+  useSessionKeys({ session, lobby })
+  const { shown } = lobby,
+    isLed = session.running.value !== null || shown !== undefined,
+    slides = useLoaded(() => (isLed ? import('./presenter.tsx') : undefined), [isLed]),
+    wall = useLoaded(() => (isOneScreen.value ? import('./one-screen.tsx') : undefined), [isOneScreen.value])
+  if (isOneScreen.value && wall !== null) return <wall.OneScreen session={session} lobby={lobby} />
+  if (lobby.phase === 'round') return <>{children}</>
+  const presenter =
+    slides === null || shown === undefined || shown.slide.kind === 'result' ? null : (
+      <slides.Presenter session={session} lobby={lobby} shown={shown} slide={shown.slide} />
+    )
+  return (
+    <div class="session-frame">
+      {presenter ?? children}
+      <SessionDock session={session} lobby={lobby} hasGuide={presenter === null} />
+    </div>
+  )
+}

@@ -1,0 +1,42 @@
+import { useLayoutEffect, useRef } from 'preact/hooks'
+import { stepToShorten } from '../../../../shared/lesson/sessions/clock.ts'
+import { latinKey } from '../../../model/student/digit-key.ts'
+import { isTaken } from '../cockpit/keys.ts'
+import type { InRound } from '../state/session.ts'
+import { backMove, isOneScreen, nextMove, switchBlank, switchScreen } from './lead.ts'
+
+/** What a key does now; undefined for nothing. A presenter's remote sends the keys for pages, and a full stop. */
+function actionOf(key: string, props: InRound): (() => void) | undefined {
+  const { session, lobby } = props,
+    running = session.running.peek(),
+    step = running === null ? null : stepToShorten(running)
+  if (key === 'w' || (key === 'escape' && isOneScreen.peek())) return switchScreen
+  if (key === 'l' && step !== null) return () => void session.command({ kind: 'session-shorten', step, on: true })
+  if (lobby.phase === 'round') return undefined
+  if ([' ', 'arrowright', 'pagedown'].includes(key)) return nextMove(props)?.run
+  if (['arrowleft', 'pageup'].includes(key)) return backMove(props)?.run
+  return key === 'b' || key === '.' ? () => switchBlank(props) : undefined
+}
+
+/**
+ * While a session runs or a slide is shown: Space and the arrows go on and back, L leaves out, B blanks the wall, W
+ * shows the wall on this screen. They are heard first: the wall has keys of its own.
+ */
+export function useSessionKeys(props: InRound): void {
+  const latest = useRef(props)
+  latest.current = props
+  useLayoutEffect(() => {
+    const press = (event: KeyboardEvent): void => {
+      const { session, lobby } = latest.current,
+        isLed = session.running.peek() !== null || lobby.shown !== undefined || isOneScreen.peek(),
+        key = (event.key.length === 1 && event.key !== ' ' ? latinKey(event) : event.key).toLowerCase(),
+        action = isLed && !isTaken(event) ? actionOf(key, latest.current) : undefined
+      if (action === undefined) return
+      event.preventDefault()
+      event.stopPropagation()
+      if (!event.repeat) action()
+    }
+    addEventListener('keydown', press, true)
+    return () => removeEventListener('keydown', press, true)
+  }, [])
+}

@@ -1,0 +1,80 @@
+import { signal } from '@preact/signals'
+import type { CueAt } from '../../../../shared/classroom/session/plan.ts'
+import { cueAt, placesFrom, wasPlayed } from '../../../../shared/lesson/sessions/cues.ts'
+import type { HostCommand } from '../../../../shared/wire/messages.ts'
+import type { AskedQuestion } from '../../../../shared/wire/question.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import { texts } from '../../../texts/session.ts'
+import type { InRound, Session } from '../state/session.ts'
+import { cueName } from './names.ts'
+
+/** What the keys of a session do now, between rounds. */
+
+/** What a key will do, in words, and the doing. */
+export interface Move {
+  words: string
+  run(): void
+}
+
+/** Whether this page shows the wall in place of the cockpit. */
+export const isOneScreen = signal(false)
+
+export function switchScreen(): void {
+  isOneScreen.value = !isOneScreen.value
+  // A browser may refuse, and then the wall fills its window.
+  const change = isOneScreen.value ? document.documentElement.requestFullscreen?.() : document.exitFullscreen?.()
+  change?.catch(() => undefined)
+}
+
+const commanding = (session: Session, words: string, command: HostCommand): Move => ({
+  words,
+  run: () => void session.command(command),
+})
+
+/** Goes to a cue. A question that is still on the screens would cover it. */
+export async function goTo(session: Session, at: CueAt): Promise<void> {
+  if (session.question.peek() !== null) await session.command({ kind: 'dismiss' })
+  await session.command({ kind: 'session-go', ...at })
+}
+
+/** A question goes from its vote to the votes, to its answer if it has one, and off the screens. */
+function afterQuestion(session: Session, { shows, right }: AskedQuestion): Move {
+  if (shows === 'nothing') return commanding(session, texts.next.votes, { kind: 'close-question' })
+  return shows === 'votes' && right !== null
+    ? commanding(session, texts.next.answer, { kind: 'close-question', shows: 'answer' })
+    : commanding(session, texts.next.dismiss, { kind: 'dismiss' })
+}
+
+/** The space bar. Null in a round, and where there is neither a session nor a slide. */
+export function nextMove({ session, lobby }: InRound): Move | null {
+  const running = session.running.value,
+    question = session.question.value
+  if (lobby.phase === 'round' || (running === null && lobby.shown === undefined)) return null
+  if (question !== null) return afterQuestion(session, question)
+  if (running === null) return commanding(session, texts.next.takeOff, { kind: 'show', slide: null })
+  const { plan, at } = running
+  if (cueAt(plan, at)?.kind === 'round' && !wasPlayed(running, at))
+    return lobby.phase === 'briefing' && lobby.shown === undefined
+      ? commanding(session, texts.next.start, { kind: 'start', chaos: true })
+      : commanding(session, texts.next.brief, { kind: 'session-go', ...at })
+  const [next] = placesFrom(running, at, 1),
+    cue = next && cueAt(plan, next)
+  if (next !== undefined && cue !== undefined) return { words: cueName(plan, cue), run: () => void goTo(session, next) }
+  // The marks have names, which a projector must not show.
+  if (isOneScreen.value) return { words: texts.presenter.notesAgain, run: switchScreen }
+  return { words: texts.next.marks, run: () => location.assign(pathTo(`/marks?class=${session.code}`)) }
+}
+
+/** The left arrow; null at the first cue, and in a round. */
+export function backMove({ session, lobby }: InRound): Move | null {
+  const running = session.running.value,
+    before = running === null || lobby.phase === 'round' ? undefined : placesFrom(running, running.at, -1)[0]
+  return before === undefined ? null : { words: texts.next.back, run: () => void goTo(session, before) }
+}
+
+export const isBlanked = ({ shown }: InRound['lobby']): boolean =>
+  shown !== undefined && (shown.isBlanked || shown.slide.kind === 'blank')
+
+export function switchBlank({ session, lobby }: InRound): void {
+  void session.command({ kind: 'blank', on: !isBlanked(lobby) })
+}

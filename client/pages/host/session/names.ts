@@ -1,0 +1,69 @@
+import type { Cue, SessionPlan, SessionStep } from '../../../../shared/classroom/session/plan.ts'
+import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
+import { cardPlaces } from '../../../../shared/lesson/cards/registry.ts'
+import { minutesOf } from '../../../../shared/lesson/sessions/clock.ts'
+import { shortMinutes } from '../../../../shared/lesson/sessions/cues.ts'
+import { classNumberOf } from '../../../../shared/lesson/sessions/ready.ts'
+import { isSheetId, sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
+import { stopOf, wordsOf } from '../../../localized/course.ts'
+import { language } from '../../../texts/language.ts'
+import { texts } from '../../../texts/session.ts'
+
+/** What the parts of a session plan are called, in the page's language. */
+
+export const cardName = (id: string): string => (isCardId(id) ? cardPlaces[id][language].title : id)
+export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
+
+export function missionName(scenario: string): string {
+  const stop = stopOf(scenario)
+  return stop === undefined ? scenario : wordsOf(stop).name
+}
+
+export function planName(plan: SessionPlan): string {
+  if (plan.title !== undefined) return plan.title
+  const classNumber = classNumberOf(plan)
+  if (classNumber !== null) return texts.titles.ofClass(classNumber, missionName(plan.mission.scenario))
+  return plan.ready === 'lesson' ? texts.titles.lesson : texts.titles.game
+}
+
+export const planNameAndLength = (plan: SessionPlan): string => texts.titles.long(planName(plan), minutesOf(plan))
+
+/** Steps of one kind are numbered where there are several. */
+export function stepName({ steps }: SessionPlan, index: number): string {
+  const kind = steps[index]?.kind ?? 'orient',
+    alike = steps.flatMap((step, at) => (step.kind === kind ? [at] : []))
+  return alike.length > 1 ? `${texts.steps[kind]} ${alike.indexOf(index) + 1}` : texts.steps[kind]
+}
+
+export function cueName(plan: SessionPlan, cue: Cue): string {
+  switch (cue.kind) {
+    case 'card':
+      return cardName(cue.card)
+    case 'sheet':
+      return texts.sheet(sheetName(cue.sheet))
+    case 'round':
+      return texts.round(missionName(plan.mission.scenario), cue.minutes)
+    case 'result':
+      return texts.results[cue.part]
+    default:
+      return texts.cues[cue.kind]
+  }
+}
+
+/** What students do in a step, and what to say: the instructor's own words, or the ready ones; '' for none. */
+export function wordsOfStep({ script, students, say }: SessionStep): { students: string; say: string } {
+  const ready = Object.entries(texts.scripts).find(([id]) => id === script)?.[1]
+  return { students: students ?? ready?.[0] ?? '', say: say ?? ready?.[1] ?? '' }
+}
+
+/** What becomes of these cues in a late session; '' when nothing does. */
+export function lateWords(plan: SessionPlan, cues: readonly Cue[]): string {
+  const changes = cues.flatMap(cue => {
+    if (cue.late === 'skip')
+      return cue.kind === 'sheet' ? texts.late.atHome(sheetName(cue.sheet)) : texts.late.skip(cueName(plan, cue))
+    if (cue.late === undefined) return []
+    if (cue.kind === 'round' || cue.kind === 'sheet') return texts.late[cue.kind](shortMinutes(cue))
+    return cue.kind === 'sentences' || cue.kind === 'replay' ? texts.late[cue.kind] : []
+  })
+  return changes.join('; ')
+}

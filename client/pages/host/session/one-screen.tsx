@@ -1,0 +1,43 @@
+import { useEffect, useMemo } from 'preact/hooks'
+import { Button } from '../../../components/index.ts'
+import { wallLink } from '../../../link/room/wall-link.ts'
+import { texts } from '../../../texts/session.ts'
+import { Wall } from '../../wall/wall.tsx'
+import type { InRound } from '../state/session.ts'
+import { useCardQuestion } from './card-question.ts'
+import { nextMove, switchScreen } from './lead.ts'
+import { leftWords } from './strip.tsx'
+import '../../wall/wall.css'
+import '../../wall/after-round.css'
+
+/** For an instructor whose only screen is the projector: the wall itself, without names, above one line of keys. */
+export function OneScreen({ session, lobby }: InRound) {
+  const link = useMemo(() => wallLink({ code: session.code, key: session.secret }), [session]),
+    running = session.running.value,
+    next = nextMove({ session, lobby }),
+    ask = useCardQuestion({ session, lobby })
+  useEffect(() => () => link.close(), [link])
+  return (
+    <div class="one-screen" data-theme="light">
+      <div>
+        <Wall link={link} />
+      </div>
+      <footer>
+        <Button kind="quiet" onClick={switchScreen}>
+          <kbd>W</kbd> {texts.presenter.notesAgain}
+        </Button>
+        <span>{running !== null && leftWords(session, running)}</span>
+        {ask !== null && (
+          <Button kind="quiet" onClick={ask}>
+            <kbd>A</kbd> {texts.presenter.ask}
+          </Button>
+        )}
+        {next !== null && (
+          <Button kind="quiet" onClick={next.run}>
+            <kbd>{texts.next.key}</kbd> {next.words}
+          </Button>
+        )}
+      </footer>
+    </div>
+  )
+}

@@ -1,0 +1,156 @@
+import { useState } from 'preact/hooks'
+import { TITLE_LENGTH_MAX } from '../../../../../shared/classroom/limits.ts'
+import { SESSION_FAULTS, STEPS_MAX } from '../../../../../shared/classroom/session/plan.ts'
+import type { SessionMission, SessionPlan } from '../../../../../shared/classroom/session/plan.ts'
+import { minutesOf } from '../../../../../shared/lesson/sessions/clock.ts'
+import { encodeSession, readSession } from '../../../../../shared/lesson/sessions/read-plan.ts'
+import { LEVELS } from '../../../../../shared/sim/model/types.ts'
+import { Button, CopyLink, Notice } from '../../../../components/index.ts'
+import { ownAddress } from '../../../../link/api/origins.ts'
+import { saveFile } from '../../../../link/storage/save-file.ts'
+import { keepPlan, sessionFragment } from '../../../../link/storage/session-plans.ts'
+import { stops } from '../../../../localized/course.ts'
+import { fileName } from '../../../../model/faults/plan-script.ts'
+import { texts as common } from '../../../../texts/common.ts'
+import { texts } from '../../../../texts/session.ts'
+import { missionName, planName, stepName } from '../names.ts'
+import { newCue, replaced } from './edits.ts'
+import { sessionErrorWords } from './error-words.ts'
+import { Line, Order, Pick } from './fields.tsx'
+import { StepFields } from './step-fields.tsx'
+
+const words = texts.edit
+
+interface PlanEditorProps {
+  first: SessionPlan
+  onStart(plan: SessionPlan): void
+  onBack(): void
+}
+
+/** What was being changed when the sheet was closed, with the plan that it began from: Escape loses nothing. */
+let unfinished: { first: string; plan: SessionPlan } | null = null
+
+/** Changes a plan. What is saved, shared or started has passed the same reader as a file from outside. */
+export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
+  const [plan, setPlan] = useState(() =>
+      unfinished?.first === JSON.stringify(first) ? unfinished.plan : { ...first, title: planName(first) },
+    ),
+    [index, setIndex] = useState(0),
+    [told, setTold] = useState<{ text: string } | { link: string } | null>(null),
+    { steps } = plan,
+    step = steps[index],
+    read = readSession(JSON.stringify(plan)),
+    refusal = read.ok ? null : sessionErrorWords(read.error)
+  const change = (part: Partial<SessionPlan>): void => {
+    unfinished = { first: JSON.stringify(first), plan: { ...plan, ...part } }
+    setPlan(unfinished.plan)
+    setTold(null)
+  }
+  const reorder = (next: SessionPlan['steps'], at: number): void => {
+    change({ steps: next })
+    setIndex(at)
+  }
+  const withPlan = (act: (valid: SessionPlan) => unknown) => (): void => {
+    if (read.ok) act(read.plan)
+  }
+  const save = (valid: SessionPlan): void => {
+    const isKept = keepPlan(valid)
+    if (isKept) unfinished = null
+    setTold({ text: isKept ? words.saved : words.notSaved })
+  }
+  const share = async (valid: SessionPlan): Promise<void> => {
+    const fragment = await sessionFragment(valid)
+    setTold(fragment === null ? { text: words.tooLong } : { link: `${ownAddress()}/host${fragment}` })
+  }
+  return (
+    <div class="plan-editor">
+      <Line label={words.name} value={plan.title ?? ''} most={TITLE_LENGTH_MAX} onChange={title => change({ title })} />
+      <MissionFields mission={plan.mission} onChange={mission => change({ mission })} />
+      <div class="plan-steps" role="group" aria-label={words.total(minutesOf(plan))}>
+        {steps.map(({ minutes }, at) => (
+          <Button key={at} pressed={at === index} onClick={() => setIndex(at)}>
+            {texts.step(stepName(plan, at), minutes)}
+          </Button>
+        ))}
+        {steps.length < STEPS_MAX && (
+          <Button
+            kind="quiet"
+            icon="plus"
+            onClick={() => reorder([...steps, { kind: 'concepts', minutes: 5, cues: [newCue('card')] }], steps.length)}
+          >
+            {words.addStep}
+          </Button>
+        )}
+      </div>
+      <div class="plan-row">
+        <h3>{words.step(index + 1)}</h3>
+        <span class="quiet">{words.total(minutesOf(plan))}</span>
+        <Order name={words.step(index + 1)} list={steps} index={index} onChange={reorder} />
+      </div>
+      {step !== undefined && (
+        <StepFields plan={plan} step={step} onChange={next => change({ steps: replaced(steps, index, next) })} />
+      )}
+      {refusal !== null && <Notice kind="error">{refusal}</Notice>}
+      <div class="host-row">
+        <Button kind="primary" icon="play" refusal={refusal} onClick={withPlan(onStart)}>
+          {texts.choose.begin}
+        </Button>
+        <Button refusal={refusal} onClick={withPlan(save)}>
+          {words.save}
+        </Button>
+        <Button
+          icon="save"
+          refusal={refusal}
+          onClick={withPlan(valid => saveFile(fileName(planName(valid)), [encodeSession(valid)], 'application/json'))}
+        >
+          {words.file}
+        </Button>
+        <Button icon="share" refusal={refusal} onClick={withPlan(share)}>
+          {words.link}
+        </Button>
+        <Button kind="quiet" icon="left" onClick={onBack}>
+          {words.back}
+        </Button>
+      </div>
+      <p role="status">{told !== null && 'text' in told && told.text}</p>
+      {told !== null && 'link' in told && <CopyLink label={words.linkLabel} url={told.link} />}
+    </div>
+  )
+}
+
+function MissionFields({ mission, onChange }: { mission: SessionMission; onChange(mission: SessionMission): void }) {
+  const change = (part: Partial<SessionMission>): void => onChange({ ...mission, ...part })
+  return (
+    <div class="plan-row">
+      <Pick
+        label={words.mission}
+        value={mission.scenario}
+        options={stops.map(({ id }) => id)}
+        nameOf={missionName}
+        onChange={scenario => change({ scenario, faults: 'mission' })}
+      />
+      <Pick
+        label={words.level}
+        value={mission.level}
+        options={LEVELS}
+        nameOf={level => common.levels[level]}
+        onChange={level => change({ level })}
+      />
+      <Pick
+        label={words.faults}
+        value={mission.faults}
+        options={SESSION_FAULTS}
+        nameOf={faults => texts.faults[faults]}
+        onChange={faults => change({ faults })}
+      />
+      <label class="plan-check">
+        <input
+          type="checkbox"
+          checked={mission.sameLuck}
+          onChange={event => change({ sameLuck: event.currentTarget.checked })}
+        />
+        {words.sameLuck}
+      </label>
+    </div>
+  )
+}

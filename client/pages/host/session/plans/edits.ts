@@ -1,0 +1,36 @@
+import { MINUTES_USUAL } from '../../../../../shared/classroom/round-length.ts'
+import type { Cue } from '../../../../../shared/classroom/session/plan.ts'
+
+/** Changes to the lists of a plan. */
+
+export const SHEET_MINUTES_USUAL = 7
+
+/** The list with one entry a place earlier (`by` -1) or later (1). */
+export function moved<T>(list: readonly T[], index: number, by: 1 | -1): readonly T[] {
+  const [one, other] = [list[index], list[index + by]]
+  if (one === undefined || other === undefined) return list
+  return list.map((entry, at) => (at === index ? other : at === index + by ? one : entry))
+}
+
+export const replaced = <T>(list: readonly T[], index: number, entry: T): readonly T[] =>
+  list.map((old, at) => (at === index ? entry : old))
+
+export const without = <T>(list: readonly T[], index: number): readonly T[] => list.filter((_, at) => at !== index)
+
+/** A cue of this kind, as it is before anything is chosen for it. */
+export function newCue(kind: Cue['kind']): Cue {
+  switch (kind) {
+    case 'card':
+      return { kind, card: 'definition' }
+    case 'sheet':
+      return { kind, sheet: 'reflection', minutes: SHEET_MINUTES_USUAL }
+    case 'round':
+      return { kind, minutes: MINUTES_USUAL }
+    case 'result':
+      return { kind, part: 'moment' }
+    case 'home':
+      return { kind, sheets: [] }
+    default:
+      return { kind }
+  }
+}

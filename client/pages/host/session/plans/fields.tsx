@@ -1,0 +1,98 @@
+import { Button } from '../../../../components/index.ts'
+import { texts } from '../../../../texts/session.ts'
+import { moved, without } from './edits.ts'
+
+/** The fields of the editor of plans. */
+
+interface PickProps<T extends string> {
+  label: string
+  value: string
+  options: readonly T[]
+  nameOf(option: T): string
+  onChange(option: T): void
+}
+
+export function Pick<T extends string>({ label, value, options, nameOf, onChange }: PickProps<T>) {
+  const pick = (index: number): void => {
+    const option = options[index]
+    if (option !== undefined) onChange(option)
+  }
+  return (
+    <label>
+      <span>{label}</span>
+      <select class="field" value={value} onChange={event => pick(event.currentTarget.selectedIndex)}>
+        {options.map(option => (
+          <option key={option} value={option}>
+            {nameOf(option)}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}
+
+/** What is typed counts as it is: the reader of plans says what is wrong with it. */
+export function Minutes({ value, most, onChange }: { value: number; most: number; onChange(minutes: number): void }) {
+  return (
+    <label class="plan-minutes">
+      <span>{texts.edit.minutes}</span>
+      <input
+        class="field"
+        type="number"
+        min={1}
+        max={most}
+        value={value === 0 ? '' : value}
+        onInput={event => onChange(Number(event.currentTarget.value))}
+      />
+    </label>
+  )
+}
+
+export function Line(props: { label: string; value: string; most: number; onChange(text: string): void }) {
+  return (
+    <label class="plan-line">
+      <span>{props.label}</span>
+      <input
+        class="field"
+        maxLength={props.most}
+        value={props.value}
+        onInput={event => props.onChange(event.currentTarget.value)}
+      />
+    </label>
+  )
+}
+
+interface OrderProps<T> {
+  name: string
+  list: readonly T[]
+  index: number
+  /** `index`: where the entry is now, or for one that was removed its neighbour. */
+  onChange(list: readonly T[], index: number): void
+}
+
+/** Moves an entry of a list, or removes it. No list of a plan may be empty. */
+export function Order<T>({ name, list, index, onChange }: OrderProps<T>) {
+  const move = (by: 1 | -1): void => {
+    if (list[index + by] !== undefined) onChange(moved(list, index, by), index + by)
+  }
+  return (
+    <span class="plan-order">
+      <Button kind="quiet" icon="down" label={texts.edit.up(name)} onClick={() => move(-1)}>
+        {''}
+      </Button>
+      <Button kind="quiet" icon="down" label={texts.edit.down(name)} onClick={() => move(1)}>
+        {''}
+      </Button>
+      {list.length > 1 && (
+        <Button
+          kind="quiet"
+          icon="cross"
+          label={texts.edit.remove(name)}
+          onClick={() => onChange(without(list, index), Math.max(0, index - 1))}
+        >
+          {''}
+        </Button>
+      )}
+    </span>
+  )
+}

@@ -1,0 +1,172 @@
+import { useEffect, useState } from 'preact/hooks'
+import type { SessionPlan } from '../../../../../shared/classroom/session/plan.ts'
+import type { Slide } from '../../../../../shared/classroom/session/shown.ts'
+import { CARD_IDS } from '../../../../../shared/lesson/cards/ids.ts'
+import type { ReadSession } from '../../../../../shared/lesson/sessions/read-plan.ts'
+import { classNumberOf, coursePlans, readyPlans } from '../../../../../shared/lesson/sessions/ready.ts'
+import { SHEET_IDS } from '../../../../../shared/lesson/sheets/ids.ts'
+import { Button, FilePick, Notice, Sheet } from '../../../../components/index.ts'
+import { dropPlan, keptPlans, sessionInFile, sessionInFragment } from '../../../../link/storage/session-plans.ts'
+import { stopOf } from '../../../../localized/course.ts'
+import { texts as directTexts } from '../../../../texts/direct.ts'
+import { texts } from '../../../../texts/session.ts'
+import type { InRound } from '../../state/session.ts'
+import { forgetSessionLink, linkedSession } from '../from-link.ts'
+import { cardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
+import { PlanEditor } from './editor.tsx'
+import { sessionErrorWords } from './error-words.ts'
+import { SHEET_MINUTES_USUAL } from './edits.ts'
+import './plans.css'
+
+const words = texts.choose
+
+/** Which session plan to follow, and the way to change one. Without a plan, any card or sheet can be shown from here. */
+export function PlansSheet({ session, lobby }: InRound) {
+  const [edited, setEdited] = useState<SessionPlan | null>(null),
+    [brought, setBrought] = useState<SessionPlan | null>(null),
+    [error, setError] = useState<string | null>(null),
+    [own, setOwn] = useState(keptPlans),
+    running = session.running.value
+  const close = (): void => {
+    session.sheet.value = null
+  }
+  const command = async (...given: Parameters<typeof session.command>): Promise<void> => {
+    await session.command(...given)
+    // A refusal is said on the page, which this sheet would cover.
+    close()
+  }
+  const start = (plan: SessionPlan | null): void => void command({ kind: 'session', plan })
+  const take = (read: ReadSession | null, source: string, unreadable: string): void => {
+    setBrought(read?.ok === true ? read.plan : null)
+    setError(read?.ok === true ? null : `${source}: ${read === null ? unreadable : sessionErrorWords(read.error)}`)
+  }
+  useEffect(() => {
+    const hash = linkedSession.peek()
+    forgetSessionLink()
+    if (hash !== null) void sessionInFragment(hash).then(read => take(read, words.fromLink, texts.wrong.brokenLink))
+  }, [])
+  const row = (plan: SessionPlan, onRemove?: () => void) => (
+    <PlanRow key={planName(plan)} plan={plan} onStart={start} onChange={setEdited} onRemove={onRemove} />
+  )
+  const leaveEditor = (): void => {
+    setEdited(null)
+    setOwn(keptPlans())
+  }
+  return (
+    <Sheet title={edited === null ? texts.label : texts.edit.title} closeWords={directTexts.close} onClose={close}>
+      {edited !== null ? (
+        <PlanEditor first={edited} onStart={start} onBack={leaveEditor} />
+      ) : (
+        <div class="session-plans">
+          {error !== null && <Notice kind="error">{error}</Notice>}
+          {brought !== null && (
+            <>
+              <h3>{words.brought}</h3>
+              <ul>{row(brought)}</ul>
+            </>
+          )}
+          {running !== null && (
+            <div class="host-row">
+              <b>{words.running(planNameAndLength(running.plan))}</b>
+              <Button onClick={() => setEdited(running.plan)}>{words.change}</Button>
+              <Button icon="again" onClick={() => start(running.plan)}>
+                {words.restart}
+              </Button>
+              <Button icon="cross" onClick={() => start(null)}>
+                {words.stop}
+              </Button>
+            </div>
+          )}
+          <ul>{Object.values(readyPlans).map(plan => row(plan))}</ul>
+          {lobby.phase !== 'round' && <AnySlide onShow={slide => void command({ kind: 'show', slide })} />}
+          <h3>{words.own}</h3>
+          <ul>
+            {own.map(plan =>
+              row(plan, () => {
+                dropPlan(plan)
+                setOwn(keptPlans())
+              }),
+            )}
+          </ul>
+          <FilePick
+            words={words.open}
+            kind="button button-plain"
+            icon="open"
+            accept=".json,application/json"
+            onFile={file => void sessionInFile(file).then(read => take(read, file.name, texts.wrong.unreadable))}
+          />
+          <h3>{words.course}</h3>
+          <ul>{coursePlans.map(plan => row(plan))}</ul>
+        </div>
+      )}
+    </Sheet>
+  )
+}
+
+interface PlanRowProps {
+  plan: SessionPlan
+  onStart(plan: SessionPlan): void
+  onChange(plan: SessionPlan): void
+  onRemove: (() => void) | undefined
+}
+
+function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
+  const name = planNameAndLength(plan),
+    shown = plan.steps.flatMap(({ cues }) => cues).filter(({ kind }) => ['round', 'card', 'sheet'].includes(kind)),
+    isStandIn = coursePlans.includes(plan) && stopOf(plan.mission.scenario)?.classNumber !== classNumberOf(plan)
+  return (
+    <li>
+      <div>
+        <b>{name}</b> {isStandIn && <small>{words.untilThen}</small>}
+        <p class="quiet">{[...new Set(shown.map(cue => cueName(plan, cue)))].join(' · ')}</p>
+      </div>
+      {onRemove !== undefined && (
+        <Button kind="quiet" label={words.removeOne(name)} onClick={onRemove}>
+          {words.remove}
+        </Button>
+      )}
+      <Button kind="quiet" label={words.changeOne(name)} onClick={() => onChange(plan)}>
+        {words.change}
+      </Button>
+      <Button icon="play" label={words.start(name)} onClick={() => onStart(plan)}>
+        {words.begin}
+      </Button>
+    </li>
+  )
+}
+
+/** A key shows what was chosen: the arrow keys of a list would else put every entry on the wall. */
+function AnySlide({ onShow }: { onShow(slide: Slide): void }) {
+  const [card, setCard] = useState<string>(CARD_IDS[0]),
+    [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')
+  return (
+    <div class="session-any">
+      <select
+        class="field"
+        aria-label={texts.edit.card}
+        value={card}
+        onChange={event => setCard(event.currentTarget.value)}
+      >
+        {CARD_IDS.map(id => (
+          <option key={id} value={id}>
+            {cardName(id)}
+          </option>
+        ))}
+      </select>
+      <Button onClick={() => onShow({ kind: 'card', card })}>{words.card}</Button>
+      <select
+        class="field"
+        aria-label={texts.edit.sheet}
+        value={sheet}
+        onChange={event => setSheet(event.currentTarget.value)}
+      >
+        {SHEET_IDS.map(id => (
+          <option key={id} value={id}>
+            {sheetName(id)}
+          </option>
+        ))}
+      </select>
+      <Button onClick={() => onShow({ kind: 'sheet', sheet, minutes: SHEET_MINUTES_USUAL })}>{words.sheet}</Button>
+    </div>
+  )
+}

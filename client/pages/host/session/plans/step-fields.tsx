@@ -1,0 +1,142 @@
+import { ROUND_MINUTES_MAX } from '../../../../../shared/classroom/limits.ts'
+import {
+  CUE_KINDS,
+  CUES_MAX,
+  STEP_KINDS,
+  STEP_MINUTES_MAX,
+  STEP_WORDS_LENGTH_MAX,
+} from '../../../../../shared/classroom/session/plan.ts'
+import type { Cue, SessionPlan, SessionStep } from '../../../../../shared/classroom/session/plan.ts'
+import { RESULT_PARTS } from '../../../../../shared/classroom/session/shown.ts'
+import { CARD_IDS } from '../../../../../shared/lesson/cards/ids.ts'
+import { hasShortForm } from '../../../../../shared/lesson/sessions/cues.ts'
+import { SHEET_IDS } from '../../../../../shared/lesson/sheets/ids.ts'
+import { Button } from '../../../../components/index.ts'
+import { texts } from '../../../../texts/session.ts'
+import { cardName, cueName, sheetName, wordsOfStep } from '../names.ts'
+import { newCue, replaced } from './edits.ts'
+import { Line, Minutes, Order, Pick } from './fields.tsx'
+
+const words = texts.edit
+
+interface StepProps {
+  plan: SessionPlan
+  step: SessionStep
+  onChange(step: SessionStep): void
+}
+
+/** One step of a plan: its name, its minutes, its words, and what it shows. */
+export function StepFields({ plan, step, onChange }: StepProps) {
+  const { cues } = step,
+    said = wordsOfStep(step),
+    change = (part: Partial<SessionStep>): void => onChange({ ...step, ...part })
+  return (
+    <div class="plan-step">
+      <div class="plan-row">
+        <Pick
+          label={words.kind}
+          value={step.kind}
+          options={STEP_KINDS}
+          nameOf={kind => texts.steps[kind]}
+          onChange={kind => change({ kind })}
+        />
+        <Minutes value={step.minutes} most={STEP_MINUTES_MAX} onChange={minutes => change({ minutes })} />
+      </div>
+      <Line
+        label={texts.guide.students}
+        value={said.students}
+        most={STEP_WORDS_LENGTH_MAX}
+        onChange={students => change({ students })}
+      />
+      <Line label={texts.guide.say} value={said.say} most={STEP_WORDS_LENGTH_MAX} onChange={say => change({ say })} />
+      <ol>
+        {cues.map((cue, index) => (
+          <li key={index} class="plan-row">
+            <CueFields cue={cue} onChange={next => change({ cues: replaced(cues, index, next) })} />
+            <Order name={cueName(plan, cue)} list={cues} index={index} onChange={next => change({ cues: next })} />
+          </li>
+        ))}
+      </ol>
+      {cues.length < CUES_MAX && (
+        <Button kind="quiet" icon="plus" onClick={() => change({ cues: [...cues, newCue('card')] })}>
+          {words.addCue}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
+  const { late = 'keep', ...always } = cue
+  return (
+    <>
+      <Pick
+        label={words.shows}
+        value={cue.kind}
+        options={CUE_KINDS}
+        nameOf={kind => texts.cues[kind]}
+        onChange={kind => onChange(newCue(kind))}
+      />
+      {cue.kind === 'card' && (
+        <Pick
+          label={words.card}
+          value={cue.card}
+          options={CARD_IDS}
+          nameOf={cardName}
+          onChange={card => onChange({ ...cue, card })}
+        />
+      )}
+      {cue.kind === 'sheet' && (
+        <Pick
+          label={words.sheet}
+          value={cue.sheet}
+          options={SHEET_IDS}
+          nameOf={sheetName}
+          onChange={sheet => {
+            const { question: _ofOtherSheet, ...rest } = cue
+            onChange({ ...rest, sheet })
+          }}
+        />
+      )}
+      {cue.kind === 'result' && (
+        <Pick
+          label={words.part}
+          value={cue.part}
+          options={RESULT_PARTS}
+          nameOf={part => texts.results[part]}
+          onChange={part => onChange({ ...cue, part })}
+        />
+      )}
+      {'minutes' in cue && (
+        <Minutes value={cue.minutes} most={ROUND_MINUTES_MAX} onChange={minutes => onChange({ ...cue, minutes })} />
+      )}
+      <Pick
+        label={texts.late.when}
+        value={late}
+        options={hasShortForm(cue) ? (['keep', 'skip', 'short'] as const) : (['keep', 'skip'] as const)}
+        nameOf={how => words.late[how]}
+        onChange={how => onChange(how === 'keep' ? always : { ...always, late: how })}
+      />
+      {cue.kind === 'home' && <HomeSheets sheets={cue.sheets} onChange={sheets => onChange({ ...cue, sheets })} />}
+    </>
+  )
+}
+
+function HomeSheets({ sheets, onChange }: { sheets: readonly string[]; onChange(sheets: string[]): void }) {
+  return (
+    <div class="plan-home" role="group" aria-label={texts.cues.home}>
+      {SHEET_IDS.map(id => (
+        <label key={id} class="plan-check">
+          <input
+            type="checkbox"
+            checked={sheets.includes(id)}
+            onChange={({ currentTarget }) =>
+              onChange(currentTarget.checked ? [...sheets, id] : sheets.filter(one => one !== id))
+            }
+          />
+          {sheetName(id)}
+        </label>
+      ))}
+    </div>
+  )
+}

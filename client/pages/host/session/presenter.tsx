@@ -1,0 +1,137 @@
+import { useEffect, useMemo } from 'preact/hooks'
+import type { Shown } from '../../../../shared/classroom/session/shown.ts'
+import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
+import { CardNotes } from '../../../components/cards/card-notes.tsx'
+import { Button, Tally, Wordmark, spaced } from '../../../components/index.ts'
+import { SlideBox, SlideView } from '../../../components/slides/slide.tsx'
+import type { SlideViewProps } from '../../../components/slides/slide.tsx'
+import { pathTo } from '../../../link/page/paths.ts'
+import { wallLink } from '../../../link/room/wall-link.ts'
+import { texts } from '../../../texts/session.ts'
+import { followTime } from '../state/session.ts'
+import type { InRound, Session } from '../state/session.ts'
+import { useCardQuestion } from './card-question.ts'
+import { Guide } from './dock.tsx'
+import { isBlanked, switchBlank, switchScreen } from './lead.ts'
+import { stepName } from './names.ts'
+import { leftWords, SessionKey } from './strip.tsx'
+import './presenter.css'
+
+const words = texts.presenter
+
+interface PresenterProps extends InRound {
+  shown: Shown
+  slide: SlideViewProps['slide']
+}
+
+/** The cockpit while a slide is shown: what the wall has, and beside it the notes that only the instructor sees. */
+export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
+  followTime(session)
+  const running = session.running.value,
+    handedIn = useHandedIn(session, slide.kind === 'sheet')
+  return (
+    <div class="presenter">
+      <PresenterBar session={session} lobby={lobby} />
+      <main>
+        <section class="presenter-wall" aria-label={words.now}>
+          <p role="status">{shown.isBlanked ? words.isBlanked : words.now}</p>
+          <SlideBox>
+            <SlideView
+              slide={slide}
+              code={session.code}
+              forMs={() => session.serverMs() - shown.sinceMs}
+              handedIn={handedIn}
+            />
+          </SlideBox>
+        </section>
+        <section class="presenter-notes" key={shown.sinceMs} aria-label={words.notes} tabIndex={0}>
+          <Vote session={session} />
+          {slide.kind === 'card' && isCardId(slide.card) && <CardNotes id={slide.card} />}
+          {running !== null && <Guide session={session} lobby={lobby} running={running} />}
+          {slide.kind === 'code' && <Screens session={session} />}
+          {(slide.kind === 'home' || slide.kind === 'sheet') && <p class="quiet">{words.marks}</p>}
+        </section>
+      </main>
+    </div>
+  )
+}
+
+function PresenterBar({ session, lobby }: InRound) {
+  const running = session.running.value,
+    ask = useCardQuestion({ session, lobby }),
+    cues = running?.plan.steps[running.at.step]?.cues.length ?? 0
+  return (
+    <header class="presenter-bar">
+      <Wordmark />
+      <SessionKey session={session} />
+      <h1>
+        {running === null
+          ? lobby.title
+          : texts.place(stepName(running.plan, running.at.step), running.at.cue + 1, cues)}
+      </h1>
+      {running !== null && <b class="presenter-left">{leftWords(session, running)}</b>}
+      <span class="presenter-code">
+        <b class="mono">{spaced(lobby.code)}</b> {words.here(lobby.here)}
+      </span>
+      <Button pressed={isBlanked(lobby)} onClick={() => switchBlank({ session, lobby })}>
+        <kbd>B</kbd> {words.blank}
+      </Button>
+      {ask !== null && (
+        <Button onClick={ask}>
+          <kbd>A</kbd> {words.ask}
+        </Button>
+      )}
+      <Button onClick={switchScreen}>
+        <kbd>W</kbd> {words.oneScreen}
+      </Button>
+    </header>
+  )
+}
+
+/** How many have handed in, as the wall is told it; null until that is known. */
+function useHandedIn({ code, secret }: Session, isWanted: boolean): number | null {
+  const link = useMemo(() => (isWanted ? wallLink({ code, key: secret }) : null), [isWanted])
+  useEffect(() => () => link?.close(), [link])
+  return link?.view.value?.shown?.handedIn ?? null
+}
+
+/** The votes as they come in. */
+function Vote({ session }: { session: Session }) {
+  const question = session.question.value
+  if (question === null) return null
+  const { options, tally, right, first, shows } = question
+  return (
+    <div class="presenter-vote">
+      <b role="status">{words.answered(question.answered, question.asked)}</b>
+      <Tally
+        label={question.text}
+        options={options.map((label, at) => ({
+          label,
+          count: tally?.[at]?.count ?? 0,
+          own: false,
+          note: right?.option === at ? words.right : null,
+        }))}
+      />
+      {first === null && shows !== 'answer' && (
+        <Button icon="again" onClick={() => void session.command({ kind: 'vote-again' })}>
+          {words.again}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** How the slides get to the projector. */
+function Screens({ session }: { session: Session }) {
+  const key = session.links.value?.wall
+  return (
+    <p>
+      {words.oneScreenWords}{' '}
+      {key !== undefined && (
+        <a class="link" href={pathTo(`/wall#${session.code}.${key}`)} target="_blank" rel="noreferrer">
+          {words.openWall}
+        </a>
+      )}
+    </p>
+  )
+}

@@ -1,0 +1,114 @@
+import type { RunningSession } from '../../../../shared/classroom/session/plan.ts'
+import { lengthText } from '../../../../shared/i18n/format.ts'
+import { behindMs, LATE_MS, stepLeftMs, stepMinutes, stepToShorten } from '../../../../shared/lesson/sessions/clock.ts'
+import { isSkipped } from '../../../../shared/lesson/sessions/cues.ts'
+import { Button } from '../../../components/index.ts'
+import { texts } from '../../../texts/session.ts'
+import { followTime } from '../state/session.ts'
+import type { InRound, Session } from '../state/session.ts'
+import { goTo } from './lead.ts'
+import { lateWords, stepName } from './names.ts'
+
+export interface Led extends InRound {
+  running: RunningSession
+}
+
+/** What is left of the step that runs, or how far it is over its time. */
+export function leftWords(session: Session, running: RunningSession): string {
+  followTime(session)
+  const leftMs = stepLeftMs(running, session.serverMs())
+  return leftMs >= 0 ? texts.left(lengthText(leftMs)) : texts.over(lengthText(-leftMs))
+}
+
+/** Opens the sheet of session plans. */
+export function SessionKey({ session }: { session: Session }) {
+  return (
+    <Button
+      kind="quiet"
+      icon="clock"
+      onClick={() => {
+        session.sheet.value = 'session'
+      }}
+    >
+      {texts.label}
+    </Button>
+  )
+}
+
+/** The steps as a row, the one that runs with its time left. Between rounds a click moves to another. */
+export function SessionStrip({ session, lobby }: InRound) {
+  const running = session.running.value
+  return (
+    <section class="session-strip" aria-label={texts.label}>
+      {(running === null || lobby.phase === 'round') && <SessionKey session={session} />}
+      {running !== null && (
+        <>
+          <Steps session={session} lobby={lobby} running={running} />
+          <span class="session-left">{leftWords(session, running)}</span>
+        </>
+      )}
+    </section>
+  )
+}
+
+function Steps({ session, lobby, running }: Led) {
+  followTime(session)
+  const { plan, at, shortened } = running,
+    usedShare = 1 - stepLeftMs(running, session.serverMs()) / (Math.max(1, stepMinutes(running, at.step)) * 60_000)
+  const go = (step: number): void => {
+    const cue = plan.steps[step]?.cues.findIndex((_, index) => !isSkipped(running, { step, cue: index })) ?? 0
+    if (lobby.phase === 'round') session.say(texts.inRound)
+    else void goTo(session, { step, cue: Math.max(0, cue) })
+  }
+  return (
+    <ol>
+      {plan.steps.map(({ minutes }, step) => (
+        <li key={step} style={{ flexGrow: minutes }}>
+          <button
+            type="button"
+            class={`${step < at.step ? 'is-past' : ''} ${shortened.includes(step) ? 'is-short' : ''}`}
+            aria-current={step === at.step ? 'step' : undefined}
+            title={texts.step(stepName(plan, step), stepMinutes(running, step))}
+            onClick={() => go(step)}
+          >
+            {stepName(plan, step)}
+            {shortened.includes(step) && <span class="sr-only">, {texts.late.shortened}</span>}
+            {step === at.step && <i aria-hidden="true" style={{ width: `${Math.min(1, usedShare) * 100}%` }} />}
+          </button>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/** What to leave out, with the key that does so: quiet while the session keeps its time, and loud once it is late. */
+export function WhenLate({ session, running }: Led) {
+  followTime(session)
+  const { plan, at, shortened } = running,
+    lateMs = behindMs(running, session.serverMs()),
+    isLate = lateMs >= LATE_MS,
+    step = stepToShorten(running),
+    undone = shortened.findLast(one => one >= at.step),
+    shorten = (which: number, on: boolean): void => void session.command({ kind: 'session-shorten', step: which, on })
+  const what = step === null ? '' : lateWords(plan, plan.steps[step]?.cues.slice(step === at.step ? at.cue : 0) ?? [])
+  return (
+    <div class={isLate ? 'session-late is-late' : 'session-late'}>
+      {(isLate || step !== null) && (
+        <p>
+          <b>{isLate ? texts.late.behind(Math.floor(lateMs / 60_000)) : texts.late.when}</b>{' '}
+          {step !== null && (step === at.step ? what : texts.late.inStep(stepName(plan, step), what))}
+        </p>
+      )}
+      {step !== null && (
+        <Button kind={isLate ? 'plain' : 'quiet'} onClick={() => shorten(step, true)}>
+          <kbd>L</kbd> {texts.late.key}
+        </Button>
+      )}
+      {undone !== undefined && (
+        <Button kind="quiet" icon="undo" title={stepName(plan, undone)} onClick={() => shorten(undone, false)}>
+          {texts.late.undo}
+        </Button>
+      )}
+    </div>
+  )
+}

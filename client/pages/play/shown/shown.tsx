@@ -1,0 +1,115 @@
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { Shown, Slide } from '../../../../shared/classroom/session/shown.ts'
+import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
+import { isSheetId } from '../../../../shared/lesson/sheets/ids.ts'
+import { ConceptCard } from '../../../components/cards/concept-card.tsx'
+import { Button } from '../../../components/controls.tsx'
+import { Sentences, SlideBox, titleOfSheet } from '../../../components/slides/slide.tsx'
+import { pathTo } from '../../../link/page/paths.ts'
+import { sheetPath } from '../../../link/page/sheet-address.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { Game } from '../../../model/student/game.ts'
+import { texts } from '../../../texts/slides.ts'
+import './shown.css'
+
+/** What the instructor shows between rounds, over the student's own page. A question to the class comes first. */
+export function ShownToStudent({
+  game,
+  lobby,
+  shown: { slide, sinceMs },
+}: {
+  game: Game
+  lobby: LobbyView
+  shown: Shown
+}) {
+  const [hiddenMs, setHiddenMs] = useState<number | null>(null),
+    content = contentOf(slide, lobby),
+    survey = game.student.survey.value,
+    isAsked = game.student.question.value !== null || (survey?.stage === 'open' && !survey.hasAnswered)
+  if (content === null || isAsked) return null
+  return hiddenMs === sinceMs ? (
+    <aside class="shown-again" aria-label={texts.student.label}>
+      <Button kind="primary" icon="book" onClick={() => setHiddenMs(null)}>
+        {texts.student.show}
+      </Button>
+    </aside>
+  ) : (
+    <Cover onClose={() => setHiddenMs(sinceMs)}>{content}</Cover>
+  )
+}
+
+/** The page below keeps its state, and has no keyboard for as long. */
+function Cover({ onClose, children }: { onClose(): void; children: preact.ComponentChildren }) {
+  const cover = useRef<HTMLDialogElement>(null)
+  useEffect(() => {
+    cover.current?.showModal()
+    // Not the first button: a key that was meant for the round would press it.
+    cover.current?.focus()
+  }, [])
+  return (
+    <dialog class="shown" ref={cover} tabIndex={-1} aria-label={texts.student.label} onClose={onClose}>
+      {children}
+      <Button kind="quiet" icon="left" onClick={onClose}>
+        {texts.student.hide}
+      </Button>
+    </dialog>
+  )
+}
+
+/** Null for what is on the wall alone. */
+function contentOf(slide: Slide, { code, round }: LobbyView): preact.JSX.Element | null {
+  // A browser that keeps nothing has its seat behind the `#`.
+  const addressOf = (sheet: string, question?: number): string =>
+    sheetPath({ code, sheet: isSheetId(sheet) ? sheet : undefined, occasion: { round }, question }) + location.hash
+  switch (slide.kind) {
+    case 'card':
+      return <SlideBox>{isCardId(slide.card) && <ConceptCard id={slide.card} />}</SlideBox>
+    case 'sentences':
+      return (
+        <SlideBox>
+          <Sentences count={slide.count} />
+        </SlideBox>
+      )
+    case 'terms':
+      return (
+        <section class="shown-words">
+          <h2>{texts.terms.title}</h2>
+          <NewTab address={pathTo('/cards#terms')} words={texts.terms.open} />
+        </section>
+      )
+    case 'sheet':
+      return (
+        <section class="shown-words">
+          <p class="quiet">{texts.sheet.kicker}</p>
+          <h2>{titleOfSheet(slide.sheet)}</h2>
+          {slide.question !== undefined && <p>{texts.sheet.question(slide.question)}</p>}
+          <NewTab address={addressOf(slide.sheet, slide.question)} words={texts.sheet.open} />
+          <p class="quiet">{texts.sheet.saved}</p>
+        </section>
+      )
+    case 'home':
+      return (
+        <section class="shown-words">
+          <h2>{texts.home.title}</h2>
+          {slide.sheets.map(sheet => (
+            <NewTab key={sheet} address={addressOf(sheet)} words={titleOfSheet(sheet)} />
+          ))}
+          <p>{slide.sheets.length === 0 ? texts.home.nothing : texts.home.keep}</p>
+        </section>
+      )
+    case 'code':
+    case 'blank':
+    case 'demo':
+    case 'result':
+      return null
+  }
+}
+
+/** In a tab of its own: this one keeps the student's seat in the class. */
+function NewTab({ address, words }: { address: string; words: string }) {
+  return (
+    <a class="button button-primary" href={address} target="_blank" rel="noopener">
+      {words}
+    </a>
+  )
+}

@@ -1,0 +1,30 @@
+import type { WallView } from '../../../shared/wire/messages.ts'
+import { spaced } from '../../components/class/code-boxes.tsx'
+import { useTick } from '../../components/hooks/use-tick.ts'
+import { SlideBox, SlideView } from '../../components/slides/slide.tsx'
+import type { SlideViewProps } from '../../components/slides/slide.tsx'
+import { bare, ownAddress } from '../../link/api/origins.ts'
+import type { WallLink } from '../../link/room/wall-link.ts'
+import { texts } from '../../texts/slides.ts'
+
+interface WallSlideProps extends Pick<SlideViewProps, 'slide'> {
+  view: WallView
+  link: WallLink
+}
+
+/** A slide as large as the wall, with the code below it for whoever comes late. */
+export function WallSlide({ slide, view: { title, code, shown }, link }: WallSlideProps) {
+  useTick(250)
+  const forMs = (): number => (shown?.forMs ?? 0) + performance.now() - link.readAtMs.peek()
+  return (
+    <main class="wall wall-slide" data-theme={slide.kind === 'blank' ? 'dark' : undefined}>
+      <h1 class="sr-only">{title}</h1>
+      <SlideBox>
+        <SlideView slide={slide} code={code} forMs={forMs} handedIn={shown?.handedIn ?? null} />
+      </SlideBox>
+      <p>
+        {texts.join(bare(ownAddress()))} <b class="mono">{spaced(code)}</b>
+      </p>
+    </main>
+  )
+}
