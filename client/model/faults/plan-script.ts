@@ -104,8 +104,8 @@ export function lengthMs(plan: Pick<ChaosPlan, 'steps'>): number {
   return Math.max(0, ...plan.steps.map(step => step.atMs + (step.do === 'fault' ? (step.durationMs ?? 0) : 0)))
 }
 
-/** A name for the file of a plan: `thursday-group-round-1.plan.json`. */
-export function fileName(title: string): string {
+/** A name for the file of a plan: `thursday-group-round-1.${kind}.json`. */
+export function fileName(title: string, kind: 'plan' | 'session' = 'plan'): string {
   const words = title
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')

@@ -7,6 +7,7 @@ import { mount } from '../../components/mount.ts'
 import { isCode } from '../../../shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import type { KeptSeat } from '../../link/storage/seats.ts'
+import { WhenShown } from './shown/when-shown.tsx'
 import { WhoseSeat } from './whose-seat.tsx'
 import { historyEntry } from '../../link/page/history-entry.ts'
 import { keptInTab } from '../../link/storage/tab.ts'
@@ -18,7 +19,13 @@ const carried = seatInAddress(location.hash),
 /** Who has neither seat nor name in this browser gets both on the join page. */
 function play(seat: KeptSeat | null): void {
   if (seat === null) return location.replace(pathTo(code === '' ? '/' : `/?code=${code}`))
-  mount(<PlayPage game={startGame(code, seat)} />)
+  const game = startGame(code, seat)
+  mount(
+    <>
+      <PlayPage game={game} />
+      <WhenShown game={game} />
+    </>,
+  )
 }
 
 if (!isCode(code)) play(null)

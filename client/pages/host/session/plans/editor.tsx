@@ -101,7 +101,9 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
         <Button
           icon="save"
           refusal={refusal}
-          onClick={withPlan(valid => saveFile(fileName(planName(valid)), [encodeSession(valid)], 'application/json'))}
+          onClick={withPlan(valid =>
+            saveFile(fileName(planName(valid), 'session'), [encodeSession(valid)], 'application/json'),
+          )}
         >
           {words.file}
         </Button>

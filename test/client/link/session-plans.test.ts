@@ -1,0 +1,49 @@
+import { expect, test, vi } from 'vitest'
+import { dropPlan, keepPlan, keptPlans, sessionFragment, sessionInFile, sessionInFragment } from '../../../client/link/storage/session-plans.ts'
+import { sessionErrorWords } from '../../../client/pages/host/session/plans/error-words.ts'
+import { SESSION_BYTES_MAX, STEPS_MAX } from '../../../shared/classroom/session/plan.ts'
+import { encodeSession, readSession } from '../../../shared/lesson/sessions/read-plan.ts'
+import { coursePlans, readyPlans } from '../../../shared/lesson/sessions/ready.ts'
+
+const { lesson } = readyPlans
+const withStep = (step: object): string =>
+  JSON.stringify({ ...lesson, steps: [lesson.steps[0], { ...lesson.steps[1], ...step }] })
+const wordy = { ...lesson.steps[0], say: 'ñ'.repeat(200), students: 'ñ'.repeat(200) }
+
+test('[SESSION-11] a plan comes back from its file and from its link as it was', async () => {
+  for (const plan of [...Object.values(readyPlans), ...coursePlans, { ...lesson, title: 'Año “2”' }]) {
+    expect(await sessionInFile(new Blob([`\uFEFF${encodeSession(plan)}`]))).toEqual({ ok: true, plan })
+    expect(await sessionInFragment((await sessionFragment(plan)) ?? '')).toEqual({ ok: true, plan })
+  }
+  expect(await sessionInFragment((await sessionFragment(lesson))?.slice(0, -9) ?? '')).toBeNull()
+})
+
+test.each([
+  ['a picture', '\u0089PNG', 'a file of JSON was expected'],
+  ['a chaos plan', '{"format":"netsplit-plan/1"}', 'its "format" must be "netsplit-session/1"'],
+  ['nothing', 'null', 'its "format" must be'],
+  ['no steps', JSON.stringify({ ...lesson, steps: [] }), 'The plan: "steps" must have at least 1 entry.'],
+  ['no minutes', withStep({ minutes: 0 }), 'Step 2: "minutes" must be 1 or more.'],
+  ['half minutes', withStep({ minutes: 1.5 }), 'Step 2: "minutes" must be a whole number.'],
+  ['a speech', withStep({ say: 'x'.repeat(201) }), 'Step 2: "say" may have 200 characters at most.'],
+  ['a slip of the pen', withStep({ minuts: 3 }), 'Step 2 must not have a field "minuts".'],
+  ['another kind', withStep({ cues: [{ kind: 'film' }] }), 'Step 2: "cues.1.kind" must be one of: card, sheet,'],
+  ['another card', withStep({ cues: [{ kind: 'card', card: 'raft' }] }), 'There is no card "raft". Use one of: definition,'],
+  ['a mission to come', JSON.stringify({ ...lesson, mission: { ...lesson.mission, scenario: 'warp' } }), 'no mission "warp"'],
+  ['more than a message holds', JSON.stringify({ ...lesson, steps: Array.from({ length: STEPS_MAX }, () => wordy) }), `${SESSION_BYTES_MAX} bytes`],
+  ['a book', ' '.repeat(100_000), 'too large'],
+])('[SESSION-12] %s is refused, with what was expected', (_what, text, words) => {
+  const read = readSession(text)
+  expect(read.ok || sessionErrorWords(read.error)).toContain(words)
+})
+
+test('[SESSION-13] saved plans go by their titles, and one that this version cannot read is not lost', () => {
+  let text = '{"format":"netsplit-session/2"}'
+  vi.stubGlobal('localStorage', { getItem: () => text, setItem: (_key: string, next: string) => (text = next) })
+  for (const title of ['Monday', 'Friday', 'Monday']) expect(keepPlan({ ...lesson, title })).toBe(true)
+  expect(keptPlans().map(({ title }) => title)).toEqual(['Monday', 'Friday'])
+  for (const plan of keptPlans()) dropPlan(plan)
+  expect(text).toBe('{"format":"netsplit-session/2"}')
+  vi.stubGlobal('localStorage', undefined)
+  expect([keepPlan(lesson), keptPlans()]).toEqual([false, []])
+})

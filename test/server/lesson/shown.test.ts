@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+import { memoryStore } from '../../../server/store/memory.ts'
+import { readyPlans } from '../../../shared/lesson/sessions/ready.ts'
+import type { WallView } from '../../../shared/wire/messages.ts'
+import { classOf, done, joinAt, serve, until } from '../harness/classroom.ts'
+import { ask } from '../harness/shared-class.ts'
+
+test('[SESSION-14] what is shown and where the session stands are the same for all, also after a restart; students hear nothing of the plan', async () => {
+  const store = memoryStore(),
+    first = await serve({ store: { ...store, close: () => Promise.resolve() } }),
+    { opened, host, students } = await classOf(first.url, 1),
+    { code, secret } = opened,
+    co = (await host.first('hostWelcome')).links?.co ?? ''
+  await done(host.command({ kind: 'session', plan: readyPlans.lesson }))
+  await done(host.command({ kind: 'session-go', step: 2, cue: 0 }))
+  await host.first('plan', ({ plan }) => plan?.steps.length === 1)
+  await done(host.command({ kind: 'start', chaos: true }))
+  await done(host.command({ kind: 'end' }))
+  await host.first('session', ({ running }) => running?.at.step === 2 && running.at.cue === 1)
+  await done(host.command({ kind: 'session-go', step: 2, cue: 3 }))
+  await until('the sheet', () => students[0]?.lobby.shown.includes('partition-table'))
+  const { running } = await host.first('session', told => told.running?.at.cue === 3)
+  expect(students[0]?.all('session')).toEqual([])
+  await first.stop()
+
+  const second = await serve({ store }),
+    helper = await joinAt(second.url, code, { role: 'host', secret: co })
+  expect((await helper.first('session')).running).toEqual(running)
+  expect((await ask<WallView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.shown).toMatchObject({
+    slide: { kind: 'sheet', sheet: 'partition-table', minutes: 5 },
+    handedIn: 0,
+  })
+  expect(await helper.command({ kind: 'show', slide: { kind: 'card', card: 'raft' } })).toEqual({
+    ok: false,
+    reason: 'This server has no such card, sheet or mission.',
+  })
+  await second.stop()
+})

@@ -1,0 +1,134 @@
+import { expect, test } from 'vitest'
+import { wrongPlan } from '../../../../shared/chaos/validate-plan.ts'
+import { brief, debrief, startRound } from '../../../../shared/classroom/class-phases.ts'
+import { newClass } from '../../../../shared/classroom/class-record.ts'
+import type { Change, ClassRecord } from '../../../../shared/classroom/class-record.ts'
+import type { RunningSession, SessionPlan } from '../../../../shared/classroom/session/plan.ts'
+import { behindMs, minutesOf, stepLeftMs, stepToShorten } from '../../../../shared/lesson/sessions/clock.ts'
+import { cueAt, placesFrom, placesOf } from '../../../../shared/lesson/sessions/cues.ts'
+import { beginSession, blank, followClass, goTo, shorten, show } from '../../../../shared/lesson/sessions/moves.ts'
+import { coursePlans, readyPlans } from '../../../../shared/lesson/sessions/ready.ts'
+import { isFilledBy, isSheetId } from '../../../../shared/lesson/sheets/ids.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { stops } from '../../../../shared/scenarios/registry.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+
+const { lesson, game } = readyPlans
+const at = (minute: number) => ({ here: ['ada'], nowMs: minute * 60_000 })
+
+/** The record after a change, as the server keeps it. */
+function kept(change: Change, minute = 0): ClassRecord {
+  if (!change.ok) throw new Error(change.reason)
+  return followClass(change.record, minute * 60_000)
+}
+const begun = (plan: SessionPlan): ClassRecord => kept(beginSession(newClass('Tuesday'), plan, at(0)))
+const go = (record: ClassRecord, step: number, cue = 0, minute = 0): ClassRecord =>
+  kept(goTo(record, { step, cue }, at(minute)), minute)
+const started = (record: ClassRecord, minute = 0): ClassRecord =>
+  kept(startRound(record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada'])), minute)
+const sessionOf = ({ session }: ClassRecord): RunningSession => session as RunningSession
+
+/** The steps at which a session stands while the instructor plays rounds without ever touching it. */
+function stepsByHand(first: ClassRecord, rounds: number): number[] {
+  let record = first
+  const moves = [(one: ClassRecord) => kept(brief(one, ['ada'])), started, (one: ClassRecord) => kept(debrief(one))]
+  return Array.from({ length: rounds }, () => moves.map(move => sessionOf((record = move(record))).at.step)).flat()
+}
+
+test('[SESSION-1] the session follows the class: three rounds later it does not stand at the briefing', () => {
+  expect(stepsByHand(begun(game), 3)).toEqual([0, 2, 3, 3, 4, 5, 5, 5, 5])
+  expect(stepsByHand(begun(lesson), 2)).toEqual([0, 2, 2, 2, 2, 2])
+})
+
+test('[SESSION-2] a round that was chosen by hand stays, and the round that begins in it belongs to it', () => {
+  const playing = started(go(begun(game), 4))
+  expect(sessionOf(playing).at).toEqual({ step: 4, cue: 0 })
+  expect(kept(debrief(playing))).toMatchObject({ session: { at: { step: 5 } }, shown: { slide: { kind: 'result' } } })
+})
+
+test('[SESSION-3] the time of a step runs from when it began, through all of its cues', () => {
+  const playing = started(go(begun(lesson), 2, 0, 15), 16)
+  expect(followClass(playing, 17 * 60_000)).toBe(playing)
+  expect(stepLeftMs(sessionOf(go(kept(debrief(playing), 20), 2, 3, 21)), 22 * 60_000)).toBe(3 * 60_000)
+})
+
+test("[SESSION-4] one key sets up the lesson's round and briefs it; paging back through it afterwards keeps its results", () => {
+  const briefed = go(begun(lesson), 2)
+  expect(briefed).toMatchObject({
+    phase: 'briefing',
+    setUp: { scenario: 'quorum-store', level: 'L2', minutes: 4 },
+    plan: { steps: [{ type: 'partition', atMs: 60_000 }] },
+  })
+  expect(briefed.shown).toBeUndefined()
+  expect(go(kept(debrief(started(briefed))), 2).phase).toBe('debrief')
+  const rules = go({ ...begun(game), plan: briefed.plan as never }, 0, 1)
+  expect(rules).toMatchObject({ phase: 'briefing', setUp: { scenario: 'election', sameLuck: true } })
+  expect(rules.plan).toBeUndefined()
+  expect(go(kept(debrief(started(rules))), 0, 1).phase).toBe('debrief')
+})
+
+test('[SESSION-5] nothing covers a running round', () => {
+  const playing = started(kept(show(go(begun(lesson), 2), { kind: 'card', card: 'cap' }, 0))),
+    refused = { ok: false, reason: 'A round is being played. End it first.' }
+  expect(playing.shown).toBeUndefined()
+  expect(show(playing, { kind: 'terms' }, 0)).toEqual(refused)
+  expect(blank(playing, true, 0)).toEqual(refused)
+  expect(goTo(playing, { step: 3, cue: 0 }, at(0))).toEqual(refused)
+  expect(kept(shorten(playing, 2, true, at(0))).shown).toBeUndefined()
+  expect(kept(beginSession(playing, game, at(0)))).toMatchObject({ phase: 'round', session: { at: { step: 2 } } })
+})
+
+test('[SESSION-6] a late session says how late it is, and leaving out wins the time back', () => {
+  const late = go(begun(lesson), 3, 0, 29)
+  expect(behindMs(sessionOf(late), 30 * 60_000)).toBe(4 * 60_000)
+  expect(behindMs(sessionOf(late), 46 * 60_000)).toBe(6 * 60_000)
+  expect(stepToShorten(sessionOf(late))).toBe(3)
+  const short = sessionOf(kept(shorten(late, 3, true, at(30))))
+  expect(behindMs(short, 30 * 60_000)).toBe(60_000)
+  expect(stepToShorten(short)).toBe(4)
+  expect(placesFrom(short, { step: 3, cue: 1 }, 1)[0]).toEqual({ step: 3, cue: 3 })
+})
+
+test('[SESSION-7] what is left out leaves the wall at once, and a sheet that was cut short is for home', () => {
+  expect(kept(shorten(go(begun(lesson), 1), 1, true, at(0))).shown?.slide).toEqual({ kind: 'card', card: 'silence' })
+  const short = kept(shorten(go(begun(lesson), 2, 3, 20), 2, true, at(21)))
+  expect(short.shown).toMatchObject({ slide: { sheet: 'partition-table', minutes: 2 }, sinceMs: 20 * 60_000 })
+  expect(go(short, 6, 1).shown?.slide).toEqual({
+    kind: 'home',
+    sheets: ['time-budget', 'explain', 'reflection', 'partition-table'],
+  })
+  expect(kept(shorten(short, 2, false, at(21))).shown?.slide).toMatchObject({ minutes: 5 })
+  expect(kept(shorten(go(begun(game), 4), 4, true, at(0))).setUp.minutes).toBe(4)
+})
+
+test('[SESSION-8] a blank wall comes back to what it showed, and nothing is shown that does not exist', () => {
+  const writing = go(begun(lesson), 2, 3)
+  expect(kept(blank(kept(blank(writing, true, 5)), false, 9))).toEqual(writing)
+  expect(kept(blank(kept(blank(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
+  expect(show(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
+  expect(show(writing, { kind: 'demo', scenario: 'paxos' }, 0).ok).toBe(false)
+  expect(goTo(writing, { step: 2, cue: 9 }, at(0)).ok).toBe(false)
+})
+
+test('[SESSION-9] every ready plan can be walked to its end, takes its time, and has sheets that its rounds fill', () => {
+  for (const plan of [lesson, game, ...coursePlans]) {
+    const mission = scenarios[plan.mission.scenario] as Scenario
+    let record = begun(plan)
+    for (const place of placesOf(plan)) {
+      const cue = cueAt(plan, place)
+      record = go(record, place.step, place.cue)
+      if (cue?.kind === 'sheet') expect(isSheetId(cue.sheet) && isFilledBy(cue.sheet, mission.id)).toBe(true)
+      if (cue?.kind !== 'round') continue
+      if (record.plan !== undefined) expect(wrongPlan(record.plan, { mission, nodes: 3 })).toBeNull()
+      record = kept(debrief(started(record)))
+    }
+    expect([record.round, minutesOf(plan)]).toEqual(plan.steps === lesson.steps ? [1, 60] : [2, 50])
+    expect(plan.mission.level).toBe(mission.usualLevel ?? 'L2')
+  }
+})
+
+test('[SESSION-10] each mission of the course map is played in the class that has its number', () => {
+  expect(coursePlans).toHaveLength(9)
+  for (const { id, classNumber } of stops.filter(stop => stop.classNumber <= coursePlans.length))
+    expect(coursePlans[classNumber - 1]?.mission.scenario).toBe(id)
+})
