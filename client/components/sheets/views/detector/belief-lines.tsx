@@ -1,0 +1,63 @@
+import { clockText } from '../../../../../shared/i18n/format.ts'
+import type { DetectorWords } from '../../../../../shared/lesson/sheets/detector/en.ts'
+import type { Given, Line } from '../../../../../shared/lesson/sheets/detector/shape.ts'
+import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
+import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
+
+const TICKS = 5
+
+/** What a node heard and believed of a peer along one line of time, and below it what was true. */
+export function BeliefLines({ given, words }: { given: Given; words: DetectorWords }) {
+  const { node, peer, fromMs, toMs, beatsAtMs } = given,
+    own = useOwnNode(),
+    percent = (ms: number): string => `${Math.max(0, Math.min(100, (100 * ms) / Math.max(1, toMs - fromMs)))}%`,
+    doubtMs = given.belief.find(({ state }) => state === 'suspected')?.atMs ?? fromMs
+  const spans = (line: Line<keyof DetectorWords['lineStates']>) => (
+    <dd>
+      {line.map(({ atMs, state }, at) => (
+        <span
+          key={at}
+          class={`detector-span is-${state}`}
+          style={{ left: percent(atMs - fromMs), width: percent((line[at + 1]?.atMs ?? toMs) - atMs) }}
+          title={`${clockText(atMs, 'm:ss')} ${words.lineStates[state]}`}
+        >
+          <span class="sr-only">{clockText(atMs, 'm:ss')} </span>
+          <small>{words.lineStates[state]}</small>
+        </span>
+      ))}
+    </dd>
+  )
+  return (
+    <div class="ws-given detector-round">
+      <p>
+        <b>{words.about(node, peer)}</b> <small>{words.horizon(node)}</small> <SeeIt atMs={doubtMs} />
+      </p>
+      <dl class="detector-lines">
+        <dt>{words.heard(node)}</dt>
+        <dd>
+          <span class="sr-only">{words.beats(beatsAtMs.length)}</span>
+          {beatsAtMs.map((atMs, at) => (
+            <span key={at} class="detector-beat" style={{ left: percent(atMs - fromMs) }}>
+              <PacketGlyph family="beat" letter="H" sizePx={16} />
+            </span>
+          ))}
+        </dd>
+        <dt>
+          {words.believed(node)} <NodeGlyph letter={node} own={node === own} sizePx={22} />
+        </dt>
+        {spans(given.belief)}
+        <dt class="detector-horizon">
+          {words.truth(peer)} <NodeGlyph letter={peer} sizePx={22} />
+        </dt>
+        {spans(given.truth)}
+        <dt>{words.link(peer, node)}</dt>
+        {spans(given.link)}
+      </dl>
+      <div class="detector-times mono" aria-hidden="true">
+        {Array.from({ length: TICKS + 1 }, (_, tick) => (
+          <span key={tick}>{clockText(fromMs + (tick * (toMs - fromMs)) / TICKS, 'm:ss')}</span>
+        ))}
+      </div>
+    </div>
+  )
+}

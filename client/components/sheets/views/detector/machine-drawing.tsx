@@ -1,0 +1,68 @@
+import type { DetectorWords } from '../../../../../shared/lesson/sheets/detector/en.ts'
+import type { Answers } from '../../../../../shared/lesson/sheets/detector/shape.ts'
+import { HALF_WIDTH, LINE_HEIGHT, STATE_HEIGHT, STATE_WIDTH, TURN_X, layOut } from './layout.ts'
+import type { PlacedArrow } from './layout.ts'
+
+const EDGE_X = STATE_WIDTH / 2
+const TIP_LENGTH = 10
+/** A longer name is set narrower, to stay in its box. */
+const NAME_CHARS_WIDE = 17
+
+function ArrowDrawn({ arrow: { side, lines, fromY, turnY, toY } }: { arrow: PlacedArrow }) {
+  const [edgeX, tipX, turnX] = [side * EDGE_X, side * (EDGE_X + TIP_LENGTH), side * TURN_X]
+  return (
+    <g>
+      <path
+        class="detector-way"
+        d={`M${edgeX} ${fromY}Q${turnX} ${fromY} ${turnX} ${turnY}Q${turnX} ${toY} ${tipX} ${toY}`}
+      />
+      <path d={`M${edgeX} ${toY}L${tipX} ${toY - 5}v10z`} />
+      <circle cx={turnX} cy={turnY} r="3.5" />
+      {lines.map((line, at) => (
+        <text
+          key={at}
+          x={turnX + side * 9}
+          y={turnY + (at - (lines.length - 1) / 2) * LINE_HEIGHT + 4}
+          text-anchor={side < 0 ? 'end' : 'start'}
+        >
+          {line}
+        </text>
+      ))}
+    </g>
+  )
+}
+
+/** The student's states and arrows. While there is no state, an empty field with `hint` in it. */
+export function MachineDrawing({ machine, words, hint }: { machine: Answers; words: DetectorWords; hint: string }) {
+  const { height, states, arrows } = layOut(machine),
+    nameOf = (state: number): string => machine.states[state]?.trim() ?? '',
+    told = [
+      states.map(({ state }) => nameOf(state)).join(', '),
+      ...arrows.map(({ from, to, when }) => words.arrow(nameOf(from), nameOf(to), when)),
+    ]
+  if (states.length === 0) return <p class="detector-empty quiet">{hint}</p>
+  return (
+    <svg
+      class="detector-machine"
+      viewBox={`${-HALF_WIDTH} -2 ${2 * HALF_WIDTH} ${height + 4}`}
+      role="img"
+      aria-label={told.join('. ')}
+    >
+      {arrows.map((arrow, place) => (
+        <ArrowDrawn key={place} arrow={arrow} />
+      ))}
+      {states.map(({ state, y }) => (
+        <g key={state} class="detector-state">
+          <rect x={-EDGE_X} y={y - STATE_HEIGHT / 2} width={STATE_WIDTH} height={STATE_HEIGHT} rx="6" />
+          <text
+            y={y + 5}
+            textLength={nameOf(state).length > NAME_CHARS_WIDE ? STATE_WIDTH - 12 : undefined}
+            lengthAdjust="spacingAndGlyphs"
+          >
+            {nameOf(state)}
+          </text>
+        </g>
+      ))}
+    </svg>
+  )
+}

@@ -1,0 +1,103 @@
+import './detector.css'
+import type { DetectorWords } from '../../../../../shared/lesson/sheets/detector/en.ts'
+import { isWhole, namedIn } from '../../../../../shared/lesson/sheets/detector/machine.ts'
+import {
+  ARROWS_MAX,
+  EMPTY_ARROW,
+  STATE_CHARS_MAX,
+  WHEN_CHARS_MAX,
+} from '../../../../../shared/lesson/sheets/detector/shape.ts'
+import type { Answers, Arrow, Given } from '../../../../../shared/lesson/sheets/detector/shape.ts'
+import { detector } from '../../../../../shared/lesson/sheets/detector/sheet.ts'
+import { isWritten } from '../../../../../shared/lesson/sheets/prose.ts'
+import { Button } from '../../../controls.tsx'
+import { Lines, TextField } from '../../parts/fields.tsx'
+import { ChoiceField } from '../../parts/short-fields.tsx'
+import { viewOf } from '../../parts/view.ts'
+import type { FormProps, PaperProps } from '../../parts/view.ts'
+import { BeliefLines } from './belief-lines.tsx'
+import { MachineDrawing } from './machine-drawing.tsx'
+
+function Form({ given, answers, words, onChange }: FormProps<Given, Answers, DetectorWords>) {
+  const { states, arrows } = answers,
+    options = namedIn(answers).map(state => [state, states[state] ?? ''] as const)
+  const arrowFields = (arrow: Arrow, place: number) => {
+    const change = (part: Partial<Arrow>) => onChange({ states, arrows: arrows.with(place, { ...arrow, ...part }) })
+    return (
+      <div key={place} class="detector-arrow">
+        {(['from', 'to'] as const).map(end => (
+          <ChoiceField
+            key={end}
+            label={words.ofArrow(words[end], place + 1)}
+            hint={words[end]}
+            options={options}
+            value={arrow[end]}
+            onInput={state => change({ [end]: state })}
+          />
+        ))}
+        <TextField
+          label={words.ofArrow(words.when, place + 1)}
+          isLabelHidden
+          hint={words.whenHint}
+          value={arrow.when}
+          charsMax={WHEN_CHARS_MAX}
+          onInput={when => change({ when })}
+        />
+        <Button
+          kind="quiet"
+          icon="cross"
+          label={words.ofArrow(words.removeArrow, place + 1)}
+          onClick={() => onChange({ states, arrows: arrows.toSpliced(place, 1) })}
+        >
+          {null}
+        </Button>
+      </div>
+    )
+  }
+  return (
+    <>
+      <BeliefLines given={given} words={words} />
+      <div class="detector-work">
+        <div class="detector-fields">
+          <b>{words.states}</b>
+          <div class="detector-states">
+            {states.map((name, place) => (
+              <TextField
+                key={place}
+                label={words.state(place + 1)}
+                isLabelHidden
+                hint={words.stateHints[place] ?? words.state(place + 1)}
+                value={name}
+                charsMax={STATE_CHARS_MAX}
+                onInput={text => onChange({ states: states.with(place, text), arrows })}
+              />
+            ))}
+          </div>
+          <b>{words.arrows}</b>
+          {arrows.map(arrowFields)}
+          <Button
+            icon="plus"
+            refusal={arrows.length < ARROWS_MAX ? null : words.arrowsFull(ARROWS_MAX)}
+            onClick={() => onChange({ states, arrows: [...arrows, EMPTY_ARROW] })}
+          >
+            {words.addArrow}
+          </Button>
+        </div>
+        <MachineDrawing machine={answers} words={words} hint={words.drawnHere} />
+      </div>
+    </>
+  )
+}
+
+function Paper({ given, answers, words }: PaperProps<Given, Answers, DetectorWords>) {
+  const unfinished = answers.arrows.filter(arrow => !isWhole(answers, arrow) && isWritten(arrow.when))
+  return (
+    <>
+      <BeliefLines given={given} words={words} />
+      <MachineDrawing machine={answers} words={words} hint={words.drawHere} />
+      {unfinished.length > 0 && <Lines label={words.unfinished} text={unfinished.map(({ when }) => when).join(' / ')} />}
+    </>
+  )
+}
+
+export const detectorView = viewOf(detector, { Form, Paper })

@@ -1,0 +1,112 @@
+import { useId } from 'preact/hooks'
+import type { StampsWords } from '../../../../../shared/lesson/sheets/stamps/en.ts'
+import { stampedAt } from '../../../../../shared/lesson/sheets/stamps/history.ts'
+import type { Given } from '../../../../../shared/lesson/sheets/stamps/shape.ts'
+import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
+import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
+
+/** Lengths in px. Each event has a column of its own, in the order of time: columns by causes would tell the clocks. */
+const LANES_LEFT = 44
+const LANES_TOP = 44
+const LANE_HEIGHT = 76
+const STAMP_WIDTH = 72
+const APPLY_WIDTH = 38
+
+/** What the four requests are called: by their verbs, and where one comes again, by the how manyth it is. */
+export const namesOf = ({ verbs }: Given, words: StampsWords): string[] =>
+  verbs.map((verb, request) => {
+    const nth = verbs.slice(0, request + 1).filter(one => one === verb).length
+    return nth === 1 ? words.verbs[verb] : words.again(words.verbs[verb], nth)
+  })
+
+interface Spot {
+  lane: number
+  request: number
+  isStamp: boolean
+  x: number
+  y: number
+  right: number
+}
+
+function spotsOf(given: Given): Spot[] {
+  let right = LANES_LEFT
+  return given.events.map(({ lane, request }, place) => {
+    const isStamp = stampedAt(given, request) === place,
+      width = isStamp ? STAMP_WIDTH : APPLY_WIDTH
+    right += width
+    return { lane, request, isStamp, x: right - width / 2, y: LANES_TOP + lane * LANE_HEIGHT, right }
+  })
+}
+
+/** The way of a message. One that crosses the middle lane does so between two columns, where no event can be. */
+function wayOf(from: Spot, to: Spot, spots: readonly Spot[]): string {
+  const middleX = (from.x + to.x) / 2,
+    [gapX = middleX] = spots.map(({ right }) => right).toSorted((a, b) => Math.abs(a - middleX) - Math.abs(b - middleX)),
+    bendX = Math.abs(from.lane - to.lane) < 2 ? middleX : 2 * gapX - middleX
+  return `M${from.x} ${from.y}Q${bendX} ${(from.y + to.y) / 2} ${to.x} ${to.y}`
+}
+
+const Stamped = () => <PacketGlyph family="order" letter="P" sizePx={20} />
+
+/** The four requests as a space-time diagram without numbers, and how to read it. */
+export function Diagram({ given, words }: { given: Given; words: StampsWords }) {
+  const own = useOwnNode(),
+    tip = useId(),
+    names = namesOf(given, words),
+    spots = spotsOf(given),
+    stamps = spots.filter(({ isStamp }) => isStamp),
+    width = (spots.at(-1)?.right ?? 0) + 12,
+    told = spots.map(({ lane, request, isStamp }) =>
+      words[isStamp ? 'stamped' : 'applied'](given.nodes[lane] ?? '', names[request] ?? ''),
+    )
+  return (
+    <>
+      <p>
+        <b>{words.about(given.order)}</b> <SeeIt atMs={given.stampedAtMs.at(-1) ?? 0} />
+      </p>
+      <svg
+        class="stamps-diagram"
+        viewBox={`0 0 ${width} ${2 * (LANES_TOP + LANE_HEIGHT)}`}
+        style={{ maxWidth: 1.25 * width }}
+        role="img"
+        aria-label={told.join(' ')}
+      >
+        <marker id={tip} orient="auto" overflow="visible" markerUnits="userSpaceOnUse">
+          <path class="stamps-tip" d="M-18-5L-6 0L-18 5z" />
+        </marker>
+        {given.nodes.map((node, lane) => (
+          <g key={lane} transform={`translate(0 ${LANES_TOP + lane * LANE_HEIGHT})`}>
+            <path class="stamps-lane" d={`M36 0H${width - 1}m-6-4l6 4l-6 4`} />
+            <g transform="translate(0 -15)">
+              <NodeGlyph letter={node} own={node === own} sizePx={30} />
+            </g>
+          </g>
+        ))}
+        {spots.map((spot, place) => {
+          const from = stamps[spot.request]
+          return (
+            from !== undefined &&
+            !spot.isStamp && (
+              <g key={place}>
+                <path class="stamps-way" d={wayOf(from, spot, spots)} marker-end={`url(#${tip})`} />
+                <circle cx={spot.x} cy={spot.y} r="6" />
+              </g>
+            )
+          )
+        })}
+        {stamps.map(({ x, y, lane, request }) => (
+          <g key={request} transform={`translate(${x - 15} ${y - 15})`}>
+            <Stamped />
+            <text x={lane === 1 ? 20 : 15} y={lane === 2 ? 46 : -5} text-anchor={lane === 1 ? 'end' : 'middle'}>
+              {names[request]}
+            </text>
+          </g>
+        ))}
+      </svg>
+      <p class="stamps-legend">
+        <Stamped /> {words.stampsIt} <i /> {words.appliesIt}
+      </p>
+      <small>{words.rule}</small>
+    </>
+  )
+}

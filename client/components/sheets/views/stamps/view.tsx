@@ -1,0 +1,164 @@
+import './stamps.css'
+import type { ComponentChildren } from 'preact'
+import type { StampsWords } from '../../../../../shared/lesson/sheets/stamps/en.ts'
+import { PAIRS, concurrencyOf, stampsOf } from '../../../../../shared/lesson/sheets/stamps/history.ts'
+import type { WrittenStamp } from '../../../../../shared/lesson/sheets/stamps/history.ts'
+import { judge } from '../../../../../shared/lesson/sheets/stamps/judge.ts'
+import { COUNTER_MAX, NOTE_CHARS_MAX } from '../../../../../shared/lesson/sheets/stamps/shape.ts'
+import type { Answers, Given } from '../../../../../shared/lesson/sheets/stamps/shape.ts'
+import { stamps } from '../../../../../shared/lesson/sheets/stamps/sheet.ts'
+import { Icon } from '../../../icon.tsx'
+import { Halves, Lines, TextField, Tick } from '../../parts/fields.tsx'
+import { NumberField } from '../../parts/short-fields.tsx'
+import { viewOf } from '../../parts/view.ts'
+import type { FormProps, PaperProps } from '../../parts/view.ts'
+import { Diagram, namesOf } from './diagram.tsx'
+
+type Props = PaperProps<Given, Answers, StampsWords>
+/** The four cells of a request's stamp. */
+type Cells = (stamp: WrittenStamp, request: number, name: string) => ComponentChildren
+
+function Table({ given, answers, words, cells }: Props & { cells: Cells }) {
+  const names = namesOf(given, words)
+  return (
+    <table class="ws-table stamps-table">
+      <thead>
+        <tr>
+          <th class="is-words">{words.request}</th>
+          <th>{words.clock}</th>
+          {given.nodes.map((node, lane) => (
+            <th key={lane}>
+              {words.vector}: <b>{node}</b>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {answers.stamps.map((stamp, request) => (
+          <tr key={request}>
+            <th scope="row" class="is-words">
+              <b>{names[request]}</b>
+            </th>
+            {cells(stamp, request, names[request] ?? '')}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function Pairs({ given, words, box }: Props & { box: (pair: number, name: string) => ComponentChildren }) {
+  const names = namesOf(given, words)
+  return (
+    <fieldset class="stamps-pairs">
+      <legend>{words.concurrent}</legend>
+      <div>{PAIRS.map(([first, second], pair) => box(pair, words.pair(names[first] ?? '', names[second] ?? '')))}</div>
+    </fieldset>
+  )
+}
+
+function Form(props: FormProps<Given, Answers, StampsWords>) {
+  const { given, answers, words, onChange } = props
+  const cells: Cells = (stamp, request, name) => {
+    const change = (part: Partial<WrittenStamp>) =>
+      onChange({ ...answers, stamps: answers.stamps.with(request, { ...stamp, ...part }) })
+    return (
+      <>
+        <td>
+          <NumberField label={words.clockOf(name)} value={stamp.clock} most={COUNTER_MAX} onInput={clock => change({ clock })} />
+        </td>
+        {stamp.vector.map((count, lane) => (
+          <td key={lane}>
+            <NumberField
+              label={words.vectorOf(name, given.nodes[lane] ?? '')}
+              value={count}
+              most={COUNTER_MAX}
+              onInput={value => change({ vector: stamp.vector.with(lane, value) })}
+            />
+          </td>
+        ))}
+      </>
+    )
+  }
+  const box = (pair: number, name: string) => (
+    <label key={pair}>
+      <input
+        type="checkbox"
+        class="ws-check"
+        checked={answers.concurrent[pair]}
+        onChange={({ currentTarget }) =>
+          onChange({ ...answers, concurrent: answers.concurrent.with(pair, currentTarget.checked) })
+        }
+      />
+      {name}
+    </label>
+  )
+  return (
+    <div class="stamps">
+      <Halves given={<Diagram given={given} words={words} />}>
+        <Table {...props} cells={cells} />
+        <Pairs {...props} box={box} />
+        <TextField
+          label={words.note}
+          hint={words.noteHint}
+          value={answers.note}
+          charsMax={NOTE_CHARS_MAX}
+          rows={2}
+          onInput={note => onChange({ ...answers, note })}
+        />
+      </Halves>
+    </div>
+  )
+}
+
+/** For who marks: what should stand in the place of an answer, and whether it has its point all the same. */
+function Correction({ hasPoint, right, words }: { hasPoint: boolean; right: string | number; words: StampsWords }) {
+  return (
+    <small class={hasPoint ? 'stamps-correction' : 'stamps-correction is-wrong'}>
+      <Icon name={hasPoint ? 'check' : 'cross'} />
+      {words[hasPoint ? 'carried' : 'wrong'](String(right))}
+    </small>
+  )
+}
+
+function Paper(props: Props & { isMarking: boolean }) {
+  const { given, answers, words, isMarking } = props,
+    right = stampsOf(given),
+    truly = concurrencyOf(right),
+    judged = judge(given, answers.stamps, answers.concurrent)
+  const cell = (written: number | null, expected: number | undefined, hasPoint: boolean | undefined) => (
+    <td>
+      <span class="mono">{written}</span>
+      {isMarking && written !== expected && <Correction hasPoint={hasPoint === true} right={expected ?? 0} words={words} />}
+    </td>
+  )
+  const cells: Cells = ({ clock, vector }, request) => (
+    <>
+      {cell(clock, right[request]?.clock, judged.clocks[request])}
+      {vector.map((count, lane) => cell(count, right[request]?.vector[lane], judged.vectors[request]))}
+    </>
+  )
+  const box = (pair: number, name: string) => (
+    <Tick key={pair} isTicked={answers.concurrent[pair] === true}>
+      {name}
+      {isMarking && answers.concurrent[pair] !== truly[pair] && (
+        <Correction
+          hasPoint={judged.pairs[pair] === true}
+          right={words.relations[truly[pair] === true ? 'concurrent' : 'ordered']}
+          words={words}
+        />
+      )}
+    </Tick>
+  )
+  return (
+    <div class="stamps">
+      <Halves given={<Diagram given={given} words={words} />}>
+        <Table {...props} cells={cells} />
+        <Pairs {...props} box={box} />
+        <Lines label={words.noteHint} text={answers.note} lines={3} />
+      </Halves>
+    </div>
+  )
+}
+
+export const stampsView = viewOf(stamps, { Form, Paper })

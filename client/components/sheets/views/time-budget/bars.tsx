@@ -1,0 +1,72 @@
+import { isBegun } from '../../../../../shared/lesson/sheets/time-budget/budget.ts'
+import type { TimeBudgetWords } from '../../../../../shared/lesson/sheets/time-budget/en.ts'
+import type { Answers, Given } from '../../../../../shared/lesson/sheets/time-budget/shape.ts'
+import { NodeGlyph } from '../../../stage/glyphs.tsx'
+import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)
+const percent = (part: number, all: number): string => `${(100 * part) / Math.max(1, all)}%`
+
+/** A request as a trace shows it: one bar of all its time, and below it each step where it lay. */
+export function RequestBar({ given: { node, atMs, steps }, words }: { given: Given; words: TimeBudgetWords }) {
+  const own = useOwnNode(),
+    times = steps.map(({ ms }) => ms),
+    allMs = sum(times)
+  const piece = ({ kind, ms, node: at }: Given['steps'][number], place: number) => (
+    <i
+      key={place}
+      class={`budget-piece is-${kind === 'wait' && at === own ? 'own' : kind}`}
+      style={{ left: percent(sum(times.slice(0, place)), allMs), width: percent(ms, allMs) }}
+    />
+  )
+  return (
+    <>
+      <p>
+        <b>{words.slowest(node, allMs)}</b> <SeeIt atMs={atMs} />
+      </p>
+      <ol class="budget-trace">
+        <li class="is-whole" aria-hidden="true">
+          <span class="budget-track">{steps.map(piece)}</span>
+        </li>
+        {steps.map((step, place) => (
+          <li key={place}>
+            <NodeGlyph letter={step.node} own={step.node === own} sizePx={20} />
+            <span>{words.stepKinds[step.kind](step.node)}</span>
+            <span class="budget-track">{piece(step, place)}</span>
+            <span class="mono">{words.seconds(step.ms)}</span>
+          </li>
+        ))}
+      </ol>
+      <small>{words.gameTime}</small>
+    </>
+  )
+}
+
+/** The student's limits end to end, against the objective. What sticks out beyond it is hatched. */
+export function BudgetBar({ answers: { objectiveMs, steps }, words }: { answers: Answers; words: TimeBudgetWords }) {
+  const limits = steps.map(step => (isBegun(step) ? (step.limitMs ?? 0) : 0)),
+    sumMs = sum(limits),
+    allMs = Math.max(sumMs, objectiveMs ?? 0)
+  return (
+    <div class="budget-own">
+      <div class="budget-track" aria-hidden="true">
+        {limits.map(
+          (limitMs, place) =>
+            limitMs > 0 && (
+              <i
+                key={place}
+                class="budget-piece is-limit"
+                style={{ left: percent(sum(limits.slice(0, place)), allMs), width: percent(limitMs, allMs) }}
+              >
+                {limitMs / allMs > 0.03 && place + 1}
+              </i>
+            ),
+        )}
+        {objectiveMs !== null && (
+          <i class="budget-beyond" style={{ left: percent(objectiveMs, allMs) }} />
+        )}
+      </div>
+      <small>{objectiveMs !== null && words.budget(sumMs, objectiveMs)}</small>
+    </div>
+  )
+}

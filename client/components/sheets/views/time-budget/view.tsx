@@ -1,0 +1,165 @@
+import './time-budget.css'
+import type { ComponentChildren } from 'preact'
+import { useId } from 'preact/hooks'
+import { isBegun } from '../../../../../shared/lesson/sheets/time-budget/budget.ts'
+import type { TimeBudgetWords } from '../../../../../shared/lesson/sheets/time-budget/en.ts'
+import {
+  CALLS_MAX,
+  CHANGE_CHARS_MAX,
+  EMPTY_STEP,
+  NAME_CHARS_MAX,
+  NUMBER_MAX,
+  STEPS,
+} from '../../../../../shared/lesson/sheets/time-budget/shape.ts'
+import type { Answers, BudgetStep, Given } from '../../../../../shared/lesson/sheets/time-budget/shape.ts'
+import { timeBudget } from '../../../../../shared/lesson/sheets/time-budget/sheet.ts'
+import { Button } from '../../../controls.tsx'
+import { Halves, Lines, TextField, Tick } from '../../parts/fields.tsx'
+import { NumberField } from '../../parts/short-fields.tsx'
+import { viewOf } from '../../parts/view.ts'
+import type { FormProps, PaperProps } from '../../parts/view.ts'
+import { BudgetBar, RequestBar } from './bars.tsx'
+
+const NUMBERS = ['limitMs', 'lateOneIn', 'calls'] as const
+/** Rows of a table that is filled in by hand. */
+const BLANK_ROWS = 6
+
+function Steps({ words: { columns }, children }: { words: TimeBudgetWords; children: ComponentChildren }) {
+  return (
+    <table class="ws-table budget-steps">
+      <thead>
+        <tr>
+          <td />
+          <th class="is-words">{columns.name}</th>
+          {NUMBERS.map(column => (
+            <th key={column}>{columns[column]}</th>
+          ))}
+          <th>{columns.worst}</th>
+        </tr>
+      </thead>
+      <tbody>{children}</tbody>
+    </table>
+  )
+}
+
+function Form({ given, answers, words, onChange }: FormProps<Given, Answers, TimeBudgetWords>) {
+  const group = useId(),
+    { steps } = answers
+  const row = (step: BudgetStep, place: number) => {
+    const change = (part: Partial<BudgetStep>) => onChange({ ...answers, steps: steps.with(place, { ...step, ...part }) }),
+      labelOf = (column: keyof typeof words.columns) => words.ofStep(words.columns[column], place + 1)
+    return (
+      <tr key={place}>
+        <th scope="row">{place + 1}</th>
+        <td>
+          <TextField
+            label={labelOf('name')}
+            isLabelHidden
+            hint={place === 0 ? words.nameHint : ''}
+            value={step.name}
+            charsMax={NAME_CHARS_MAX}
+            onInput={name => change({ name })}
+          />
+        </td>
+        {NUMBERS.map(column => (
+          <td key={column}>
+            <NumberField
+              label={labelOf(column)}
+              hint={column === 'calls' ? '1' : ''}
+              value={step[column]}
+              least={1}
+              most={column === 'calls' ? CALLS_MAX : NUMBER_MAX}
+              onInput={value => change({ [column]: value })}
+            />
+          </td>
+        ))}
+        <td>
+          <input
+            type="radio"
+            class="ws-check"
+            name={group}
+            aria-label={labelOf('worst')}
+            checked={answers.worst === place}
+            onChange={() => onChange({ ...answers, worst: place })}
+          />
+        </td>
+      </tr>
+    )
+  }
+  return (
+    <Halves
+      given={
+        <>
+          <RequestBar given={given} words={words} />
+          <p class="budget-why">{words.why}</p>
+        </>
+      }
+    >
+      <div class="budget-objective">
+        <b>{words.objective}</b>
+        <NumberField
+          label={`${words.objective} (ms)`}
+          value={answers.objectiveMs}
+          least={1}
+          most={NUMBER_MAX}
+          onInput={objectiveMs => onChange({ ...answers, objectiveMs })}
+        />
+        <b>ms</b>
+        <small>{words.guess}</small>
+      </div>
+      <Steps words={words}>{steps.map(row)}</Steps>
+      <div class="budget-sum">
+        <BudgetBar answers={answers} words={words} />
+        <Button
+          icon="plus"
+          refusal={steps.length < STEPS.most ? null : words.stepsFull(STEPS.most)}
+          onClick={() => onChange({ ...answers, steps: [...steps, EMPTY_STEP] })}
+        >
+          {words.addStep}
+        </Button>
+      </div>
+      <TextField
+        label={words.change}
+        hint={words.changeHint}
+        value={answers.change}
+        charsMax={CHANGE_CHARS_MAX}
+        rows={2}
+        onInput={change => onChange({ ...answers, change })}
+      />
+    </Halves>
+  )
+}
+
+function Paper({ given, answers, words }: PaperProps<Given, Answers, TimeBudgetWords>) {
+  const steps = answers.steps.some(isBegun) ? answers.steps : Array.from({ length: BLANK_ROWS }, () => EMPTY_STEP)
+  return (
+    <Halves given={<RequestBar given={given} words={words} />}>
+      <p>
+        {words.objective} <b class="budget-blank mono">{answers.objectiveMs}</b> ms
+      </p>
+      <Steps words={words}>
+        {steps.map((step, place) => (
+          <tr key={place}>
+            <th scope="row">{place + 1}</th>
+            <td class="is-words">
+              <bdi>{step.name}</bdi>
+            </td>
+            {NUMBERS.map(column => (
+              <td key={column} class="mono">
+                {step[column] ?? (column === 'calls' && isBegun(step) && 1)}
+              </td>
+            ))}
+            <td>
+              <Tick isTicked={answers.worst === place}>{null}</Tick>
+            </td>
+          </tr>
+        ))}
+      </Steps>
+      <small>{words.why}</small>
+      <BudgetBar answers={answers} words={words} />
+      <Lines label={`${words.change}:`} text={answers.change} lines={3} />
+    </Halves>
+  )
+}
+
+export const timeBudgetView = viewOf(timeBudget, { Form, Paper })

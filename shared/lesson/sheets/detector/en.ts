@@ -1,0 +1,73 @@
+import type { SheetWords } from '../worksheet.ts'
+import type { Answers, Belief, Code, LinkState, PeerState } from './shape.ts'
+
+const common: SheetWords<Answers, Code> = {
+  task: 'Draw what your node can believe about one peer. Write on each arrow what makes your node change its mind.',
+  rubric: {
+    minimum: 'Trusted, suspected, and an arrow each way.',
+    target: 'Each arrow depends only on what the node can know.',
+    excellent: 'A peer that comes back first catches up, or the timeout follows the gaps.',
+  },
+  counts: {
+    ways: ({ have, isMet }) =>
+      isMet ? 'into suspicion and back' : have === 0 ? 'no way into suspicion yet' : 'no way back from suspicion',
+    states: ({ have, want, isMet }) => (isMet ? `${have} states` : `${have} of ${want} states`),
+    loose: ({ have, isMet }) =>
+      isMet ? 'each state has a way in and out' : `${have === 0 ? 'no' : 'not each'} state has a way in and out`,
+    reasons: ({ have, want }) => (have === 0 ? 'no arrow says when' : `${have} of ${want} arrows say when`),
+    time: ({ isMet }) => (isMet ? 'a time with a unit' : 'no time with a unit yet'),
+  },
+  example: {
+    states: ['trusted', 'suspected', 'replaced', 'catching up', '', ''],
+    arrows: [
+      { from: 0, to: 1, when: 'no new heartbeat for 18 s' },
+      { from: 1, to: 0, when: 'a new heartbeat; the timeout gets longer' },
+      { from: 1, to: 2, when: 'silent for 60 s' },
+      { from: 2, to: 3, when: 'asks to come back' },
+      { from: 3, to: 0, when: 'says that it has all data' },
+    ],
+  },
+}
+
+const lineStates: { [state in Belief | PeerState | LinkState]: string } = {
+  trusted: 'trusted',
+  suspected: 'suspected',
+  away: 'was out',
+  runs: 'ran',
+  crashed: 'crashed',
+  paused: 'stood still',
+  open: 'open',
+  cut: 'cut',
+  held: 'held back',
+  loses: 'some lost',
+  delays: 'some late',
+}
+
+export const words = {
+  ...common,
+  about: (node: string, peer: string) => `What ${node} believed about ${peer}, and what was true.`,
+  heard: (node: string) => `${node} heard`,
+  believed: (node: string) => `${node} believed`,
+  truth: (peer: string) => `${peer} in truth`,
+  link: (peer: string, node: string) => `link ${peer} to ${node}`,
+  beats: (count: number) => `${count} heartbeats`,
+  horizon: (node: string) => `${node} could not see what is below the dashes.`,
+  lineStates,
+  states: 'States: three to six',
+  state: (place: number) => `State ${place}`,
+  stateHints: ['such as: trusted', 'such as: suspected'],
+  arrows: 'Arrows',
+  from: 'From',
+  to: 'To',
+  when: 'When',
+  whenHint: 'When? What does your node see?',
+  ofArrow: (field: string, arrow: number) => `${field}, arrow ${arrow}`,
+  addArrow: 'One more arrow',
+  arrowsFull: (most: number) => `There is room for ${most} arrows.`,
+  removeArrow: 'Remove',
+  drawnHere: 'Name your states: they are drawn here.',
+  drawHere: 'Draw three to six states, and the arrows between them.',
+  arrow: (from: string, to: string, when: string) => `From ${from} to ${to}: ${when}`,
+  unfinished: 'Arrows that lack an end:',
+}
+export type DetectorWords = typeof words

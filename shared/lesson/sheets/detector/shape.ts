@@ -1,0 +1,55 @@
+import { z } from 'zod'
+import { nodeId, timeMs, typed, whole } from '../shapes.ts'
+
+export const STATES = { least: 3, most: 6 } as const
+export const ARROWS_MAX = 12
+export const STATE_CHARS_MAX = 20
+export const WHEN_CHARS_MAX = 80
+export const CHANGES_MAX = 40
+export const BEATS_MAX = 100
+
+/** `away`: the student's own node is crashed or stands still, and is not asked. */
+const BELIEFS = ['trusted', 'suspected', 'away'] as const
+const PEER_STATES = ['runs', 'crashed', 'paused'] as const
+/** Of the direction from the peer to the student. `loses`, `delays`: some messages, or all. */
+const LINK_STATES = ['open', 'cut', 'held', 'loses', 'delays'] as const
+export type Belief = (typeof BELIEFS)[number]
+export type PeerState = (typeof PEER_STATES)[number]
+export type LinkState = (typeof LINK_STATES)[number]
+
+/** States in the order of time: each holds from `atMs` until the next. */
+export type Line<State> = { atMs: number; state: State }[]
+const lineShape = <State extends string>(states: readonly State[]): z.ZodType<Line<State>> =>
+  z.array(z.strictObject({ atMs: timeMs, state: z.enum(states) })).max(CHANGES_MAX)
+
+/** What `node` believed of `peer` for a while, and what was true. Each line begins at `fromMs`. */
+export const givenShape = z.strictObject({
+  node: nodeId,
+  peer: nodeId,
+  fromMs: timeMs,
+  toMs: timeMs,
+  /** When heartbeats of the peer arrived. */
+  beatsAtMs: z.array(timeMs).max(BEATS_MAX),
+  belief: lineShape(BELIEFS),
+  truth: lineShape(PEER_STATES),
+  link: lineShape(LINK_STATES),
+})
+export type Given = z.infer<typeof givenShape>
+
+/** Its ends are places in `states`; null for one that was not chosen. */
+const arrowShape = z.strictObject({
+  from: whole(STATES.most - 1).nullable(),
+  to: whole(STATES.most - 1).nullable(),
+  when: typed(WHEN_CHARS_MAX),
+})
+export type Arrow = z.infer<typeof arrowShape>
+export const EMPTY_ARROW: Arrow = { from: null, to: null, when: '' }
+
+export const answersShape = z.strictObject({
+  /** A state without a name is not there. */
+  states: z.array(typed(STATE_CHARS_MAX)).length(STATES.most),
+  arrows: z.array(arrowShape).max(ARROWS_MAX),
+})
+export type Answers = z.infer<typeof answersShape>
+
+export type Code = 'ways' | 'states' | 'loose' | 'reasons' | 'time'

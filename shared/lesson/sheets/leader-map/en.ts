@@ -1,0 +1,90 @@
+import type { ClaimId } from '../../../scenarios/election/claims/index.ts'
+import type { SheetWords } from '../worksheet.ts'
+import type { Answers, Code, Reign } from './shape.ts'
+
+const common: SheetWords<Answers, Code> = {
+  task: 'Name five ways in which a cluster with a leader can go wrong. For each, name one sign by which a machine could notice.',
+  rubric: {
+    minimum: 'Five different ways, each with a sign.',
+    target: 'Each sign can be measured, and belongs to this way more than to the others.',
+    excellent: 'Says for one sign when it gives a false alarm, or why the leader itself cannot see it.',
+  },
+  counts: {
+    ways: ({ have, want }) => `${have} of ${want} different ways`,
+    signs: ({ have, want }) => `${have} of ${want} with a sign`,
+    watchers: ({ have, want }) => `${have} of ${want} say who sees it`,
+  },
+  example: {
+    rows: [
+      {
+        what: 'two-leaders',
+        other: '',
+        sign: 'Heartbeats of term 3 keep coming when term 4 has begun; a single one may only be late.',
+        seenBy: 'peer',
+      },
+      {
+        what: 'slow-leader',
+        other: '',
+        sign: 'Heartbeats come in time, but p99 of the answers doubles.',
+        seenBy: 'operator',
+      },
+      {
+        what: 'lost-write',
+        other: '',
+        sign: 'After a change of leader, each read shows a lower version than the one that was confirmed to me.',
+        seenBy: 'customer',
+      },
+      {
+        what: 'other',
+        other: 'No leader at all',
+        sign: 'The term rises three times in a minute, and no heartbeat comes.',
+        seenBy: 'peer',
+      },
+      {
+        what: 'old-copies',
+        other: '',
+        sign: 'The last entry that a follower has confirmed is more than 100 behind my own.',
+        seenBy: 'leader',
+      },
+    ],
+  },
+}
+
+const claims: { [claim in ClaimId]: string } = {
+  'one-vote': 'A node voted twice in one term.',
+  'election-safety': 'Two nodes led the same term.',
+  'term-monotonic': 'The term of a node went back.',
+  'quorum-to-lead': 'A node led without a majority of the votes.',
+  'steps-down': 'A leader heard of a higher term, and went on.',
+  'no-stale-serve': 'An old leader answered a customer after the new one had.',
+  'leader-returns': 'The network was whole again, and for too long nobody could serve.',
+}
+
+export const words = {
+  ...common,
+  twoLeaders: (old: Reign, next: Reign) =>
+    `${next.node} led term ${next.term}, while ${old.node} still thought that it led term ${old.term}.`,
+  cut: 'cut off from',
+  paused: ({ node, term }: Reign) => `${node} led term ${term}, and stood still without knowing it.`,
+  crashed: ({ node, term }: Reign) => `${node} led term ${term}, and crashed.`,
+  expired: (times: number) =>
+    times === 1 ? 'A customer waited in vain.' : `A customer waited in vain. That happened ${times} times.`,
+  breached: (claim: string) => Object.entries(claims).find(([id]) => id === claim)?.[1] ?? 'A promise broke.',
+  noMoment: 'Think of a way that did not happen here.',
+  what: 'What goes wrong',
+  ways: {
+    'two-leaders': 'two leaders',
+    'slow-leader': 'slow leader',
+    'lost-write': 'lost write',
+    'old-copies': 'old copies',
+    'wrong-clock': 'wrong clock',
+    other: 'other',
+  },
+  other: 'Which other way?',
+  sign: 'Sign',
+  signHint: 'What could a machine measure? One sentence.',
+  seenBy: 'Seen by',
+  watchers: { peer: 'a peer', leader: 'the leader', customer: 'a customer', operator: 'an operator' },
+  ofRow: (field: string, row: number) => `${field}, row ${row}`,
+}
+export type LeaderMapWords = typeof words

@@ -1,0 +1,83 @@
+import type { ClaimId } from '../../../scenarios/election/claims/index.ts'
+import type { LeaderMapWords } from './en.ts'
+
+const claims: { [claim in ClaimId]: string } = {
+  'one-vote': 'Un nodo votó dos veces en un mismo mandato.',
+  'election-safety': 'Dos nodos lideraron el mismo mandato.',
+  'term-monotonic': 'El mandato de un nodo retrocedió.',
+  'quorum-to-lead': 'Un nodo lideró sin la mayoría de los votos.',
+  'steps-down': 'Un líder supo de un mandato más alto, y siguió.',
+  'no-stale-serve': 'Un líder antiguo respondió a un cliente después que el nuevo.',
+  'leader-returns': 'La red volvió a estar entera, y durante demasiado tiempo nadie pudo atender.',
+}
+
+export const words: LeaderMapWords = {
+  task: 'Nombra cinco formas en que puede fallar un clúster con líder. Para cada una, di una señal por la que una máquina podría notarlo.',
+  rubric: {
+    minimum: 'Cinco formas distintas, cada una con su señal.',
+    target: 'Cada señal se puede medir, y es más propia de esa forma que de las demás.',
+    excellent: 'Dice de una señal cuándo da una falsa alarma, o por qué el propio líder no puede verla.',
+  },
+  counts: {
+    ways: ({ have, want }) => `${have} de ${want} formas distintas`,
+    signs: ({ have, want }) => `${have} de ${want} con señal`,
+    watchers: ({ have, want }) => `${have} de ${want} dicen quién la ve`,
+  },
+  example: {
+    rows: [
+      {
+        what: 'two-leaders',
+        other: '',
+        sign: 'Siguen llegando latidos del mandato 3 cuando ya empezó el 4; uno solo puede ser un simple retraso.',
+        seenBy: 'peer',
+      },
+      {
+        what: 'slow-leader',
+        other: '',
+        sign: 'Los latidos llegan a tiempo, pero el p99 de las respuestas se duplica.',
+        seenBy: 'operator',
+      },
+      {
+        what: 'lost-write',
+        other: '',
+        sign: 'Tras un cambio de líder, cada lectura da una versión más baja que la que me confirmaron.',
+        seenBy: 'customer',
+      },
+      {
+        what: 'other',
+        other: 'Ningún líder',
+        sign: 'El mandato sube tres veces en un minuto, y no llega ningún latido.',
+        seenBy: 'peer',
+      },
+      {
+        what: 'old-copies',
+        other: '',
+        sign: 'La última entrada que confirmó un seguidor va más de 100 por detrás de la mía.',
+        seenBy: 'leader',
+      },
+    ],
+  },
+  twoLeaders: (old, next) =>
+    `${next.node} lideraba el mandato ${next.term}, y ${old.node} aún creía liderar el ${old.term}.`,
+  cut: 'separado de',
+  paused: ({ node, term }) => `${node} lideraba el mandato ${term}, y se quedó parado sin saberlo.`,
+  crashed: ({ node, term }) => `${node} lideraba el mandato ${term}, y se cayó.`,
+  expired: times => (times === 1 ? 'Un cliente esperó en vano.' : `Un cliente esperó en vano. Pasó ${times} veces.`),
+  breached: claim => Object.entries(claims).find(([id]) => id === claim)?.[1] ?? 'Se rompió una promesa.',
+  noMoment: 'Piensa en una forma que aquí no se dio.',
+  what: 'Qué falla',
+  ways: {
+    'two-leaders': 'dos líderes',
+    'slow-leader': 'líder lento',
+    'lost-write': 'escritura perdida',
+    'old-copies': 'copias atrasadas',
+    'wrong-clock': 'reloj erróneo',
+    other: 'otra',
+  },
+  other: '¿Qué otra forma?',
+  sign: 'Señal',
+  signHint: '¿Qué podría medir una máquina? Una frase.',
+  seenBy: 'La ve',
+  watchers: { peer: 'un compañero', leader: 'el líder', customer: 'un cliente', operator: 'un operador' },
+  ofRow: (field, row) => `${field}, fila ${row}`,
+}

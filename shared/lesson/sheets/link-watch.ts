@@ -1,0 +1,24 @@
+import { linkEffectOf } from '../../faults/effects.ts'
+import type { Named } from '../../faults/effects.ts'
+import type { Fact } from '../../sim/model/facts.ts'
+import type { LinkEffect } from '../../sim/model/fault.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+
+/** What faults do to the links of a cluster, as far as its facts have been taken. */
+export function watchLinks(ids: readonly NodeId[]): {
+  /** True if the fact may have changed a link. */
+  take(fact: Fact): boolean
+  effects(from: NodeId, to: NodeId): LinkEffect[]
+} {
+  const acting = new Map<string, { fault: Named; phase: number }>()
+  return {
+    take(fact) {
+      if (fact.kind === 'fault-ended') return acting.delete(fact.fault)
+      if (fact.kind !== 'fault-started' && fact.kind !== 'fault-turned') return false
+      acting.set(fact.fault, { fault: fact, phase: fact.kind === 'fault-turned' ? fact.phase : 0 })
+      return true
+    },
+    effects: (from, to) =>
+      [...acting.values()].flatMap(({ fault, phase }) => linkEffectOf(fault, from, to, { ids, phase }) ?? []),
+  }
+}

@@ -1,0 +1,50 @@
+import type { SheetWords } from '../worksheet.ts'
+import { EXAMPLE_SOLVED } from './shape.ts'
+import type { Answers, Code } from './shape.ts'
+
+const common: SheetWords<Answers, Code> = {
+  task: 'Give each of the four requests its Lamport clock and its vector. Then mark the pairs that are concurrent.',
+  rubric: {
+    minimum: 'All clocks grow from cause to effect.',
+    target: 'All stamps and pairs are right.',
+    excellent: 'The note says what the shop should do when two requests that conflict are concurrent.',
+  },
+  counts: {
+    clocks: ({ have, want }) => `${have} of ${want} clocks filled in`,
+    vectors: ({ have, want }) => `${have} of ${want} vectors filled in`,
+    pairs: ({ have }) => (have === 0 ? 'no pair marked yet' : `${have} ${have === 1 ? 'pair' : 'pairs'} marked`),
+    note: ({ isMet }) => (isMet ? 'a note' : 'no note'),
+    grow: ({ isMet }) => (isMet ? 'clocks grow from cause to effect' : 'not all clocks grow from cause to effect'),
+    points: ({ have, want }) => `${have} of ${want} points`,
+  },
+  example: {
+    ...EXAMPLE_SOLVED,
+    note: 'Cancel has the lower clock, but ship did not know of it. The parcel has left: keep ship, and offer the buyer a free return.',
+  },
+}
+
+export const words = {
+  ...common,
+  verbs: { create: 'create', pay: 'pay', ship: 'ship', cancel: 'cancel' },
+  /** The name of a request whose verb has come before: `nth` is 2, 3 or 4. */
+  again: (verb: string, nth: number) => `${['2nd', '3rd', '4th'][nth - 2]} ${verb}`,
+  about: (order: number) => `Four requests on order ${order}. Time runs to the right.`,
+  stampsIt: 'stamps a request',
+  appliesIt: 'applies it',
+  rule: 'Both count as events. All counters begin at 0, and only what is drawn here counts.',
+  stamped: (node: string, request: string) => `${node} stamps ${request}.`,
+  applied: (node: string, request: string) => `${node} applies ${request}.`,
+  request: 'Request',
+  clock: 'Lamport clock',
+  vector: 'Vector',
+  clockOf: (request: string) => `Lamport clock of ${request}`,
+  vectorOf: (request: string, node: string) => `Vector of ${request}, number for ${node}`,
+  concurrent: 'Which pairs are concurrent?',
+  pair: (first: string, second: string) => `${first} and ${second}`,
+  note: 'Note',
+  noteHint: 'Two requests conflict, and neither knew of the other. What should the shop do?',
+  wrong: (right: string) => `wrong: it is ${right}`,
+  carried: (right: string) => `follows from a slip: it is ${right}`,
+  relations: { concurrent: 'concurrent', ordered: 'ordered' },
+}
+export type StampsWords = typeof words

@@ -1,0 +1,44 @@
+import type { StampsWords } from './en.ts'
+import { EXAMPLE_SOLVED } from './shape.ts'
+
+export const words: StampsWords = {
+  task: 'Da a cada una de las cuatro peticiones su reloj de Lamport y su vector. Luego marca los pares que son concurrentes.',
+  rubric: {
+    minimum: 'Todos los relojes crecen de la causa al efecto.',
+    target: 'Todos los sellos y los pares están bien.',
+    excellent: 'La nota dice qué debe hacer la tienda cuando dos peticiones en conflicto son concurrentes.',
+  },
+  counts: {
+    clocks: ({ have, want }) => `${have} de ${want} relojes escritos`,
+    vectors: ({ have, want }) => `${have} de ${want} vectores escritos`,
+    pairs: ({ have }) => (have === 0 ? 'ningún par marcado' : have === 1 ? '1 par marcado' : `${have} pares marcados`),
+    note: ({ isMet }) => (isMet ? 'hay una nota' : 'sin nota'),
+    grow: ({ isMet }) =>
+      isMet ? 'los relojes crecen de la causa al efecto' : 'no todos los relojes crecen de la causa al efecto',
+    points: ({ have, want }) => `${have} de ${want} puntos`,
+  },
+  example: {
+    ...EXAMPLE_SOLVED,
+    note: 'Anular tiene el reloj más bajo, pero enviar no lo sabía. El paquete ya salió: vale enviar, y se ofrece una devolución gratis.',
+  },
+  verbs: { create: 'crear', pay: 'pagar', ship: 'enviar', cancel: 'anular' },
+  again: (verb, nth) => `${nth}.º ${verb}`,
+  about: order => `Cuatro peticiones sobre el pedido ${order}. El tiempo avanza hacia la derecha.`,
+  stampsIt: 'sella una petición',
+  appliesIt: 'la aplica',
+  rule: 'Las dos cosas cuentan como sucesos. Todos los contadores empiezan en 0, y solo cuenta lo que está dibujado.',
+  stamped: (node, request) => `${node} sella ${request}.`,
+  applied: (node, request) => `${node} aplica ${request}.`,
+  request: 'Petición',
+  clock: 'Reloj de Lamport',
+  vector: 'Vector',
+  clockOf: request => `Reloj de Lamport de ${request}`,
+  vectorOf: (request, node) => `Vector de ${request}, número de ${node}`,
+  concurrent: '¿Qué pares son concurrentes?',
+  pair: (first, second) => `${first} y ${second}`,
+  note: 'Nota',
+  noteHint: 'Dos peticiones chocan, y ninguna sabía de la otra. ¿Qué debe hacer la tienda?',
+  wrong: right => `mal: es ${right}`,
+  carried: right => `arrastra un error: es ${right}`,
+  relations: { concurrent: 'concurrente', ordered: 'un par ordenado' },
+}

@@ -1,0 +1,77 @@
+import type { Verb } from '../../../scenarios/logical-clocks/types.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+
+export const REQUESTS = 4
+export const LANES = 3
+/** The six pairs of requests, the earlier one first. */
+export const PAIRS: readonly (readonly [first: number, second: number])[] = [
+  [0, 1],
+  [0, 2],
+  [0, 3],
+  [1, 2],
+  [1, 3],
+  [2, 3],
+]
+
+/** The node of a lane stamps or applies a request, by its place in `verbs`. A request's first event stamps it. */
+export interface HistoryEvent {
+  lane: number
+  request: number
+}
+
+/** Four requests at three nodes in the order of their stamping, and their events in the order of time. */
+export interface History {
+  nodes: NodeId[]
+  verbs: Verb[]
+  events: HistoryEvent[]
+}
+
+/** A Lamport clock and a vector, by lane. */
+export interface Stamp {
+  clock: number
+  vector: number[]
+}
+
+/** A stamp as far as it is written. */
+export interface WrittenStamp {
+  clock: number | null
+  vector: (number | null)[]
+}
+
+/** The place in `events` at which a request is stamped. */
+export const stampedAt = ({ events }: History, request: number): number =>
+  events.findIndex(event => event.request === request)
+
+/**
+ * The stamp of each request (Lamport, 1978; Fidge, 1988; Mattern, 1989). All counters begin at 0; stamping and applying
+ * are the events. Numbers in `instead` replace those that the rules give a request, and later stamps build on them.
+ */
+export function stampsOf({ nodes, events }: History, instead: readonly (WrittenStamp | null)[] = []): Stamp[] {
+  const zero: Stamp = { clock: 0, vector: nodes.map(() => 0) },
+    latest = nodes.map(() => zero),
+    stamps: Stamp[] = []
+  for (const { lane, request } of events) {
+    const own = latest[lane] ?? zero,
+      told = stamps[request],
+      written = told === undefined ? instead[request] : null
+    const next = {
+      clock: written?.clock ?? Math.max(own.clock, told?.clock ?? 0) + 1,
+      vector: own.vector.map(
+        (count, at) => written?.vector[at] ?? Math.max(count, told?.vector[at] ?? 0) + (at === lane ? 1 : 0),
+      ),
+    }
+    latest[lane] = next
+    stamps[request] ??= next
+  }
+  return stamps
+}
+
+const isBelow = (low: readonly number[], high: readonly number[]): boolean =>
+  low.every((count, at) => count <= (high[at] ?? 0))
+
+/** For each of `PAIRS`: whether neither vector is below the other. */
+export const concurrencyOf = (stamps: readonly Stamp[]): boolean[] =>
+  PAIRS.map(pair => {
+    const [first = [], second = []] = pair.map(request => stamps[request]?.vector)
+    return !isBelow(first, second) && !isBelow(second, first)
+  })
