@@ -8,6 +8,7 @@ import type { Classes } from '../ownership/classes.ts'
 import type { Forwarder } from './forward-to-owner.ts'
 import { onlyKeyShown } from './bearer-keys.ts'
 import { roundRoutes } from './class-rounds.ts'
+import { surveyRoutes } from './class-survey.ts'
 import { KnownNetworks, networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
 import { journal } from '../infra/journal.ts'
@@ -21,6 +22,7 @@ import { keepingRoutes } from './retention-routes.ts'
 import { isOurs, refuseOrigin, securityHeaders } from './site/same-origin.ts'
 import { shareRoutes } from './shares.ts'
 import { opensWall, wallOf } from './wall.ts'
+import { workRoutes } from './work/routes.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { readCode } from '../../shared/classroom/class-code.ts'
@@ -139,8 +141,10 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   const ports = { classes, store, reader: new RecordingReader(store), failures, json, wallMs }
   recordingRoutes(web, ports)
   roundRoutes(web, ports)
+  surveyRoutes(web, ports)
   shareRoutes(web, ports)
   keepingRoutes(web, ports)
+  workRoutes(web, ports)
 
   // `/preflight` knocks as a student does. Nothing is kept of its place, so any server may take its line.
   web.post(`/matchmake/joinById/${TRIAL_PLACE.roomId}`, json, (request, response) => {

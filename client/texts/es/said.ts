@@ -113,6 +113,15 @@ export const sentences: Sayings = {
   'A round starts from the briefing.': 'Una ronda empieza desde las instrucciones.',
   'A question is open already. Close it first.': 'Ya hay una pregunta abierta. Ciérrala antes.',
   'Two answers are the same. Make them different.': 'Dos respuestas son iguales. Hazlas distintas.',
+  'The right answer must be one of the answers.': 'La respuesta correcta debe ser una de las respuestas.',
+  'Mark the right answer first.': 'Marca antes la respuesta correcta.',
+  'The class has voted twice. Ask a new question.': 'La clase ya ha votado dos veces. Haz otra pregunta.',
+  'The class has seen the answer. Ask a new question.': 'La clase ya ha visto la respuesta. Haz otra pregunta.',
+  'The first time is still open. Close it first.': 'La primera vez sigue abierta. Ciérrala antes.',
+  'These questions are closed for good.': 'Estas preguntas están cerradas para siempre.',
+  'These questions are not open.': 'Estas preguntas no están abiertas.',
+  'Choose one answer for each question.': 'Elige una respuesta para cada pregunta.',
+  'Too many have answered these questions.': 'Ya han respondido demasiadas personas a estas preguntas.',
   'No question is open.': 'No hay ninguna pregunta abierta.',
   'The disk of the server is full. Make room there, then press Go on.':
     'El disco del servidor está lleno. Haz sitio y pulsa Seguir.',
@@ -138,6 +147,32 @@ export const sentences: Sayings = {
     'El servidor se reinició. No se pierde nada de lo confirmado; la ronda está en pausa donde estaba. Pulsa Seguir cuando vuelvan tus estudiantes.',
   'Round {0} {1}. It was closed at {2}; its recording is kept.':
     'La ronda {0} no pudo seguir. Se cerró en {2}; su grabación se conserva.',
+  // About work
+  'A write needs "base", "writer", "count", "handIn", and a "content" at most {0} levels deep.':
+    'Una escritura necesita "base", "writer", "count", "handIn" y un "content" de {0} niveles como mucho.',
+  'A mark needs "of", a "level" ({0}) and a "line" of at most {1} characters.':
+    'Una nota necesita "of", un "level" ({0}) y una "line" de {1} caracteres como mucho.',
+  'Work that is put in needs "content", and "who" with a "student" or a "name".':
+    'Para añadir un trabajo hacen falta "content" y "who", con "student" o "name".',
+  'A place on the list needs a "name".': 'Para entrar en la lista hace falta "name".',
+  'An item is named by its kind, its name and its occasion.':
+    'Una tarea se nombra por su tipo, su nombre y su ocasión.',
+  'One student has at most {0} pieces of work in a class.':
+    'Cada estudiante tiene como mucho {0} trabajos en una clase.',
+  'One student has at most {0} MB of work in a class.':
+    'Cada estudiante tiene como mucho {0} MB de trabajos en una clase.',
+  'Too much work came from this network. Try again in an hour.':
+    'Llegaron demasiados trabajos desde esta red. Inténtalo en una hora.',
+  'This is too long to be kept: at most {0} KB are.': 'Es demasiado largo para guardarlo: caben {0} KB como mucho.',
+  'This is another worksheet than the one that was set.': 'Esta hoja no es la que se pidió.',
+  'Nothing was handed in for this.': 'Aquí no se ha entregado nada.',
+  'Too much comes at once. Wait a moment.': 'Llega demasiado a la vez. Espera un momento.',
+  'Your seat is not known in this class. Ask your instructor for a link to it.':
+    'Esta clase no conoce tu puesto. Pide a quien dirige un enlace a él.',
+  'Your instructor has made a new link to this seat. Ask for it.':
+    'Quien dirige ha creado un enlace nuevo a este puesto. Pídeselo.',
+  'The names of this class were removed, and all its work with them.':
+    'Se quitaron los nombres de esta clase, y con ellos todos sus trabajos.',
   // About a recording
   'There is no such recording.': 'No existe esa grabación.',
   'No facts are kept of this recording.': 'De esta grabación no se guardan hechos.',

@@ -15,6 +15,7 @@ import type { Residency } from '../resources/residency.ts'
 import { change, changeUnseen } from './apply-change.ts'
 import type { Questions } from '../questions.ts'
 import type { Scores } from '../scores.ts'
+import type { Survey } from '../survey.ts'
 import { unfitPlan } from './plan-commands.ts'
 import { letBot, message, move, remove } from './roster.ts'
 import type { Listed } from './roster.ts'
@@ -23,6 +24,7 @@ import { inRound } from './round-commands.ts'
 /** A class as its instructor commands it. */
 export interface Commandable extends Listed, OwnedClass {
   readonly questions: Questions
+  readonly survey: Survey
   readonly scores: Scores
   readonly quota: DiskQuota
   readonly residency: Residency
@@ -55,7 +57,7 @@ export async function runCommand(
           record.students.map(({ id }) => id).filter(id => context.here.has(id)),
         ),
       )
-      // What was asked about the last round is over with it.
+      // What was asked in the phase before is over with it.
       if (wasAsked && refusal === null) context.questions.tellAll()
       return refusal
     }
@@ -70,11 +72,18 @@ export async function runCommand(
     case 'message':
       return message(context, command.student, command.text)
     case 'ask':
-      return context.questions.ask(by, command.text, command.options)
+      return context.questions.ask(by, command)
     case 'close-question':
-      return context.questions.close(by)
+      return context.questions.close(by, command.shows)
+    case 'vote-again':
+      // The first vote of a round is known only once that round has been read.
+      return (context.record.phase === 'round' ? context.residency.refusal : null) ?? context.questions.voteAgain(by)
+    case 'mark-answer':
+      return context.questions.mark(by, command.right)
     case 'dismiss':
       return context.questions.dismiss(by)
+    case 'survey':
+      return context.survey.setOpen(by, command.time, command.open)
     case 'scores':
       return context.scores.setLive(by, command.live)
     case 'stand-in':
@@ -111,7 +120,8 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
   if (context.quota.refusal !== null) return context.quota.refusal
   const unfit = chaos && context.record.phase === 'briefing' ? unfitPlan(context.record) : null
   if (unfit !== null) return unfit
-  const sameSeed = context.newSeed()
+  const sameSeed = context.newSeed(),
+    wasAsked = context.record.question !== undefined
   const refusal = await change(
     context,
     by,
@@ -131,6 +141,7 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
       return createRecordings(context, playing)
     },
   )
+  if (wasAsked && refusal === null) context.questions.tellAll()
   const { playing } = context.record
   if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
   const round = context.begin(playing)
