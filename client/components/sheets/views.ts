@@ -1,11 +1,23 @@
 import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
 import { fail } from '../../../shared/sim/model/assert.ts'
 import type { SheetView } from './parts/view.ts'
+import { detectorView } from './views/detector/view.tsx'
 import { explainView } from './views/explain.tsx'
+import { leaderMapView } from './views/leader-map/view.tsx'
 import { partitionTableView } from './views/partition-table.tsx'
 import { reflectionView } from './views/reflection.tsx'
+import { stampsView } from './views/stamps/view.tsx'
+import { timeBudgetView } from './views/time-budget/view.tsx'
 
-const views: readonly SheetView[] = [partitionTableView, explainView, reflectionView]
+const views: readonly SheetView[] = [
+  partitionTableView,
+  timeBudgetView,
+  leaderMapView,
+  stampsView,
+  detectorView,
+  explainView,
+  reflectionView,
+]
 
 /** How a worksheet is drawn. */
 export const sheetView = (id: SheetId): SheetView => views.find(one => one.id === id) ?? fail(`${id} has no view`)

@@ -1,11 +1,23 @@
 import { fail } from '../../sim/model/assert.ts'
+import { detector } from './detector/sheet.ts'
 import { explain } from './explain/sheet.ts'
 import type { SheetId } from './ids.ts'
+import { leaderMap } from './leader-map/sheet.ts'
 import { partitionTable } from './partition-table/sheet.ts'
 import { reflection } from './reflection/sheet.ts'
+import { stamps } from './stamps/sheet.ts'
+import { timeBudget } from './time-budget/sheet.ts'
 import type { Worksheet } from './worksheet.ts'
 
 /** All worksheets. A new one is a folder, a line here, its offer in `ids.ts`, and its view in the client. */
-export const sheets: readonly Worksheet[] = [partitionTable, explain, reflection]
+export const sheets: readonly Worksheet[] = [
+  partitionTable,
+  timeBudget,
+  leaderMap,
+  stamps,
+  detector,
+  explain,
+  reflection,
+]
 
 export const sheetOf = (id: SheetId): Worksheet => sheets.find(one => one.id === id) ?? fail(`there is no sheet ${id}`)

@@ -9,10 +9,15 @@ export const words: DetectorWords = {
   },
   counts: {
     ways: ({ have, isMet }) =>
-      isMet ? 'a la sospecha y de vuelta' : have === 0 ? 'falta el camino a la sospecha' : 'no se vuelve de la sospecha',
+      isMet
+        ? 'a la sospecha y de vuelta'
+        : have === 0
+          ? 'falta el camino a la sospecha'
+          : 'no se vuelve de la sospecha',
     states: ({ have, want, isMet }) => (isMet ? `${have} estados` : `${have} de ${want} estados`),
     loose: ({ have, isMet }) => `${isMet ? 'todo' : have === 0 ? 'ningún' : 'no todo'} estado tiene entrada y salida`,
-    reasons: ({ have, want }) => (have === 0 ? 'ninguna flecha dice cuándo' : `${have} de ${want} flechas dicen cuándo`),
+    reasons: ({ have, want }) =>
+      have === 0 ? 'ninguna flecha dice cuándo' : `${have} de ${want} flechas dicen cuándo`,
     time: ({ isMet }) => (isMet ? 'un tiempo con su unidad' : 'falta un tiempo con su unidad'),
   },
   example: {

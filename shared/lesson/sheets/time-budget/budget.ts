@@ -28,7 +28,8 @@ const lateShareOf = ({ lateOneIn, calls }: BudgetStep): number => (lateOneIn ===
  */
 export function sumsOf(steps: readonly BudgetStep[]): Sums {
   const begun = steps.filter(isBegun),
-    isLacking = (field: 'limitMs' | 'lateOneIn'): boolean => begun.length === 0 || begun.some(step => step[field] === null),
+    isLacking = (field: 'limitMs' | 'lateOneIn'): boolean =>
+      begun.length === 0 || begun.some(step => step[field] === null),
     limitMs = isLacking('limitMs') ? null : begun.reduce((sum, step) => sum + (step.limitMs ?? 0), 0)
   if (isLacking('lateOneIn')) return { limitMs, lateShare: null, worst: [] }
   const shares = steps.map(lateShareOf),

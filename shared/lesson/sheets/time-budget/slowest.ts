@@ -59,7 +59,8 @@ function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): E
       const question = inHand.get(`${fact.node} ${subjectOf(fact.message)}`),
         release = releaseOf(facts, fact)
       // A peer numbers the requests of its own customers too: its questions about them may have the same subject.
-      const isPeersOwn = question?.asked.body.kind === fact.body.kind || (release?.kind === 'acted' && release.request !== null)
+      const isPeersOwn =
+        question?.asked.body.kind === fact.body.kind || (release?.kind === 'acted' && release.request !== null)
       if (question !== undefined && !isPeersOwn) answers.set(fact.message, { ...question, answered: fact })
     } else if (fact.kind === 'delivered' && fact.n < lastNo) {
       const asked = questions.get(fact.message),

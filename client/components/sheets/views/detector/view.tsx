@@ -95,7 +95,9 @@ function Paper({ given, answers, words }: PaperProps<Given, Answers, DetectorWor
     <>
       <BeliefLines given={given} words={words} />
       <MachineDrawing machine={answers} words={words} hint={words.drawHere} />
-      {unfinished.length > 0 && <Lines label={words.unfinished} text={unfinished.map(({ when }) => when).join(' / ')} />}
+      {unfinished.length > 0 && (
+        <Lines label={words.unfinished} text={unfinished.map(({ when }) => when).join(' / ')} />
+      )}
     </>
   )
 }

@@ -32,7 +32,10 @@ function shown(moment: Moment, words: LeaderMapWords) {
         picture: <Leader reign={moment.leader} state={moment.kind} />,
       }
     case 'expired':
-      return { sentence: words.expired(moment.times), picture: <PacketGlyph family="customer" letter="P" sizePx={34} /> }
+      return {
+        sentence: words.expired(moment.times),
+        picture: <PacketGlyph family="customer" letter="P" sizePx={34} />,
+      }
     case 'breached':
       return { sentence: words.breached(moment.claim), picture: <LampGlyph state="broken" /> }
     default:

@@ -41,7 +41,9 @@ function spotsOf(given: Given): Spot[] {
 /** The way of a message. One that crosses the middle lane does so between two columns, where no event can be. */
 function wayOf(from: Spot, to: Spot, spots: readonly Spot[]): string {
   const middleX = (from.x + to.x) / 2,
-    [gapX = middleX] = spots.map(({ right }) => right).toSorted((a, b) => Math.abs(a - middleX) - Math.abs(b - middleX)),
+    [gapX = middleX] = spots
+      .map(({ right }) => right)
+      .toSorted((a, b) => Math.abs(a - middleX) - Math.abs(b - middleX)),
     bendX = Math.abs(from.lane - to.lane) < 2 ? middleX : 2 * gapX - middleX
   return `M${from.x} ${from.y}Q${bendX} ${(from.y + to.y) / 2} ${to.x} ${to.y}`
 }

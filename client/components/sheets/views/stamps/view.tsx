@@ -65,7 +65,12 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
     return (
       <>
         <td>
-          <NumberField label={words.clockOf(name)} value={stamp.clock} most={COUNTER_MAX} onInput={clock => change({ clock })} />
+          <NumberField
+            label={words.clockOf(name)}
+            value={stamp.clock}
+            most={COUNTER_MAX}
+            onInput={clock => change({ clock })}
+          />
         </td>
         {stamp.vector.map((count, lane) => (
           <td key={lane}>
@@ -129,7 +134,9 @@ function Paper(props: Props & { isMarking: boolean }) {
   const cell = (written: number | null, expected: number | undefined, hasPoint: boolean | undefined) => (
     <td>
       <span class="mono">{written}</span>
-      {isMarking && written !== expected && <Correction hasPoint={hasPoint === true} right={expected ?? 0} words={words} />}
+      {isMarking && written !== expected && (
+        <Correction hasPoint={hasPoint === true} right={expected ?? 0} words={words} />
+      )}
     </td>
   )
   const cells: Cells = ({ clock, vector }, request) => (

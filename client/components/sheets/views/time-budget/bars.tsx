@@ -62,9 +62,7 @@ export function BudgetBar({ answers: { objectiveMs, steps }, words }: { answers:
               </i>
             ),
         )}
-        {objectiveMs !== null && (
-          <i class="budget-beyond" style={{ left: percent(objectiveMs, allMs) }} />
-        )}
+        {objectiveMs !== null && <i class="budget-beyond" style={{ left: percent(objectiveMs, allMs) }} />}
       </div>
       <small>{objectiveMs !== null && words.budget(sumMs, objectiveMs)}</small>
     </div>

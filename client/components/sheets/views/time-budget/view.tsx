@@ -46,7 +46,8 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
   const group = useId(),
     { steps } = answers
   const row = (step: BudgetStep, place: number) => {
-    const change = (part: Partial<BudgetStep>) => onChange({ ...answers, steps: steps.with(place, { ...step, ...part }) }),
+    const change = (part: Partial<BudgetStep>) =>
+        onChange({ ...answers, steps: steps.with(place, { ...step, ...part }) }),
       labelOf = (column: keyof typeof words.columns) => words.ofStep(words.columns[column], place + 1)
     return (
       <tr key={place}>
