@@ -1,0 +1,70 @@
+import { describe, expect, test } from 'vitest'
+import { namesATime } from '../../../../shared/lesson/sheets/detector/machine.ts'
+import type { Line } from '../../../../shared/lesson/sheets/detector/shape.ts'
+import { detector } from '../../../../shared/lesson/sheets/detector/sheet.ts'
+import { playAgain } from '../../../../shared/reveal/play-again.ts'
+import { truthOf } from '../../../../shared/reveal/truth.ts'
+import { suspects } from '../../../../shared/scenarios/heartbeat/state.ts'
+import type { Self } from '../../../../shared/scenarios/heartbeat/types.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import type { Simulation } from '../../../../shared/sim/simulation.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { playedRound } from './played-round.ts'
+
+describe('belief and truth', () => {
+  const sittings = seedsTo(draws({ test: 1, soak: 15 })).flatMap(seed => [
+    { seed },
+    { seed, seats: [0, 1, 2, 3, 4], slips: 10 },
+  ])
+
+  test.each(sittings)("are at every second what the node's memory and the world say: %o", sitting => {
+    const { recording, rounds } = playedRound('heartbeat', sitting),
+      givens = rounds.map(round => detector.givenShape.parse(detector.given(round))),
+      drawn: string[] = [],
+      real: string[] = []
+    const look = (sim: Simulation): void => {
+      const { nowMs } = sim.world,
+        truth = truthOf(sim),
+        stateOf = (line: Line<string>) => line.findLast(({ atMs }) => atMs <= nowMs)?.state
+      for (const { node, peer, fromMs, toMs, ...lines } of givens) {
+        if (nowMs < fromMs || nowMs >= toMs) continue
+        const [own, other] = [node, peer].map(id => truth.nodes.find(({ self }) => self.id === id)!),
+          held = own!.state !== 'ok' ? 'away' : suspects(own!.self as Self, peer) ? 'suspected' : 'trusted',
+          link = stateOf(lines.link) === 'delays' ? 'open' : stateOf(lines.link)
+        drawn.push([nowMs, node, stateOf(lines.belief), stateOf(lines.truth), link].join(' '))
+        real.push([nowMs, node, held, other!.state === 'ok' ? 'runs' : other!.state, truth.link(peer, node)].join(' '))
+      }
+    }
+    Array.from(playAgain(scenarios['heartbeat']!, recording, [{ look }]))
+    expect(drawn).toEqual(real)
+    for (const state of ['suspected', 'crashed']) expect(real.join()).toContain(state)
+  })
+})
+
+describe('a machine is counted', () => {
+  const counted = (states: string[], ...arrows: [from: number | null, to: number][]) =>
+    Object.fromEntries(
+      detector
+        .count(detector.exampleGiven, { states, arrows: arrows.map(([from, to]) => ({ from, to, when: 'x' })) })
+        .map(({ code, have }) => [code, have]),
+    )
+
+  test('the way back may lead over other states', () =>
+    expect(counted(['up', 'doubt', 'joins'], [0, 1], [1, 2], [2, 0])).toMatchObject({ ways: 2, loose: 3 }))
+
+  test('suspicion is found by its name: a way back from "late" is none from it', () =>
+    expect(counted(['alive', 'late', 'Suspected'], [0, 1], [1, 0], [1, 2])).toMatchObject({ ways: 1, loose: 2 }))
+
+  test('a loop is no way in or out', () =>
+    expect(counted(['a', 'b'], [0, 0], [1, 1])).toMatchObject({ ways: 0, loose: 0 }))
+
+  test('an arrow without an end, or to a state whose name was wiped out, is not there', () =>
+    expect(counted(['a', 'b', ' '], [null, 1], [0, 2], [2, 0])).toMatchObject({ states: 2, reasons: 0 }))
+
+  test('a time needs a number and a unit', () => {
+    expect(['18 s', 'after 500ms.', '2 minutos', '1,5 segundos', '30 Seconds'].filter(one => !namesATime(one))).toEqual(
+      [],
+    )
+    expect(['after 18', 'some seconds', '3 heartbeats', '2 señales', '2 suspects'].filter(namesATime)).toEqual([])
+  })
+})

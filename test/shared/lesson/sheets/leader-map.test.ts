@@ -1,0 +1,65 @@
+import { describe, expect, test } from 'vitest'
+import type { Row } from '../../../../shared/lesson/sheets/leader-map/shape.ts'
+import { leaderMap } from '../../../../shared/lesson/sheets/leader-map/sheet.ts'
+import { playAgain } from '../../../../shared/reveal/play-again.ts'
+import { truthOf } from '../../../../shared/reveal/truth.ts'
+import type { Self } from '../../../../shared/scenarios/election/types.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import type { Simulation } from '../../../../shared/sim/simulation.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { playedRound } from './played-round.ts'
+
+describe('moments of an election', () => {
+  test.each(seedsTo(draws({ test: 2, soak: 30 })))(
+    'seed %i: who is said to lead does so by its own memory, and cuts are real',
+    seed => {
+      const { recording, rounds } = playedRound('election', { seed }),
+        { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!)),
+        ofLeaders = moments.filter(moment => 'old' in moment || 'leader' in moment),
+        // What crashes has no memory left: it is looked at just before.
+        lookMs = ofLeaders.map(({ kind, atMs }) => (kind === 'crashed' ? atMs - 1 : atMs)),
+        seen: unknown[] = []
+      const look = (sim: Simulation): void => {
+        const moment = ofLeaders[lookMs.indexOf(sim.world.nowMs)],
+          truth = truthOf(sim)
+        if (moment === undefined) return
+        const reign = (node: string, state = 'ok') => {
+          const one = truth.nodes.find(({ self }) => self.id === node)!,
+            { memory, disk } = one.self as Self
+          return memory.role === 'leader' && one.state === state ? { node, term: disk.term } : null
+        }
+        seen.push(
+          'old' in moment
+            ? {
+                ...moment,
+                old: reign(moment.old.node),
+                next: reign(moment.next.node),
+                isCut: truth.link(moment.next.node, moment.old.node) !== 'open',
+              }
+            : { ...moment, leader: reign(moment.leader.node, moment.kind === 'paused' ? 'paused' : 'ok') },
+        )
+      }
+      Array.from(playAgain(scenarios['election']!, recording, [{ look, alsoAtMs: lookMs }]))
+      expect(seen).toEqual(ofLeaders)
+      expect(ofLeaders.length).toBeGreaterThan(1)
+    },
+  )
+
+  test('each claim that broke has its moment, before the rest, and there are never more than five', () => {
+    const { facts, rounds } = playedRound('election', { seats: [0, 1, 2, 3, 4], slips: 60 }),
+      broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : []))),
+      { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
+    expect(broken.size).toBeGreaterThan(1)
+    expect(moments.flatMap(moment => ('claim' in moment ? [moment.claim] : []))).toEqual([...broken].slice(0, 5))
+  })
+
+  test('a round that ends before its first fault has none', () =>
+    expect(leaderMap.given(playedRound('election', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
+})
+
+test('a way counts once, and "other" by its words', () => {
+  const row = (what: Row['what'], other = ''): Row => ({ what, other, sign: '', seenBy: null }),
+    ways = (...rows: Row[]) => leaderMap.count(leaderMap.exampleGiven, { rows })[0]?.have
+  expect(ways(row('two-leaders'), row('two-leaders', 'left over'), row('other'), row(null), row('lost-write'))).toBe(2)
+  expect(ways(row('other', 'No leader'), row('other', ' no leader '), row('other', 'full disk'))).toBe(2)
+})

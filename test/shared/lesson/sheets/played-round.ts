@@ -1,0 +1,25 @@
+import type { OwnRound } from '../../../../shared/lesson/sheets/worksheet.ts'
+import type { Recording } from '../../../../shared/recording/format.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import { sit } from '../../reveal/students.ts'
+import type { Sitting } from '../../reveal/students.ts'
+
+/** A round under its mission's plan, of bots unless `sitting` seats students, and that round as each node's own. */
+export function playedRound(
+  mission: string,
+  sitting: Partial<Sitting> = {},
+): { recording: Recording; facts: Fact[]; rounds: OwnRound[] } {
+  const facts: Fact[] = [],
+    { recording } = sit(scenarios[mission]!, {
+      seed: 1,
+      seats: [],
+      ...sitting,
+      onFact(fact, sim) {
+        facts.push(fact)
+        sitting.onFact?.(fact, sim)
+      },
+    }),
+    { header } = recording
+  return { recording, facts, rounds: header.nodes.map(node => ({ header, facts, node })) }
+}

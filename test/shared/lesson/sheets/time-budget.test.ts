@@ -1,0 +1,92 @@
+import { describe, expect, test } from 'vitest'
+import { words } from '../../../../shared/lesson/sheets/time-budget/en.ts'
+import { EMPTY_STEP } from '../../../../shared/lesson/sheets/time-budget/shape.ts'
+import type { Answers, BudgetStep } from '../../../../shared/lesson/sheets/time-budget/shape.ts'
+import { timeBudget } from '../../../../shared/lesson/sheets/time-budget/sheet.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import type { Fact, FactOf } from '../../../../shared/sim/model/facts.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { playedRound } from './played-round.ts'
+
+const counted = (part: Partial<Answers>): { [code: string]: [have: number, isMet: boolean] } =>
+  Object.fromEntries(
+    timeBudget
+      .count(timeBudget.exampleGiven, { ...words.example, ...part })
+      .map(({ code, have, isMet }) => [code, [have, isMet]]),
+  )
+const step = (lateOneIn: number | null, limitMs: number | null = 10): BudgetStep => ({
+  name: 'x',
+  limitMs,
+  lateOneIn,
+  calls: null,
+})
+
+describe('the sums of a budget', () => {
+  test('the example: 250 of 250 ms, 7 in 1,000, and the three caches are worst', () => {
+    expect(counted({})).toMatchObject({ limits: [250, true], late: [7, true], worst: [1, true] })
+    expect(counted({ objectiveMs: 249, worst: 2 })).toMatchObject({ limits: [250, false], worst: [0, false] })
+  })
+
+  test('three steps that each keep their p99 do not keep it together', () =>
+    expect(counted({ steps: [step(100), step(100), step(100)] })['late']).toEqual([30, false]))
+
+  test('exactly 1 in 100 fits, whatever floating point makes of it; a hair more does not, and is not told as 10', () => {
+    for (let steps = 3; steps <= 8; steps++)
+      expect(counted({ steps: Array.from({ length: steps }, () => step(100 * steps)) })['late']).toEqual([10, true])
+    expect(counted({ steps: [step(300), step(300), step(299)] })['late']).toEqual([10.1, false])
+  })
+
+  test('a step without a number makes no sum fit, and an empty row is no step', () => {
+    const steps = [step(1_000), step(1_000), step(1_000)]
+    expect(counted({ steps: [...steps, step(null, null)] })).toMatchObject({ limits: [0, false], late: [0, false] })
+    expect(counted({ steps: [...steps, EMPTY_STEP] })).toMatchObject({
+      limits: [30, true],
+      late: [3, true],
+      worst: [0, false],
+    })
+  })
+})
+
+describe('the slowest request of a round', () => {
+  const rounds = ['quorum-store', 'latency-budget', 'cap', 'exactly-once'].flatMap(mission =>
+    seedsTo(draws({ test: 1, soak: 10 })).map(seed => [mission, seed] as const),
+  )
+
+  test.each(rounds)('%s, seed %i: its steps add up, and each flight is a message about it', (mission, seed) => {
+    const { facts, rounds: own } = playedRound(mission, { seed, level: 'L1', seats: [0, 1, 2], durationMs: 120_000 }),
+      { messages } = scenarios[mission]!,
+      sentOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
+    let flights = 0
+    for (const round of own) {
+      const given = timeBudget.given(round)
+      if (given === null) continue
+      const replies = facts.filter(
+          (fact): fact is FactOf<'replied'> => fact.kind === 'replied' && fact.node === round.node,
+        ),
+        [slowest] = replies.toSorted((a, b) => b.tookMs - a.tookMs)
+      let atMs = given.atMs
+      for (const { kind, ms, node } of timeBudget.givenShape.parse(given).steps) {
+        atMs += ms
+        if (kind === 'disk')
+          expect(facts.some(fact => fact.kind === 'stored' && fact.node === node && fact.atMs === atMs)).toBe(true)
+        if (kind !== 'question' && kind !== 'answer') continue
+        const [from, to] = kind === 'question' ? [round.node, node] : [node, round.node],
+          bodies = facts
+            .filter(fact => fact.kind === 'delivered' && fact.atMs === atMs && fact.node === to && fact.from === from)
+            .map(sentOf)
+            .filter(sent => sent.atMs === atMs - ms)
+            .map(({ body }) => body)
+            .filter(body => (messages[body.kind]!.family === 'answer') === (kind === 'answer'))
+        expect(bodies).not.toEqual([])
+        // These missions name the request in their messages.
+        if ('request' in bodies[0]!) expect(bodies).toContainEqual(expect.objectContaining({ request: slowest!.local }))
+        flights++
+      }
+      expect([given.atMs, atMs]).toEqual([slowest!.atMs - slowest!.tookMs, slowest!.atMs])
+    }
+    expect(flights).toBeGreaterThan(0)
+  })
+
+  test('a mission without customers has none', () =>
+    expect(timeBudget.given(playedRound('heartbeat', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
+})
