@@ -23,7 +23,8 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store, json, wallMs } = ports
 
   web.get('/api/privacy', (_request, response) => {
-    response.setHeader('Cache-Control', 'no-store').json({ keepDays: classes.keepDays } satisfies ServerKeeps)
+    const keeps: ServerKeeps = { keepDays: classes.keepDays, keepWorkDays: keepWorkDaysOf(classes.keepDays) }
+    response.setHeader('Cache-Control', 'no-store').json(keeps)
   })
 
   web.get('/api/classes/:code/keeping', async (request, response) => {

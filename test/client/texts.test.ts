@@ -31,6 +31,8 @@ import { texts as spanishReplay } from '../../client/texts/es/replay.ts'
 import { texts as spanishReport } from '../../client/texts/es/report.ts'
 import { texts as spanishPrivacy } from '../../client/texts/es/privacy.ts'
 import { texts as spanishWall } from '../../client/texts/es/wall.ts'
+import { texts as englishMarks } from '../../client/texts/en/marks.ts'
+import { texts as spanishMarks } from '../../client/texts/es/marks.ts'
 import { reportWords as spanishFigures } from '../../shared/report/words-es.ts'
 import { reportWords as englishFigures } from '../../shared/report/words.ts'
 import { sentences } from '../../client/texts/es/said.ts'
@@ -139,6 +141,7 @@ const SAME = new Set([
 
 describe.each([
   ['play', englishPlay, spanishPlay],
+  ['marks', englishMarks, spanishMarks],
   ['host', englishHost, spanishHost],
   ['replay', englishReplay, spanishReplay],
   ['wall', englishWall, spanishWall],

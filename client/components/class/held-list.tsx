@@ -1,14 +1,16 @@
+import type { ComponentType } from 'preact'
 import { useState } from 'preact/hooks'
 import { heldClasses } from '../../link/storage/held-classes.ts'
+import type { HeldClass } from '../../link/storage/held-classes.ts'
 import { texts } from '../../texts/common.ts'
 import { Notice } from '../slips.tsx'
 import { keepsNothing } from '../../link/storage/attempt.ts'
 
 /**
  * The ways back to the classes whose keys this browser holds, and a warning if it can hold no more. `page`: the
- * cockpit's address, '' on its own page.
+ * cockpit's address, '' on its own page. `Beside`: another way into each.
  */
-export function HeldList({ page = '' }: { page?: string }) {
+export function HeldList({ page = '', Beside }: { page?: string; Beside?: ComponentType<HeldClass> }) {
   const held = heldClasses()
   return (
     <>
@@ -19,9 +21,10 @@ export function HeldList({ page = '' }: { page?: string }) {
             {texts.heldHere} ({held.length})
           </h3>
           <ul>
-            {held.map(({ code, title }) => (
+            {held.map(({ code, secret, title }) => (
               <li key={code}>
-                <a href={`${page}#${code}`}>{title}</a> {title !== code && <span class="mono quiet">{code}</span>}
+                <a href={`${page}#${code}`}>{title}</a> {title !== code && <span class="mono quiet">{code}</span>}{' '}
+                {Beside && <Beside code={code} secret={secret} title={title} />}
               </li>
             ))}
           </ul>

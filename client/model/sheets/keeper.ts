@@ -95,10 +95,7 @@ export class SheetKeeper {
     if (this.handIn.value === 'on-its-way') return Promise.resolve()
     this.handIn.value = 'on-its-way'
     return this.inTurn(async () => {
-      const isKept = await this.send((writer, work) => {
-        const { recording = null, node = '' } = work.from ?? {}
-        return writer.handIn(work as unknown as Json, recording === null ? null : { recording, node })
-      })
+      const isKept = await this.send((writer, work) => writer.handIn(work as unknown as Json))
       this.handIn.value = isKept ? 'idle' : 'failed'
     })
   }

@@ -10,6 +10,7 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/host.ts'
 import { AskSheet, picked } from './lesson/ask.tsx'
 import { Debrief } from './class/debrief.tsx'
+import { MarksLink } from '../../components/class/marks-link.tsx'
 import { EndSheet, KeepOrDelete, titleOf } from './class/end.tsx'
 import { PeopleSheet } from './class/people.tsx'
 import { runbookNow } from './lesson/runbook-panel.tsx'
@@ -209,6 +210,9 @@ function Ended({ session }: { session: Session }) {
         <PlayedRounds session={session} head={<p>{texts.link.stays}</p>}>
           <p class="quiet">{texts.link.noRounds}</p>
         </PlayedRounds>
+        <p>
+          <MarksLink code={session.code} secret={session.secret} />: {texts.link.workGoesOn}
+        </p>
         <KeepOrDelete session={session} />
         <OpenAnother kind="primary" />
       </main>

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import { readCode } from '../../../shared/classroom/class-code.ts'
 import { HeldList } from '../../components/class/held-list.tsx'
+import { MarksLink } from '../../components/class/marks-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { Notice, Segmented, TopBar, spaced } from '../../components/index.ts'
 import type { Access } from '../../link/api/work.ts'
@@ -32,7 +33,7 @@ export function App() {
       <main class="marks-plain">
         <h1>{texts.noKey.title}</h1>
         <p>{texts.noKey.words}</p>
-        <HeldList page={pathTo('/host')} />
+        <HeldList page={pathTo('/host')} Beside={MarksLink} />
       </main>
     </div>
   )

@@ -3,5 +3,6 @@ import type { Tab } from './tab.ts'
 
 /** The tabs, in the order of the bar. A key stands in the address: `/marks?class=CODE&tab=KEY`. */
 export const tabs = {
+  sheets: { label: texts.tabs.sheets, load: async () => (await import('./sheets/sheets-tab.tsx')).SheetsTab },
   students: { label: texts.tabs.students, load: async () => (await import('./students/students-tab.tsx')).StudentsTab },
 } as const satisfies Record<string, Tab>

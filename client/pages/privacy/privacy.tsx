@@ -11,16 +11,17 @@ import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/privacy.ts'
 import { isCode } from '../../../shared/classroom/class-code.ts'
+import type { ServerKeeps } from '../../../shared/wire/keeping.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 const { server, until, who, browser } = texts
 
 /** What is stored, where, for how long and for whose eyes; and for whoever teaches, their own classes. */
 export function PrivacyPage() {
-  const [days, setDays] = useState<string>(texts.unknownDays)
+  const [keeps, setKeeps] = useState<ServerKeeps | null>(null)
   useEffect(() => {
     void askServerKeeps().then(told => {
-      if (told.ok) setDays(texts.days(told.value.keepDays))
+      if (told.ok) setKeeps(told.value)
     })
   }, [])
   return (
@@ -46,7 +47,7 @@ export function PrivacyPage() {
           <section>
             <h2>{server.title}</h2>
             <dl>
-              {[server.name, server.rounds, server.address].map(([what, words]) => (
+              {[server.name, server.rounds, server.work, server.survey, server.address].map(([what, words]) => (
                 <div key={what}>
                   <dt>{what}</dt>
                   <dd>{words}</dd>
@@ -57,8 +58,11 @@ export function PrivacyPage() {
           <section>
             <h2>{until.title}</h2>
             <p>
-              <b>{until.words(days)}</b>
+              <b>{until.words(keeps === null ? texts.unknownDays : texts.days(keeps.keepDays))}</b>
             </p>
+            {keeps !== null && keeps.keepWorkDays > keeps.keepDays && (
+              <p>{until.withWork(texts.days(keeps.keepWorkDays))}</p>
+            )}
             <p>{until.back}</p>
             <p>{until.host}</p>
             <p>{until.ask}</p>
@@ -67,7 +71,7 @@ export function PrivacyPage() {
           <section>
             <h2>{who.title}</h2>
             <ul>
-              {[who.instructor, who.you, who.links, who.owner].map(words => (
+              {[who.instructor, who.work, who.you, who.links, who.owner].map(words => (
                 <li key={words}>{words}</li>
               ))}
             </ul>

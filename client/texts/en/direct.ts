@@ -108,11 +108,12 @@ export const texts = {
     giveBack: 'Give the node back',
     remove: 'Remove',
     reallyRemove: (name: string): string => `Yes, remove ${name}`,
+    workGoes: 'Their worksheets, homework and marks are deleted too.',
     reallyRemoveAlike: (names: number, here: number): string =>
       names === 1 ? 'No other is like it. Remove it?' : `Remove ${names} names, ${here} of them here?`,
     removeAlike: 'And all like it',
     removeAlikeNote:
-      'Removes this name, and all that came after it from the same network and have not played. Students may join again.',
+      'Removes this name, and all that came after it from the same network and have neither played nor written work. Students may join again.',
     back: 'All students',
   },
   share: {

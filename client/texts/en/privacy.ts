@@ -14,6 +14,14 @@ export const texts = {
       'Your rounds',
       'What each node did and when, what you foresaw or bet on, and what you answered to questions. No name stands in a round, unless your instructor wrote one into a question; the list of the class says who had which node.',
     ],
+    work: [
+      'Your worksheets and homework',
+      'With your name: your drafts, what you hand in and when, the moves of a round that you hand in as homework, your marks, and the lines that your instructor writes back. They go when you are taken off the list, when the names are removed, and with the class.',
+    ],
+    survey: [
+      'The questions before and after',
+      'Without names: only how many of the class chose each answer. Nobody can look up what you chose.',
+    ],
     address: [
       "Your network's address",
       "In memory, until the server restarts, so that nobody can try out codes without end, or fill a class with invented names: those can be told by it, and removed. When somebody tries far too many, the address is written into the server's log.",
@@ -22,7 +30,9 @@ export const texts = {
   until: {
     title: 'For how long',
     words: (days: string): string =>
-      `A class is deleted ${days} after its last use, with its names, its rounds and all links to them.`,
+      `A class is deleted ${days} after its last use, with its names, its work, its rounds and all links to them.`,
+    withWork: (days: string): string =>
+      `Once work was handed in, that is ${days}, so that it lasts a term. Each draft, hand-in and mark is a use.`,
     back: 'For a week whoever opened it can bring it back, and nobody else finds it. Then it is gone for good. A server whose date is in doubt, after long holidays say, waits some days longer.',
     host: 'Whoever opened the class can delete it at once, take out the names alone, or keep it for longer.',
     ask: 'Do you want to have yours deleted sooner? Ask your instructor.',
@@ -32,6 +42,7 @@ export const texts = {
   who: {
     title: 'Who can see it',
     instructor: 'Your instructors see all names, with what each of you did.',
+    work: 'They see what you hand in, but no draft. No other student sees your work or your marks.',
     you: 'You see your own rounds, with your own name.',
     links:
       'An instructor can make a link to a round, with or without names. It ends after 90 days at the latest, and until then the class is kept. Whoever has the address of a round can watch it without names.',
@@ -78,14 +89,14 @@ export const texts = {
     sureNames: {
       title: 'Remove all names for good?',
       words:
-        "Gone will be: the name of every student, the name of the class, the questions you asked, and the co-instructor's link. Students no longer find their own rounds. Replays and reports stay, and call everybody by the letter of their node.",
+        "Gone will be: the name of every student, the name of the class, all worksheets, homework and marks, the questions you asked, and the co-instructor's link. Students no longer find their own rounds. Replays and reports stay, and call everybody by the letter of their node.",
       yes: 'Yes, remove the names',
       no: 'Leave them',
     },
     sureAll: {
       title: 'Delete the whole class for good?',
       words:
-        'Gone will be: all names, all rounds with their replays and reports, and every link to them, for you and for your students. Nobody can bring them back.',
+        'Gone will be: all names, all work with its marks, all rounds with their replays and reports, and every link to them, for you and for your students. Nobody can bring them back.',
       yes: 'Yes, delete everything',
       no: 'Do not delete',
     },

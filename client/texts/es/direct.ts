@@ -104,11 +104,12 @@ export const texts: Words<typeof english> = {
     giveBack: 'Devolver el nodo',
     remove: 'Quitar',
     reallyRemove: name => `Sí, quitar a ${name}`,
+    workGoes: 'Sus hojas, tareas y notas se borran también.',
     reallyRemoveAlike: (names, here) =>
       names === 1 ? 'Ningún otro se parece. ¿Quitarlo?' : `¿Quitar ${names} nombres, ${here} de ellos aquí?`,
     removeAlike: 'Y todos los parecidos',
     removeAlikeNote:
-      'Quita este nombre y todos los que llegaron después desde la misma red y no han jugado. Los estudiantes pueden entrar otra vez.',
+      'Quita este nombre y todos los que llegaron después desde la misma red y no han jugado ni escrito ningún trabajo. Los estudiantes pueden entrar otra vez.',
     back: 'Todos los estudiantes',
   },
   share: {

@@ -13,6 +13,14 @@ export const texts: Words<typeof english> = {
       'Tus rondas',
       'Qué hizo cada nodo y cuándo, qué previste o apostaste y qué respondiste a las preguntas. En una ronda no hay ningún nombre, salvo que quien dirige lo escriba en una pregunta; la lista de la clase dice quién tuvo qué nodo.',
     ],
+    work: [
+      'Tus hojas y tus tareas',
+      'Con tu nombre: tus borradores, qué entregas y cuándo, las jugadas de una ronda que entregas como tarea, tus notas y los comentarios de quien dirige. Desaparecen si te quitan de la lista, si se quitan los nombres, y con la clase.',
+    ],
+    survey: [
+      'Las preguntas de antes y después',
+      'Sin nombres: solo cuántos de la clase eligieron cada respuesta. Nadie puede consultar qué elegiste tú.',
+    ],
     address: [
       'La dirección de tu red',
       'En la memoria, hasta que el servidor se reinicie, para que nadie pruebe códigos sin fin ni llene una clase de nombres inventados: por ella se reconocen, y se quitan. Si alguien prueba demasiados, la dirección se escribe en el registro del servidor.',
@@ -21,7 +29,9 @@ export const texts: Words<typeof english> = {
   until: {
     title: 'Cuánto tiempo',
     words: days =>
-      `Una clase se borra ${days} después de su último uso, con sus nombres, sus rondas y todos los enlaces a ellas.`,
+      `Una clase se borra ${days} después de su último uso, con sus nombres, sus trabajos, sus rondas y todos los enlaces a ellas.`,
+    withWork: days =>
+      `Si se ha entregado algún trabajo son ${days}, para que dure un semestre. Cada borrador, entrega o nota es un uso.`,
     back: 'Durante una semana quien la abrió puede recuperarla, y nadie más la encuentra. Después desaparece para siempre. Un servidor con una fecha dudosa, tras unas vacaciones largas por ejemplo, espera unos días más.',
     host: 'Quien abrió la clase puede borrarla en el acto, quitar solo los nombres, o guardarla más tiempo.',
     ask: '¿Quieres que lo tuyo se borre antes? Pídelo a quien dirige.',
@@ -31,6 +41,7 @@ export const texts: Words<typeof english> = {
   who: {
     title: 'Quién puede verlo',
     instructor: 'Quienes dirigen ven todos los nombres, con lo que hizo cada cual.',
+    work: 'Ven lo que entregas, pero ningún borrador. Nadie más de la clase ve tus trabajos ni tus notas.',
     you: 'Tú ves tus propias rondas, con tu propio nombre.',
     links:
       'Quien dirige puede hacer un enlace a una ronda, con nombres o sin ellos. Caduca a los 90 días como mucho, y hasta entonces se guarda la clase. Quien tenga la dirección de una ronda puede verla sin nombres.',
@@ -76,14 +87,14 @@ export const texts: Words<typeof english> = {
     sureNames: {
       title: '¿Quitar todos los nombres para siempre?',
       words:
-        'Desaparecen: el nombre de cada estudiante, el nombre de la clase, las preguntas que hiciste y el enlace de quien te ayuda. Tus estudiantes ya no encuentran sus propias rondas. Las repeticiones y los informes se quedan, y llaman a cada cual por la letra de su nodo.',
+        'Desaparecen: el nombre de cada estudiante, el nombre de la clase, todas las hojas, tareas y notas, las preguntas que hiciste y el enlace de quien te ayuda. Tus estudiantes ya no encuentran sus propias rondas. Las repeticiones y los informes se quedan, y llaman a cada cual por la letra de su nodo.',
       yes: 'Sí, quitar los nombres',
       no: 'Dejarlos',
     },
     sureAll: {
       title: '¿Borrar la clase entera para siempre?',
       words:
-        'Desaparecen: todos los nombres, todas las rondas con sus repeticiones e informes, y cada enlace a ellas, para ti y para tus estudiantes. Nadie puede recuperarlos.',
+        'Desaparecen: todos los nombres, todos los trabajos con sus notas, todas las rondas con sus repeticiones e informes, y cada enlace a ellas, para ti y para tus estudiantes. Nadie puede recuperarlos.',
       yes: 'Sí, borrar todo',
       no: 'No borrar',
     },

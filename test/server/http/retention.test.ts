@@ -35,7 +35,10 @@ describe('how long a class is kept', () => {
   test('[KEEP-1] the host is told the day on which it is deleted, and may move it by a year, or take it away', async () => {
     const { code, secret } = await openAt(served.url),
       daysTo = ({ body }: Answered<ClassKeeping>): number => Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)
-    expect((await ask<{ keepDays: number }>(served.url, '/api/privacy')).body).toEqual({ keepDays: 12 })
+    expect((await ask<{ keepDays: number }>(served.url, '/api/privacy')).body).toEqual({
+      keepDays: 12,
+      keepWorkDays: 12,
+    })
     const usual = await keeping(served.url, code, secret)
     expect([usual.status, usual.body, daysTo(usual)]).toEqual([
       200,

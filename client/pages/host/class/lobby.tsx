@@ -1,4 +1,5 @@
 import { Button, LinkBadge, TopBar, spaced } from '../../../components/index.ts'
+import { MarksLink } from '../../../components/class/marks-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { JoinPanel } from './join-panel.tsx'
 import { Roster } from './roster.tsx'
@@ -64,6 +65,7 @@ export function HostBar({ session, lobby }: { session: Session; lobby: LobbyView
           >
             {directTexts.share.title}
           </Button>
+          <MarksLink code={session.code} secret={session.secret} kind="button button-quiet" />
           <LinkBadge
             state={link.state.value !== 'live' ? 'gone' : (rttMs ?? 0) > slowMs ? 'slow' : 'fine'}
             latencyMs={rttMs}

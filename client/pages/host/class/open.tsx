@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks'
 import { Button, FogPanel, Notice, TopBar } from '../../../components/index.ts'
 import { HeldList } from '../../../components/class/held-list.tsx'
+import { MarksLink } from '../../../components/class/marks-link.tsx'
 import { openClass } from '../../../link/room/connection.ts'
 import { holdClass } from '../../../link/storage/held-classes.ts'
 import { readHash } from '../../../link/room/host-link.ts'
@@ -60,7 +61,7 @@ export function OpenClass() {
           <Carried />
           {failure !== null && <Notice kind="error">{failure}</Notice>}
           {deleted.value !== null && <Notice kind="info">{privacy.classes.gone(deleted.value)}</Notice>}
-          <HeldList />
+          <HeldList Beside={MarksLink} />
           <p>
             <a href={pathTo('/privacy')}>{privacy.keeping.more}</a>
           </p>

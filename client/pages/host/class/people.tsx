@@ -204,6 +204,7 @@ function Student({
         </Button>
         {sure && <RemoveAlike session={session} student={seat.student} onDone={onBack} />}
       </div>
+      {sure && <small role="alert">{words.workGoes}</small>}
     </div>
   )
 }

@@ -130,6 +130,7 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
       <Button kind="quiet" icon="cross" label={directTexts.close} onClick={onDone}>
         {''}
       </Button>
+      {sure && <small role="alert">{words.workGoes}</small>}
     </form>
   )
 }

@@ -1,7 +1,7 @@
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import type { GivenSeat } from '../../../../shared/wire/work.ts'
 import { Button, CopyLink, Notice, QrCode, Sheet } from '../../../components/index.ts'
-import { joinUrl } from '../../../link/api/origins.ts'
+import { followOrigins, joinUrl } from '../../../link/api/origins.ts'
 import { renewSeat } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/work.ts'
 import { addressOfSeat } from '../../../link/storage/seats.ts'
@@ -16,6 +16,7 @@ type Student = GivenSeat['student']
 /** The list of the class, and the way back into it for a student whose browser has forgotten their seat. */
 export function StudentsTab({ access, work }: TabProps) {
   const [asked, setAsked] = useState<Student | null>(null)
+  useEffect(followOrigins, [])
   return (
     <div class="marks-plain">
       <h2>{texts.title(work.students.length)}</h2>

@@ -1,0 +1,71 @@
+import type { SheetId } from '../../../../shared/lesson/sheets/ids.ts'
+import { LINE_LENGTH_MAX, MARK_LEVELS } from '../../../../shared/wire/work.ts'
+import type { MarkLevel } from '../../../../shared/wire/work.ts'
+import { KeyButton } from '../../../components/index.ts'
+import { sheetWords } from '../../../localized/sheets.ts'
+import { texts as all } from '../../../texts/marks.ts'
+
+const texts = all.sheets
+export const LINE_ID = 'marking-line'
+
+interface MarkKeysProps {
+  sheet: SheetId
+  /** The mark that this very content has. */
+  given: MarkLevel | null
+  /** False while the sheet is not there to be read. */
+  canMark: boolean
+  line: string
+  onLine: (text: string) => void
+  onLineDone: () => void
+  onMark: (level: MarkLevel) => void
+  onTakeBack: () => void
+}
+
+/** The rubric as four keys, and the line back. */
+export function MarkKeys({ sheet, given, canMark, line, onLine, onLineDone, onMark, onTakeBack }: MarkKeysProps) {
+  const rubric = { 'not-yet': texts.belowMinimum, ...sheetWords(sheet).rubric }
+  return (
+    <div class="marking-keys">
+      {MARK_LEVELS.map((level, at) => (
+        <KeyButton
+          key={level}
+          number={at + 1}
+          label={level === given ? texts.given(texts.levels[level]) : texts.levels[level]}
+          consequence={rubric[level]}
+          state={!canMark ? 'refused' : level === given ? 'hot' : 'rest'}
+          onPress={isDoubleClick => {
+            // The second click would mark the next sheet, unread.
+            if (!isDoubleClick) onMark(level)
+          }}
+        />
+      ))}
+      <label class="marking-line">
+        <span class="key-cap" aria-hidden="true">
+          L
+        </span>
+        <input
+          id={LINE_ID}
+          class="field"
+          aria-label={texts.line}
+          aria-keyshortcuts="L"
+          placeholder={texts.line}
+          autocomplete="off"
+          maxLength={LINE_LENGTH_MAX}
+          value={line}
+          onInput={event => onLine(event.currentTarget.value)}
+          onBlur={onLineDone}
+          onKeyDown={event => {
+            if (!event.isComposing && (event.key === 'Enter' || event.key === 'Escape')) event.currentTarget.blur()
+          }}
+        />
+      </label>
+      {given === null ? (
+        line !== '' && <small>{texts.lineGoes}</small>
+      ) : (
+        <button type="button" class="link" onClick={onTakeBack}>
+          {texts.takeBack}
+        </button>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,148 @@
+import { useState } from 'preact/hooks'
+import { MARK_LEVELS, standingOf } from '../../../../shared/wire/work.ts'
+import type { ClassWork, HandedPiece, MarkLevel, WantedMark } from '../../../../shared/wire/work.ts'
+import { useKeys } from '../../../components/hooks/use-keys.ts'
+import { Button, Notice } from '../../../components/index.ts'
+import { FilledSheet } from '../../../components/sheets/filled-sheet.tsx'
+import { Counted } from '../../../components/sheets/rubric.tsx'
+import type { Access } from '../../../link/api/work.ts'
+import { nextWaiting } from '../../../model/marks/piles.ts'
+import type { Pile } from '../../../model/marks/piles.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as all } from '../../../texts/marks.ts'
+import { LINE_ID, MarkKeys } from './mark-keys.tsx'
+import { PileList, standingWords } from './pile-list.tsx'
+import { TheirRound } from './their-round.tsx'
+import { useSheet } from './use-sheet.ts'
+
+const texts = all.sheets
+const timeOf = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
+
+interface MarkingProps {
+  access: Access
+  pile: Pile
+  students: ClassWork['students']
+  give: (piece: HandedPiece, wanted: WantedMark) => void
+}
+
+/** One pile: who is in it, one sheet, and the keys that mark it. */
+export function Marking({ access, pile: { pieces, sheet: sheetId }, students, give }: MarkingProps) {
+  // As it was when it was opened: a sheet that is handed in again does not change under its reader's eyes.
+  const [opened, setOpened] = useState(() => nextWaiting(pieces, null) ?? pieces[0] ?? null),
+    [trail, setTrail] = useState<readonly string[]>([]),
+    [lines, setLines] = useState<ReadonlyMap<string, string>>(new Map()),
+    [said, setSaid] = useState('')
+  const at = pieces.findIndex(({ student }) => student === opened?.student),
+    piece = pieces[at],
+    next = nextWaiting(pieces, opened?.student ?? null),
+    { sheet, trouble, again } = useSheet(access, opened, next)
+  const nameOf = ({ student }: HandedPiece): string => students.find(({ id }) => id === student)?.name ?? '',
+    isCurrent = sheet !== null && sheet.n === piece?.handed.n,
+    line = lines.get(piece?.student ?? '') ?? piece?.mark?.line ?? '',
+    before = pieces.find(({ student }) => student === trail.at(-1)) ?? pieces[at - 1]
+
+  const open = (other: HandedPiece | null | undefined): void => {
+    if (other === null || other === undefined) return
+    if (piece !== undefined && other !== piece) setTrail([...trail, piece.student])
+    setOpened(other)
+  }
+  const back = (): void => {
+    if (before === undefined) return
+    setTrail(trail.slice(0, -1))
+    setOpened(before)
+  }
+  const keep = (level: MarkLevel | null): void => {
+    if (piece === undefined || !isCurrent) return
+    give(piece, { of: sheet.n, level, line: line.trim() })
+    setSaid(`${nameOf(piece)}: ${level === null ? texts.unmarked : texts.levels[level]}.`)
+  }
+  const mark = (level: MarkLevel): void => {
+    if (!isCurrent) return
+    keep(level)
+    open(next)
+  }
+  useKeys(event => {
+    const { key, target } = event,
+      level = MARK_LEVELS[Number(key) - 1],
+      hasArrows = target instanceof Element && target.closest('select, [role="radiogroup"]') !== null
+    if (level !== undefined) mark(level)
+    else if (key.toLowerCase() === 'l') document.getElementById(LINE_ID)?.focus()
+    else if (key === 'ArrowLeft' && !hasArrows) back()
+    else if (key === 'ArrowRight' && !hasArrows) open(pieces[at + 1])
+    else return
+    event.preventDefault()
+  })
+
+  const list = <PileList pieces={pieces} students={students} open={piece?.student ?? null} onOpen={open} />
+  if (piece === undefined) return list
+  const isMarked = standingOf(piece) === 'marked'
+  return (
+    <>
+      {list}
+      <section class="marking-sheet" key={piece.student} tabIndex={0} aria-labelledby="marking-name">
+        <header>
+          <h2 id="marking-name">
+            <bdi>{nameOf(piece)}</bdi>
+          </h2>
+          <span class="quiet">
+            {standingWords(piece)} · {texts.handedAt(timeOf.format(piece.handed.atMs))}
+          </span>
+          <span class="marking-turn">
+            <Button
+              icon="left"
+              title={texts.backKey}
+              refusal={before === undefined ? texts.first : null}
+              onClick={back}
+            >
+              {texts.back}
+            </Button>
+            <Button
+              iconAfter="right"
+              title={texts.nextKey}
+              refusal={at === pieces.length - 1 ? texts.last : null}
+              onClick={() => open(pieces[at + 1])}
+            >
+              {texts.next}
+            </Button>
+          </span>
+        </header>
+        {sheet !== null && piece.handed.n > sheet.n && (
+          <Notice action={<Button onClick={() => setOpened(piece)}>{texts.readNew}</Button>}>{texts.again}</Notice>
+        )}
+        {isCurrent && piece.mark !== null && !isMarked && (
+          <Notice>{texts.changedSince(texts.levels[piece.mark.level])}</Notice>
+        )}
+        {trouble !== null && (
+          <Notice kind="error" action={<Button onClick={again}>{texts.tryAgain}</Button>}>
+            {trouble}
+          </Notice>
+        )}
+        {sheet?.read.ok === false && <Notice kind="error">{sheet.read.error}</Notice>}
+        {sheet?.read.ok === true && <FilledSheet work={sheet.read.work} isMarking />}
+      </section>
+      <aside class="marking-side" aria-label={texts.side}>
+        <MarkKeys
+          sheet={sheetId}
+          given={isMarked ? (piece.mark?.level ?? null) : null}
+          canMark={isCurrent}
+          line={line}
+          onLine={text => setLines(new Map(lines).set(piece.student, text))}
+          onLineDone={() => {
+            if (isMarked && piece.mark !== null && piece.mark.line !== line.trim()) keep(piece.mark.level)
+          }}
+          onMark={mark}
+          onTakeBack={() => keep(null)}
+        />
+        <p role="status" class="marking-said">
+          {said} {next === null && isMarked && <b>{texts.allMarked}</b>}
+        </p>
+        {sheet?.read.ok === true && (
+          <>
+            <Counted work={sheet.read.work} isMarking />
+            <TheirRound from={sheet.read.work.from} />
+          </>
+        )}
+      </aside>
+    </>
+  )
+}

@@ -1,0 +1,61 @@
+import { useEffect, useRef } from 'preact/hooks'
+import { standingOf } from '../../../../shared/wire/work.ts'
+import type { ClassWork, HandedPiece } from '../../../../shared/wire/work.ts'
+import { waits } from '../../../model/marks/piles.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as all } from '../../../texts/marks.ts'
+
+const texts = all.sheets
+
+export function standingWords(piece: HandedPiece): string {
+  if (piece.mark === null) return texts.unmarked
+  return standingOf(piece) === 'changed' ? texts.changed : texts.levels[piece.mark.level]
+}
+
+interface PileListProps {
+  pieces: readonly HandedPiece[]
+  students: ClassWork['students']
+  /** The student whose sheet is shown. */
+  open: string | null
+  onOpen: (piece: HandedPiece) => void
+}
+
+/** Who has handed in, with their marks, and who has not. The keyboard passes it with one stop: arrows turn the sheets. */
+export function PileList({ pieces, students, open, onOpen }: PileListProps) {
+  const list = useRef<HTMLElement>(null),
+    names = new Map(students.map(({ id, name }) => [id, name])),
+    missing = students.filter(({ id }) => !pieces.some(({ student }) => student === id))
+  useEffect(() => {
+    list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' })
+  }, [open])
+  return (
+    <nav class="marking-list" ref={list} aria-label={all.tabs.students}>
+      <h2>{texts.handedIn(pieces.length, students.length)}</h2>
+      <ul>
+        {pieces.map(piece => (
+          <li key={piece.student}>
+            <button
+              type="button"
+              aria-current={piece.student === open}
+              tabIndex={open === null || piece.student === open ? 0 : -1}
+              class={waits(piece) ? 'is-waiting' : undefined}
+              onClick={() => onOpen(piece)}
+            >
+              <bdi>{names.get(piece.student)}</bdi> <small>{standingWords(piece)}</small>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {missing.length > 0 && <h2>{texts.missing(missing.length)}</h2>}
+      <ul class="quiet">
+        {missing
+          .toSorted((a, b) => a.name.localeCompare(b.name, language))
+          .map(({ id, name }) => (
+            <li key={id} class="marking-missing">
+              <bdi>{name}</bdi>
+            </li>
+          ))}
+      </ul>
+    </nav>
+  )
+}

@@ -1,0 +1,80 @@
+import { useState } from 'preact/hooks'
+import { sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
+import { readOccasion } from '../../../../shared/wire/work.ts'
+import { Notice } from '../../../components/index.ts'
+import { markPiece } from '../../../link/api/work.ts'
+import { Outbox, pieceKey } from '../../../model/marks/outbox.ts'
+import type { Post } from '../../../model/marks/outbox.ts'
+import { pilesOf, waits } from '../../../model/marks/piles.ts'
+import type { Pile } from '../../../model/marks/piles.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as all } from '../../../texts/marks.ts'
+import type { TabProps } from '../tab.ts'
+import { Marking } from './marking.tsx'
+import './sheets-tab.css'
+
+const texts = all.sheets
+const dayOf = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'short' })
+
+/** Of the page and not of the tab: marks go on their way while another tab is open. */
+const outbox = new Outbox()
+addEventListener('beforeunload', event => {
+  if (outbox.onTheirWay.value.size > 0) event.preventDefault()
+})
+
+function pileWords({ item, sheet, pieces }: Pile): string {
+  const occasion = readOccasion(item.occasion),
+    when = occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
+  return [
+    sheetTitle(sheet, language),
+    `${when}, ${dayOf.format(pieces[0]?.handed.firstAtMs)}`,
+    texts.toMark(pieces.filter(waits).length),
+  ].join(' · ')
+}
+
+/** Worksheets are read and marked, one pile at a time. */
+export function SheetsTab({ access, work, refresh }: TabProps) {
+  const piles = pilesOf(work.pieces.map(outbox.withMark)),
+    [chosen, choose] = useState<string | null>(null),
+    pile = piles.find(({ key }) => key === chosen) ?? piles.findLast(({ pieces }) => pieces.some(waits)) ?? piles.at(-1)
+  if (pile === undefined)
+    return (
+      <div class="marks-plain">
+        <h2>{texts.none.title}</h2>
+        <p>{texts.none.words}</p>
+      </div>
+    )
+  // The pile stays when its last sheet is marked, and when another one is begun.
+  if (pile.key !== chosen) choose(pile.key)
+  const post: Post = { send: (piece, wanted) => markPiece(access, piece, wanted), refresh },
+    nameOf = (student: string): string => work.students.find(({ id }) => id === student)?.name ?? '',
+    underWay = outbox.onTheirWay.value.size
+  return (
+    <div class="marking">
+      <div class="marking-head">
+        <select aria-label={texts.which} value={pile.key} onChange={event => choose(event.currentTarget.value)}>
+          {piles.map(one => (
+            <option key={one.key} value={one.key}>
+              {pileWords(one)}
+            </option>
+          ))}
+        </select>
+        <span class="quiet">{underWay === 0 ? texts.allSaved : texts.saving(underWay)}</span>
+        {outbox.unkept.value.map(({ piece, reason }) => (
+          <div key={pieceKey(piece)} role="alert" class="marking-unkept">
+            <Notice kind="error">
+              {texts.unkept(nameOf(piece.student))} {reason ?? texts.again}
+            </Notice>
+          </div>
+        ))}
+      </div>
+      <Marking
+        key={pile.key}
+        access={access}
+        pile={pile}
+        students={work.students}
+        give={(piece, wanted) => void outbox.give(post, piece, wanted)}
+      />
+    </div>
+  )
+}

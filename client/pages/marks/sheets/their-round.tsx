@@ -1,0 +1,70 @@
+import type { Origin } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import type { Report } from '../../../../shared/report/report.ts'
+import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import { stopOf, wordsOf } from '../../../localized/course.ts'
+import { texts as all } from '../../../texts/marks.ts'
+
+const texts = all.sheets.round
+
+/** By recording: five students share one. What has failed is not kept. */
+const reports = new Map<string, Promise<Report | null>>()
+
+async function reckon(recording: string): Promise<Report | null> {
+  const { loadReport } = await import('../../report/load-report.ts')
+  let report: Report | null = null
+  await loadReport(
+    recording,
+    now => {
+      if (now.state === 'ready') report = now.loaded.report
+      else if (now.state === 'failed') reports.delete(recording)
+    },
+    new AbortController().signal,
+  )
+  return report
+}
+
+function reportOf(recording: string): Promise<Report | null> {
+  const report = reports.get(recording) ?? reckon(recording)
+  reports.set(recording, report)
+  return report
+}
+
+/** The round that a sheet is about, in a few lines, and the way to its replay. */
+export function TheirRound({ from }: { from: Origin | null }) {
+  const recording = from?.recording ?? null,
+    report = useLoaded(() => (recording === null ? undefined : reportOf(recording)), [recording])
+  if (from === null) return <p class="marking-round quiet">{texts.none}</p>
+  const stop = stopOf(from.mission)
+  return (
+    <section class="marking-round">
+      <h3>{stop === undefined ? from.mission : wordsOf(stop).question}</h3>
+      <p>{recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}</p>
+      {report !== null && <Summary report={report} node={from.node} />}
+      {recording !== null && (
+        <p>
+          <a href={pathTo(`/replay/${recording}`)} target="_blank" rel="noreferrer">
+            {texts.replay}
+          </a>
+        </p>
+      )}
+    </section>
+  )
+}
+
+function Summary({ report: { seats, figures, breaches }, node }: { report: Report; node: string }) {
+  const seat = seats.find(one => one.node === node),
+    quality = seat?.quality ?? null,
+    [worst] = breaches
+  return (
+    <>
+      <p>
+        {texts.earned(figures.earned.total, node, figures.earned.seats[seat?.seat ?? -1] ?? 0)}{' '}
+        {quality !== null && quality.offered > 0 && texts.decided(quality.agreed, quality.offered)}
+      </p>
+      <p class="quiet">
+        {worst === undefined ? texts.noBreach : `${texts.breaches(breaches.length)} ${worst.sentence}`}
+      </p>
+    </>
+  )
+}

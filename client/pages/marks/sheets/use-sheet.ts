@@ -1,0 +1,43 @@
+import { useEffect, useState } from 'preact/hooks'
+import { readWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import type { ReadWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import type { HandedPiece } from '../../../../shared/wire/work.ts'
+import { askPiece } from '../../../link/api/work.ts'
+import type { Access } from '../../../link/api/work.ts'
+import { pieceKey } from '../../../model/marks/outbox.ts'
+
+/** What was handed in, and the number of that hand-in: it may be a later one than was asked for. */
+interface Sheet {
+  n: number
+  read: ReadWork
+}
+
+const keyOf = (piece: HandedPiece | null): string => (piece === null ? '' : `${pieceKey(piece)} ${piece.handed.n}`)
+
+/**
+ * The content of the piece that is open; null until it is here. `ahead` is fetched with it, so that the next sheet
+ * stands there with the key. `trouble`: why it did not come.
+ */
+export function useSheet(
+  access: Access,
+  open: HandedPiece | null,
+  ahead: HandedPiece | null,
+): { sheet: Sheet | null; trouble: string | null; again: () => void } {
+  const [come, setCome] = useState<ReadonlyMap<string, Sheet | string>>(new Map())
+  const fetchSheet = async (piece: HandedPiece | null): Promise<void> => {
+    if (piece === null || typeof come.get(keyOf(piece)) === 'object') return
+    const told = await askPiece(access, piece),
+      sheet = told.ok ? { n: told.value.handed.n, read: readWork(told.value.content) } : told.reason
+    setCome(before =>
+      typeof before.get(keyOf(piece)) === 'object' ? before : new Map(before).set(keyOf(piece), sheet),
+    )
+  }
+  useEffect(() => void fetchSheet(open), [keyOf(open)])
+  useEffect(() => void fetchSheet(ahead), [keyOf(ahead)])
+  const found = come.get(keyOf(open))
+  return {
+    sheet: typeof found === 'object' ? found : null,
+    trouble: typeof found === 'string' ? found : null,
+    again: () => void fetchSheet(open),
+  }
+}

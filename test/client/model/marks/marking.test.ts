@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest'
+import type { Asked } from '../../../../client/link/api/http.ts'
+import { Outbox } from '../../../../client/model/marks/outbox.ts'
+import type { Post } from '../../../../client/model/marks/outbox.ts'
+import { nextWaiting, pilesOf } from '../../../../client/model/marks/piles.ts'
+import type { HandedPiece, Marked } from '../../../../shared/wire/work.ts'
+
+/** `markedOf`: the hand-in that has a mark; the latest is the second. */
+const piece = (student: string, firstAtMs: number, markedOf: number | null = null, occasion = 'r1'): HandedPiece => ({
+  student,
+  item: { kind: 'sheet', name: 'explain', occasion },
+  handed: { n: 2, atMs: 99 - firstAtMs, firstAtMs, by: 'student', found: null },
+  mark: markedOf === null ? null : { level: 'minimum', line: '', of: markedOf, atMs: 1 },
+})
+
+test('[MARKING-1] a pile is one sheet at one occasion, in the order of first hand-ins', () => {
+  const round: HandedPiece = { ...piece('ada', 0), item: { kind: 'round', name: 'explain', occasion: 'h1' } },
+    piles = pilesOf([piece('cy', 3, null, 'r2'), piece('ada', 2), round, piece('ben', 1)])
+  expect(piles.map(({ pieces }) => pieces.map(({ student }) => student))).toEqual([['ben', 'ada'], ['cy']])
+})
+
+test('[MARKING-2] the next sheet is the next that waits, a changed one too, round the end, and never the same', () => {
+  const pieces = [piece('ada', 1, 1), piece('ben', 2, 2), piece('cy', 3)]
+  expect([null, 'ada', 'cy'].map(after => nextWaiting(pieces, after)?.student)).toEqual(['ada', 'cy', 'ada'])
+  expect(nextWaiting(pieces.slice(1), 'cy')).toBeNull()
+})
+
+test('[MARKING-3] a correction shows at once and waits for what it corrects; a mark that is not kept is told', async () => {
+  const outbox = new Outbox(),
+    ada = piece('ada', 1),
+    answers: ((told: Asked<Marked>) => void)[] = [],
+    post: Post = { send: () => new Promise(answer => void answers.push(answer)), refresh: async () => {} },
+    first = outbox.give(post, ada, { of: 2, level: 'minimum', line: '' }),
+    second = outbox.give(post, ada, { of: 2, level: 'target', line: '' })
+  await Promise.resolve()
+  expect([answers.length, outbox.withMark(ada).mark?.level]).toEqual([1, 'target'])
+  answers[0]?.({ ok: true, value: { outcome: 'kept', piece: ada } })
+  await first
+  expect([answers.length, outbox.withMark(ada).mark?.level]).toEqual([2, 'target'])
+  answers[1]?.({ ok: false, reason: 'No.', gone: false })
+  await second
+  expect([outbox.withMark(ada).mark, outbox.unkept.value]).toEqual([null, [{ piece: ada, reason: 'No.' }]])
+})

@@ -1,0 +1,50 @@
+import { describe, expect, test } from 'vitest'
+import { askClassWork, pieceWriter } from '../../../client/link/api/work.ts'
+import { needs } from '../../needs.ts'
+import { aSheet } from '../../server/harness/sheet.ts'
+import { classAtWork, ITEM, pagesAsk, sure } from '../../server/work/class-at-work.ts'
+import { site } from '../browser.ts'
+
+describe.skipIf(needs('chromium'))('marking', () => {
+  const at = site('marks')
+
+  test('[MARKS-1] one key marks a sheet and shows the next; the way back, a line, and what comes meanwhile', async () => {
+    pagesAsk(() => at.served.url)
+    const { host, students } = await classAtWork(at.served.url, 3),
+      writers = students.map(student => pieceWriter(student, ITEM, 0)),
+      handIn = (n: number, text: string) => sure(writers[n]!.handIn(aSheet(text))),
+      marks = async () => {
+        const { pieces } = await sure(askClassWork(host))
+        return students.map(({ id }) => pieces.find(({ student }) => student === id)?.mark)
+      }
+    await handIn(0, 'The first text')
+    await handIn(1, 'The second text')
+    const page = await at.visit(`/marks?class=${host.code}#${host.key}`),
+      press = async (key: string, shows: string): Promise<void> => {
+        await page.keyboard.press(key)
+        await page.getByText(shows).waitFor()
+      }
+    await page.getByText('The first text').waitFor()
+    await page.getByText('Not handed in: 1').waitFor()
+    await press('2', 'The second text')
+    await press('ArrowLeft', 'The first text')
+    await page.keyboard.press('l')
+    await page.keyboard.type('Say 1 cost')
+    await page.keyboard.press('Enter')
+    await press('3', 'The second text')
+    await handIn(1, 'Better now')
+    await handIn(2, 'The third text')
+    await page.getByText('Handed in: 3 of 3').waitFor()
+    // What is on the screen is no longer what was handed in: the key does nothing.
+    await press('1', 'The second text')
+    await page.getByRole('button', { name: 'Read the new one' }).click()
+    await page.getByText('Better now').waitFor()
+    await press('4', 'The third text')
+    await press('1', 'All of this sheet are marked.')
+    await expect.poll(marks).toMatchObject([
+      { level: 'target', line: 'Say 1 cost' },
+      { level: 'excellent', line: '', of: 2 },
+      { level: 'not-yet', line: '' },
+    ])
+  })
+})

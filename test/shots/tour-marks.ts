@@ -1,0 +1,47 @@
+import { beginWork } from '../../shared/lesson/sheets/sheet-work.ts'
+import { sheetOf } from '../../shared/lesson/sheets/registry.ts'
+import { ask, playedClass } from '../server/harness/shared-class.ts'
+import type { Walk } from './tour-class.ts'
+
+const STUDENTS = 14
+const HANDED_IN = 11
+
+/** Marking: before anything is handed in, in the middle of a pile, in the other language and colours, and a lost seat. */
+export async function marks({ url, look, visit }: Walk): Promise<void> {
+  const { opened, tokens, recordings } = await playedClass(url, STUDENTS),
+    { code, secret } = opened,
+    page = await visit(`/host#${code}.${secret}`)
+  const way = page.getByRole('link', { name: 'Marks' })
+  await way.waitFor()
+  await look('marks-way', page)
+  await page.goto(url + ((await way.getAttribute('href')) ?? ''))
+  await page.getByText('No worksheet is handed in yet').waitFor()
+  await look('marks-none', page)
+  const sheet = sheetOf('partition-table'),
+    content = {
+      ...beginWork(sheet.id),
+      from: { mission: 'election', recording: recordings[0], cluster: 'Heron', round: 1, node: 'C' },
+      answers: (await sheet.words.en()).words.example,
+    }
+  for (const token of tokens.slice(0, HANDED_IN)) {
+    const body = { base: 0, writer: 'tour', count: 1, handIn: true, content }
+    await ask(url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, { keys: [token], method: 'PUT', body })
+  }
+  await page.getByText(`Handed in: ${HANDED_IN} of`).waitFor()
+  for (const key of ['3', '4', '2', '1']) {
+    await page.locator('.marking-sheet .ws-paper').waitFor()
+    await page.keyboard.press(key)
+  }
+  await page.getByText('The cluster earned').waitFor()
+  await look('marks-sheet', page, true)
+  await page.evaluate(() => localStorage.setItem('netsplit-theme', 'light'))
+  await page.goto(`${url}/marks?class=${code}&lang=es`)
+  await page.getByRole('button', { name: 'Atrás' }).click()
+  await page.getByText('El clúster ganó').waitFor()
+  await look('marks-sheet-light-es', page, true)
+  await page.getByRole('radio', { name: 'Estudiantes' }).click()
+  await page.getByRole('button', { name: 'Devolver el puesto' }).first().click()
+  await page.getByRole('button', { name: 'Crear el enlace' }).click()
+  await page.getByText('Se muestra una sola vez').waitFor()
+  await look('marks-seat', page)
+}
