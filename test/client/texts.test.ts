@@ -17,6 +17,10 @@ import { texts as englishReplay } from '../../client/texts/en/replay.ts'
 import { texts as englishReport } from '../../client/texts/en/report.ts'
 import { texts as englishPrivacy } from '../../client/texts/en/privacy.ts'
 import { texts as englishWall } from '../../client/texts/en/wall.ts'
+import { texts as englishSurvey } from '../../client/texts/en/survey.ts'
+import { texts as englishVote } from '../../client/texts/en/vote.ts'
+import { texts as spanishSurvey } from '../../client/texts/es/survey.ts'
+import { texts as spanishVote } from '../../client/texts/es/vote.ts'
 import { texts as spanishCockpit } from '../../client/texts/es/cockpit.ts'
 import { texts as spanishCommon } from '../../client/texts/es/common.ts'
 import { texts as spanishCourse } from '../../client/texts/es/course.ts'
@@ -139,6 +143,8 @@ describe.each([
   ['play', englishPlay, spanishPlay],
   ['host', englishHost, spanishHost],
   ['replay', englishReplay, spanishReplay],
+  ['survey', englishSurvey, spanishSurvey],
+  ['vote', englishVote, spanishVote],
   ['wall', englishWall, spanishWall],
   ['direct', englishDirect, spanishDirect],
   ['cockpit', englishCockpit, spanishCockpit],

@@ -3,6 +3,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { aside } from './tour-aside.ts'
+import { asking } from './tour-asking.ts'
 import { course } from './tour-course.ts'
 import { hostRound, hostSheets } from './tour-host.ts'
 import { missions } from './tour-missions.ts'
@@ -28,7 +29,7 @@ export type Look = (stop: Stop) => Promise<void>
  * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
  * other colours, the end of a round of each mission, the middle of one, and the map of the course.
  */
-const PARTS = { aside, solo, lesson, others, reveal, missions, course }
+const PARTS = { aside, asking, solo, lesson, others, reveal, missions, course }
 export type Part = keyof typeof PARTS
 export const ALL = Object.keys(PARTS) as Part[]
 

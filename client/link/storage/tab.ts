@@ -2,7 +2,7 @@ import { attempt } from './attempt.ts'
 
 /** What one tab remembers over a reload, and forgets when it is closed. A browser may keep nothing. */
 
-type Name = 'recording' | 'practice' | 'guess' | 'wall' | 'somebody-else'
+type Name = 'recording' | 'practice' | 'guess' | 'wall' | 'somebody-else' | 'survey-draft' | 'survey-put-away'
 
 /** Keeps a text, or forgets it (null). False when the browser keeps nothing of this size. */
 export function keepInTab(name: Name, text: string | null): boolean {

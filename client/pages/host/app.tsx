@@ -8,7 +8,8 @@ import type { LobbyView } from '../../link/room/connection.ts'
 import { stopOf } from '../../localized/course.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/host.ts'
-import { AskSheet, picked } from './lesson/ask.tsx'
+import { picked } from './lesson/ask/ask-class.ts'
+import { AskSheet } from './lesson/ask/ask-sheet.tsx'
 import { Debrief } from './class/debrief.tsx'
 import { EndSheet, KeepOrDelete, titleOf } from './class/end.tsx'
 import { PeopleSheet } from './class/people.tsx'
@@ -112,10 +113,10 @@ function Sheets({ session, lobby }: { session: Session; lobby: LobbyView }) {
   switch (session.sheet.value) {
     case 'ask':
       return lobby.phase === 'round' ? (
-        <AskSheet session={session} ready={runbookNow(session, lobby).entry?.ask ?? ''} after={false} />
-      ) : lobby.phase === 'debrief' ? (
-        <AskSheet session={session} ready={picked.value} after />
-      ) : null
+        <AskSheet session={session} ready={runbookNow(session, lobby).entry?.ask ?? ''} inRound />
+      ) : (
+        <AskSheet session={session} ready={picked.value} inRound={false} />
+      )
     case 'people':
       return <PeopleSheet session={session} lobby={lobby} />
     case 'session':

@@ -4,4 +4,5 @@ import type { Tab } from './tab.ts'
 /** The tabs, in the order of the bar. A key stands in the address: `/marks?class=CODE&tab=KEY`. */
 export const tabs = {
   students: { label: texts.tabs.students, load: async () => (await import('./students/students-tab.tsx')).StudentsTab },
+  survey: { label: texts.tabs.survey, load: async () => (await import('./survey/survey-tab.tsx')).SurveyTab },
 } as const satisfies Record<string, Tab>

@@ -11,6 +11,8 @@ import { Debrief } from './debrief.tsx'
 import type { Game } from '../../model/student/game.ts'
 import { Lobby } from './lobby.tsx'
 import { Over } from './own-rounds.tsx'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { QuestionAfter } from './round/question.tsx'
 import { Round } from './round/round.tsx'
 import { Alone, Seatless } from './seatless.tsx'
 import { LostBanner, Top } from './round/top.tsx'
@@ -77,8 +79,22 @@ function Waiting({ game, text }: { game: Game; text: string }) {
   )
 }
 
-/** `/play`: what the student sees in every phase of the class. */
+/** `/play`: the phase of the class, and between rounds the questions before or after the course over it. */
 export function PlayPage({ game }: { game: Game }) {
+  const told = game.student.survey.value,
+    part = useLoaded(() => (told === null ? undefined : import('./survey/survey.tsx')), [told === null])
+  const phase = game.link.lobby.value?.phase,
+    isFree = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
+  return (
+    <>
+      <InPhase game={game} />
+      {told !== null && part !== null && isFree && <part.Survey game={game} told={told} />}
+    </>
+  )
+}
+
+/** What the student sees in every phase of the class. */
+function InPhase({ game }: { game: Game }) {
   const lobby = game.link.lobby.value,
     seat = game.student.seat.value
   // Who comes in the middle of a round has seen no briefing.
@@ -91,6 +107,17 @@ export function PlayPage({ game }: { game: Game }) {
   useRevealReady(plays ? seat.scenario : null)
   if (game.link.state.value === 'refused') return <Refused game={game} />
   if (lobby === null) return <Waiting game={game} text={texts.connecting} />
+  if ((lobby.phase === 'lobby' || lobby.phase === 'briefing') && game.student.question.value !== null)
+    return (
+      <div class="play">
+        <Top game={game} />
+        <main class="question-page">
+          <h1 class="sr-only">{lobby.title}</h1>
+          <QuestionAfter game={game} />
+        </main>
+        <LostBanner game={game} />
+      </div>
+    )
   switch (lobby.phase) {
     // The fog is painted in the theme's colours, once.
     case 'lobby':

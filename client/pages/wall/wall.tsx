@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { Mark, Tally, Wordmark, spaced } from '../../components/index.ts'
+import { Mark, Wordmark, spaced } from '../../components/index.ts'
 import { Icon } from '../../components/icon.tsx'
 import { scenarios } from '../../localized/all-missions.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -12,6 +12,7 @@ import { Island, Ticket } from './island.tsx'
 import { WallLobby } from './lobby.tsx'
 import { Sea } from './sea.tsx'
 import { lengthText } from '../../../shared/i18n/format.ts'
+import { Asking } from './asking.tsx'
 import { AfterRound } from './after-round.tsx'
 import type { Par } from '../../../shared/report/par.ts'
 
@@ -50,7 +51,7 @@ export function Wall({ link }: { link: WallLink }) {
   return (
     <>
       {view.question !== null ? (
-        <Asking view={view} question={view.question} />
+        <Asking question={view.question} head={<Head view={view} />} />
       ) : view.readback !== '' ? (
         <WallNotice title={texts.round(view.round)} note={common.readback[view.readback]} />
       ) : view.phase === 'lobby' ? (
@@ -114,40 +115,6 @@ function Briefing({ view }: { view: WallView }) {
             ))}
         </ol>
       </section>
-    </main>
-  )
-}
-
-/** While a question is open: it alone, and how many have answered. Then what the class thinks. */
-function Asking({ view, question }: { view: WallView; question: NonNullable<WallView['question']> }) {
-  const { tally } = question
-  return (
-    <main class="wall wall-asking">
-      <Head view={view} />
-      <h1>{question.text}</h1>
-      {tally === null ? (
-        <ol class="wall-options">
-          {question.options.map((option, at) => (
-            <li>
-              <b class="mono">{at + 1}</b> {option}
-            </li>
-          ))}
-        </ol>
-      ) : (
-        <Tally
-          label={texts.result}
-          options={question.options.map((option, at) => ({
-            label: option,
-            count: tally[at]?.count ?? 0,
-            own: false,
-            note:
-              tally[at]?.confidence === null || tally[at] === undefined ? null : texts.sure(tally[at].confidence ?? 0),
-          }))}
-        />
-      )}
-      <p class="wall-count" role="status">
-        {texts.asked(question.answered, question.asked)}
-      </p>
     </main>
   )
 }

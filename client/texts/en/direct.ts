@@ -46,6 +46,7 @@ export const texts = {
     title: 'Freeze and ask',
     words: 'The world goes on until you ask. Then it stands still, with the question on all screens and on the wall.',
     ready: 'Questions at hand',
+    own: 'A question of your own',
     question: 'Question',
     answers: 'Answers',
     nodes: 'Nodes',
@@ -61,11 +62,10 @@ export const texts = {
     open: 'The class is asked',
     closed: 'What the class thinks',
     answered: (answered: number, asked: number): string => `${answered} of ${asked} have answered`,
-    sure: (percent: number): string => `${percent}% sure`,
     show: 'Show the class',
     goOn: 'Go on with the round',
     keepStill: 'Take it off, stay still',
-    /** After a round. */
+    /** Outside of a round. */
     this: 'Ask on all screens',
     wordsAfter: 'The question goes to all screens and to the wall.',
     sendAfter: 'Ask the class',

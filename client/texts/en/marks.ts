@@ -10,6 +10,7 @@ export const texts = {
   tabs: {
     label: 'What is shown',
     students: 'Students',
+    survey: 'Before and after',
   },
   students: {
     title: (count: number): string => (count === 1 ? '1 student' : `${count} students`),

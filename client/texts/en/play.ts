@@ -185,7 +185,8 @@ export const texts = {
   inMemory: 'in memory, and is gone',
   // Freeze and ask, and what the instructor says
   questionTitle: 'Your instructor asks',
-  classThinks: 'What the class thinks',
+  questionAgain: 'Talk to your neighbour. Then vote again.',
+  questionOver: 'The vote has ended.',
   yourAnswer: 'your answer',
   howSure: 'How sure are you?',
   confidence: { 50: 'It is a guess', 75: 'Fairly sure', 95: 'Certain' },

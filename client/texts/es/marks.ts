@@ -11,6 +11,7 @@ export const texts: Words<typeof english> = {
   tabs: {
     label: 'Qué se muestra',
     students: 'Estudiantes',
+    survey: 'Antes y después',
   },
   students: {
     title: count => (count === 1 ? '1 estudiante' : `${count} estudiantes`),

@@ -179,7 +179,8 @@ export const texts: Words<typeof english> = {
   inMemory: 'en la memoria, y se ha perdido',
   // Freeze and ask, and what the instructor says
   questionTitle: 'Quien dirige pregunta',
-  classThinks: 'Lo que piensa la clase',
+  questionAgain: 'Háblalo con quien tienes al lado. Luego vota otra vez.',
+  questionOver: 'La votación ha acabado.',
   yourAnswer: 'tu respuesta',
   howSure: '¿Qué seguridad tienes?',
   confidence: { 50: 'Lo adivino', 75: 'Bastante', 95: 'Total' },

@@ -1,3 +1,4 @@
+import type { CardId } from '../cards/ids.ts'
 import { SURVEY_QUESTIONS } from './questions.ts'
 import type { Four, SurveyQuestion } from './questions.ts'
 
@@ -51,7 +52,7 @@ export const surveyKey = {
     { idea: 'chances-add', card: 'tail' },
     { idea: 'average-decides', card: 'tail' },
   ],
-} as const satisfies { [Id in SurveyQuestion]: Four<'right' | { idea: string; card: string }> }
+} as const satisfies { [Id in SurveyQuestion]: Four<'right' | { idea: string; card: CardId }> }
 
 export type Misconception = Exclude<(typeof surveyKey)[SurveyQuestion][number], 'right'>['idea']
 

@@ -11,6 +11,8 @@ import { planWords, Setup } from '../setup/setup.tsx'
 import { switchTheme, theme } from '../state/theme.ts'
 import { rulesAt } from '../../../../shared/scenarios/said-at.ts'
 import { texts } from '../../../texts/host.ts'
+import { texts as voteTexts } from '../../../texts/vote.ts'
+import { picked } from '../lesson/ask/ask-class.ts'
 
 /** A round trip above this, in ms, is worth a word. */
 const slowMs = 400
@@ -35,6 +37,16 @@ export function HostBar({ session, lobby }: { session: Session; lobby: LobbyView
       }
       right={
         <>
+          <Button
+            kind={session.question.value === null ? 'quiet' : 'plain'}
+            icon="help"
+            onClick={() => {
+              picked.value = ''
+              session.sheet.value = 'ask'
+            }}
+          >
+            {session.question.value === null ? voteTexts.key : voteTexts.keyAsked}
+          </Button>
           {lobby.round > 0 && (
             <Button
               kind="quiet"

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { Segmented } from '../../../components/controls.tsx'
-import { Tally } from '../../../components/tally.tsx'
+import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { figureOf } from '../../../model/student/digit-key.ts'
 import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
@@ -25,6 +25,39 @@ export function HowSure({ value, onChange }: { value: Confidence; onChange: (nex
   )
 }
 
+interface OptionKeysProps {
+  options: readonly string[]
+  /** The place of the own answer; -1 for none. */
+  chosen: number
+  onChoose: (place: number) => void
+}
+
+/** The answers to a question, as keys with their figures. */
+export function OptionKeys({ options, chosen, onChoose }: OptionKeysProps) {
+  return (
+    <div class="question-options">
+      {options.map((option, at) => (
+        <button
+          type="button"
+          key={at}
+          class={chosen === at ? 'key key-hot is-chosen' : 'key key-rest'}
+          aria-pressed={chosen === at}
+          aria-keyshortcuts={String(at + 1)}
+          onClick={() => onChoose(at)}
+        >
+          <span class="key-cap" aria-hidden="true">
+            {at + 1}
+          </span>
+          <span class="key-words">
+            <b>{option}</b>
+            {chosen === at && <small>{texts.yourAnswer}</small>}
+          </span>
+        </button>
+      ))}
+    </div>
+  )
+}
+
 /** What a figure does while a question is open; the sheet that shows it says. */
 let answerKey: (figure: number) => void = () => undefined
 export const pressAnswer = (figure: number): void => answerKey(figure)
@@ -37,8 +70,13 @@ export function QuestionSheet({ game }: { game: Game }) {
   const question = game.student.question.value
   const [sure, setSure] = useState<Confidence>(75),
     [refusal, setRefusal] = useState<string | null>(null)
+  // It comes while the class votes.
+  const result = useLoaded(
+    () => (question === null ? undefined : import('../../../components/class/vote-result.tsx')),
+    [question?.n],
+  )
   if (question === null) return null
-  const { own, tally } = question
+  const { own, open, first } = question
   const answer = (option: number, confidence: Confidence): void => {
     void game.answer(question.n, option, confidence).then(setRefusal)
   }
@@ -47,40 +85,17 @@ export function QuestionSheet({ game }: { game: Game }) {
   }
   return (
     <section class="question" aria-label={texts.questionTitle}>
-      <p class="question-kicker">{texts.questionTitle}</p>
+      <p class="question-kicker" aria-live="polite">
+        {open && first !== null ? <b>{texts.questionAgain}</b> : texts.questionTitle}
+      </p>
       <h2>{question.text}</h2>
-      {tally !== null ? (
-        <Tally
-          label={texts.classThinks}
-          options={question.options.map((label, at) => ({
-            label,
-            count: tally[at]?.count ?? 0,
-            own: own?.option === at,
-            note: own?.option === at ? texts.yourAnswer : null,
-          }))}
-        />
+      {question.tally !== null && result !== null ? (
+        <result.VoteResult question={question} />
+      ) : !open ? (
+        <p role="status">{texts.questionOver}</p>
       ) : (
         <>
-          <div class="question-options">
-            {question.options.map((option, at) => (
-              <button
-                type="button"
-                key={at}
-                class={own?.option === at ? 'key key-hot is-chosen' : 'key key-rest'}
-                aria-pressed={own?.option === at}
-                aria-keyshortcuts={String(at + 1)}
-                onClick={() => answer(at, sure)}
-              >
-                <span class="key-cap" aria-hidden="true">
-                  {at + 1}
-                </span>
-                <span class="key-words">
-                  <b>{option}</b>
-                  {own?.option === at && <small>{texts.yourAnswer}</small>}
-                </span>
-              </button>
-            ))}
-          </div>
+          <OptionKeys options={question.options} chosen={own?.option ?? -1} onChoose={at => answer(at, sure)} />
           <HowSure
             value={sure}
             onChange={next => {
@@ -95,7 +110,7 @@ export function QuestionSheet({ game }: { game: Game }) {
   )
 }
 
-/** The same after a round, where no other key has a figure. */
+/** The same outside of a round, where no other key has a figure. */
 export function QuestionAfter({ game }: { game: Game }) {
   useKeys(event => {
     const figure = figureOf(event)

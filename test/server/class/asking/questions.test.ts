@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served, TestPage } from '../harness/classroom.ts'
-import { dropFrames, framesOf, keepFrames } from '../harness/frames.ts'
-import { Programs } from '../harness/program.ts'
-import { ask } from '../harness/shared-class.ts'
+import { classOf, done, joinAt, openAt, serve, startRound, until } from '../../harness/classroom.ts'
+import type { Served, TestPage } from '../../harness/classroom.ts'
+import { dropFrames, framesOf, keepFrames } from '../../harness/frames.ts'
+import { Programs } from '../../harness/program.ts'
+import { ask } from '../../harness/shared-class.ts'
 
 beforeAll(keepFrames)
 afterAll(dropFrames)

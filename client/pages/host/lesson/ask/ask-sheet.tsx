@@ -1,0 +1,57 @@
+import { useState } from 'preact/hooks'
+import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
+import { Segmented, Sheet } from '../../../../components/index.ts'
+import { texts } from '../../../../texts/direct.ts'
+import { texts as voteTexts } from '../../../../texts/vote.ts'
+import type { Session } from '../../state/session.ts'
+import { AskForm } from './ask-form.tsx'
+import { VotePanel } from './vote-panel.tsx'
+import './ask.css'
+
+const words = texts.ask,
+  { kinds } = voteTexts
+
+/**
+ * Asking the class: first the form, then the vote. `ready`: the text of the question that the form begins with.
+ * Outside of a round nothing is there to freeze, and the questions before and after the course are offered too.
+ */
+export function AskSheet({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
+  const question = session.question.value,
+    [kind, setKind] = useState<'one' | 'survey'>('one'),
+    isSurvey = kind === 'survey' && !inRound,
+    survey = useLoaded(() => (isSurvey ? import('./survey-panel.tsx') : undefined), [isSurvey])
+  return (
+    <Sheet
+      title={question === null ? (inRound ? words.title : words.sendAfter) : question.open ? words.open : words.closed}
+      closeWords={texts.close}
+      onClose={() => {
+        session.sheet.value = null
+      }}
+    >
+      {question !== null ? (
+        <VotePanel session={session} question={question} inRound={inRound} />
+      ) : (
+        <>
+          {!inRound && (
+            <div>
+              <Segmented
+                label={kinds.label}
+                value={kind}
+                onChange={setKind}
+                options={[
+                  { value: 'one', label: kinds.one },
+                  { value: 'survey', label: kinds.survey },
+                ]}
+              />
+            </div>
+          )}
+          {isSurvey ? (
+            survey !== null && <survey.SurveyPanel session={session} />
+          ) : (
+            <AskForm session={session} ready={ready} inRound={inRound} />
+          )}
+        </>
+      )}
+    </Sheet>
+  )
+}

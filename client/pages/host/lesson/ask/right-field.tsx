@@ -1,0 +1,57 @@
+import { WHY_LENGTH_MAX } from '../../../../../shared/wire/question.ts'
+import { texts } from '../../../../texts/vote.ts'
+
+/** `option` null: no answer is right. */
+export interface Marked {
+  option: number | null
+  why: string
+}
+
+interface RightFieldProps {
+  /** Empty ones cannot be chosen. */
+  options: readonly string[]
+  marked: Marked
+  /** `isDone`: an answer was chosen, or the reason was left. */
+  onChange: (marked: Marked, isDone: boolean) => void
+}
+
+/** Which answer is right, and why. */
+export function RightField({ options, marked, onChange }: RightFieldProps) {
+  return (
+    <div class="ask-right">
+      <label>
+        <span>{texts.right}</span>
+        <select
+          class="field"
+          value={marked.option ?? ''}
+          onChange={({ currentTarget: { value } }) =>
+            onChange({ ...marked, option: value === '' ? null : Number(value) }, true)
+          }
+        >
+          <option value="">{texts.none}</option>
+          {options.map(
+            (label, option) =>
+              label !== '' && (
+                <option key={option} value={option}>
+                  {label}
+                </option>
+              ),
+          )}
+        </select>
+      </label>
+      {marked.option !== null && (
+        <label>
+          <span>{texts.why}</span>
+          <textarea
+            class="field"
+            rows={2}
+            value={marked.why}
+            maxLength={WHY_LENGTH_MAX}
+            onInput={event => onChange({ ...marked, why: event.currentTarget.value }, false)}
+            onChange={event => onChange({ ...marked, why: event.currentTarget.value }, true)}
+          />
+        </label>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,104 @@
+import { useEffect, useState } from 'preact/hooks'
+import { adviceOn } from '../../../../../shared/lesson/asking/advice.ts'
+import type { HostCommand } from '../../../../../shared/wire/messages.ts'
+import type { AskedQuestion } from '../../../../../shared/wire/question.ts'
+import { VoteResult } from '../../../../components/class/vote-result.tsx'
+import { Button } from '../../../../components/index.ts'
+import { texts as direct } from '../../../../texts/direct.ts'
+import { texts } from '../../../../texts/vote.ts'
+import type { Session } from '../../state/session.ts'
+import { RightField } from './right-field.tsx'
+import type { Marked } from './right-field.tsx'
+
+const words = direct.ask
+
+interface VotePanelProps {
+  session: Session
+  question: AskedQuestion
+  inRound: boolean
+}
+
+/** A question that is asked: the votes as they come in, what to do next, and the keys that do it. */
+export function VotePanel({ session, question, inRound }: VotePanelProps) {
+  const { open, shows, right, first, answered, asked } = question
+  // Advice on the first few answers would change with each of them.
+  const isDue = shows !== 'answer' && (!open || 2 * answered > asked),
+    advice = isDue ? adviceOn(question) : null
+  const send = (command: HostCommand) => (): void => void session.command(command)
+  const leave = (command: HostCommand) => (): void => {
+    session.sheet.value = null
+    void session.command(command)
+  }
+  const kind = (isNext: boolean): 'primary' | 'plain' => (isNext ? 'primary' : 'plain')
+  return (
+    <div class="ask-sheet ask-vote">
+      <p class="ask-text">{question.text}</p>
+      <VoteResult question={question} withConfidence withoutWhy />
+      <p role="status">
+        <span>{words.answered(answered, asked)}</span>. <span class="quiet">{texts.sees[shows]}</span>
+        <b class="ask-advice">
+          {advice !== null
+            ? texts.advice[advice.next](advice.rightPercent)
+            : isDue && right === null && texts.advice.unmarked}
+        </b>
+      </p>
+      <MarkedOnServer session={session} question={question} />
+      <div class="host-row ask-keys">
+        {open && (
+          <Button kind={kind(advice?.next === 'explain')} onClick={send({ kind: 'close-question', shows: 'nothing' })}>
+            {texts.stop}
+          </Button>
+        )}
+        {first === null && shows !== 'answer' && (
+          <Button kind={kind(advice?.next === 'talk')} onClick={send({ kind: 'vote-again' })}>
+            {texts.again}
+          </Button>
+        )}
+        {shows === 'nothing' && (
+          <Button kind={kind(right === null)} onClick={send({ kind: 'close-question' })}>
+            {words.show}
+          </Button>
+        )}
+        {shows !== 'answer' && (
+          <Button
+            kind={kind(advice?.next === 'show')}
+            refusal={right === null ? texts.unmarked : null}
+            onClick={send({ kind: 'close-question', shows: 'answer' })}
+          >
+            {texts.reveal}
+          </Button>
+        )}
+        {inRound && (
+          <Button
+            kind={kind(shows === (right === null ? 'votes' : 'answer'))}
+            icon="play"
+            onClick={leave({ kind: 'resume' })}
+          >
+            {words.goOn}
+          </Button>
+        )}
+        <Button kind="quiet" onClick={leave({ kind: 'dismiss' })}>
+          {inRound ? words.keepStill : words.takeOff}
+        </Button>
+      </div>
+    </div>
+  )
+}
+
+/** The right answer as the server has it, but for what is being typed. */
+function MarkedOnServer({ session, question: { options, right } }: Omit<VotePanelProps, 'inRound'>) {
+  const kept: Marked = right ?? { option: null, why: '' },
+    [marked, setMarked] = useState(kept)
+  useEffect(() => setMarked(before => ({ ...before, option: kept.option })), [kept.option])
+  useEffect(() => setMarked(before => ({ ...before, why: kept.why })), [kept.why])
+  return (
+    <RightField
+      options={options}
+      marked={marked}
+      onChange={({ option, why }, isDone) => {
+        setMarked({ option, why })
+        if (isDone) void session.command({ kind: 'mark-answer', right: option === null ? null : { option, why } })
+      }}
+    />
+  )
+}

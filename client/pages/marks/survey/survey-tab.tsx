@@ -1,0 +1,92 @@
+import { useEffect, useState } from 'preact/hooks'
+import { SURVEY_TIMES } from '../../../../shared/classroom/asking/sittings.ts'
+import { resultsOf } from '../../../../shared/lesson/survey/results.ts'
+import type { SurveyResults } from '../../../../shared/lesson/survey/results.ts'
+import type { SittingsTold } from '../../../../shared/wire/survey.ts'
+import { Notice } from '../../../components/index.ts'
+import { askSittings } from '../../../link/api/survey.ts'
+import type { Access } from '../../../link/api/work.ts'
+import { sittingWords } from '../../../localized/sitting-words.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as all } from '../../../texts/survey.ts'
+import type { TabProps } from '../tab.ts'
+import { Misconceptions, percentOf, RightAnswers } from './tables.tsx'
+import './survey.css'
+
+const texts = all.results
+/** What the cockpit opens or closes, and each answer, appears within so long, in ms. */
+const ASK_EVERY_MS = 3_000
+
+/** `told`: the latest that the server said. `trouble`: why it did not answer since. */
+function useSittings(access: Access): { told: SittingsTold | null; trouble: string | null } {
+  const [told, setTold] = useState<SittingsTold | null>(null),
+    [trouble, setTrouble] = useState<string | null>(null)
+  useEffect(() => {
+    const ask = async (): Promise<void> => {
+      const answer = await askSittings(access)
+      if (answer.ok) setTold(answer.value)
+      setTrouble(answer.ok ? null : answer.reason)
+    }
+    void ask()
+    const timer = setInterval(() => document.hidden || void ask(), ASK_EVERY_MS)
+    return () => clearInterval(timer)
+  }, [access])
+  return { told, trouble }
+}
+
+/** The questions before and after the course: what the class has learnt, and which misconceptions it still holds. */
+export function SurveyTab({ access }: TabProps) {
+  const { told, trouble } = useSittings(access)
+  if (told === null) return trouble === null ? null : <Notice kind="error">{trouble}</Notice>
+  const results = resultsOf(told),
+    { before, after } = told
+  return (
+    <div class="marks-plain marks-survey">
+      <div class="survey-figures">
+        {SURVEY_TIMES.map(time => {
+          const right = results?.right[time] ?? null
+          return (
+            <section key={time}>
+              <h2>{all.times[time]}</h2>
+              {right !== null && <b>{texts.right(percentOf(right))}</b>}
+              <p>{sittingWords(told[time])}</p>
+            </section>
+          )
+        })}
+        <Gain results={results} />
+      </div>
+      {before?.sums && after?.sums && before.answered !== after.answered && (
+        <p>{texts.others(before.answered, after.answered)}</p>
+      )}
+      {after?.open !== false && <p>{texts.start}</p>}
+      {results === null ? (
+        <p class="quiet">{all.host.words}</p>
+      ) : (
+        <>
+          <Misconceptions results={results} />
+          <RightAnswers results={results} />
+        </>
+      )}
+    </div>
+  )
+}
+
+function Gain({ results }: { results: SurveyResults | null }) {
+  const gain = results?.gain ?? null,
+    hasBoth = results !== null && results.right.before !== null && results.right.after !== null
+  return (
+    <section>
+      <h2>{texts.gain}</h2>
+      {gain === null ? (
+        <p>{hasBoth ? texts.noGain : texts.notYet}</p>
+      ) : (
+        <>
+          <b>{gain.toLocaleString(language, { minimumFractionDigits: 2, maximumFractionDigits: 2 })}</b>
+          <p>
+            {texts.gainWords} {texts.bands}
+          </p>
+        </>
+      )}
+    </section>
+  )
+}

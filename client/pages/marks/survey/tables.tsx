@@ -1,0 +1,103 @@
+import type { ComponentChildren } from 'preact'
+import { SURVEY_TIMES } from '../../../../shared/classroom/asking/sittings.ts'
+import { RIGHT_OPTIONS } from '../../../../shared/lesson/survey/key.ts'
+import { fractionOf, HELD_ONE_IN } from '../../../../shared/lesson/survey/results.ts'
+import type { Share, SurveyResults } from '../../../../shared/lesson/survey/results.ts'
+import { ideas as english } from '../../../../shared/lesson/survey/words/ideas-en.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import { surveyWords } from '../../../localized/survey.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as all } from '../../../texts/survey.ts'
+
+const texts = all.results,
+  ideas = language === 'en' ? english : (await import('../../../../shared/lesson/survey/words/ideas-es.ts')).ideas
+
+export const percentOf = (share: Share): number => Math.round(100 * fractionOf(share))
+
+/** Each misconception with how many chose it, the most pressing first. */
+export function Misconceptions({ results: { misconceptions } }: { results: SurveyResults }) {
+  const hasFates = misconceptions.some(({ fate }) => fate !== null)
+  return (
+    <section>
+      <h2>{texts.misconceptions}</h2>
+      {hasFates && <p class="quiet">{texts.fateWords(HELD_ONE_IN)}</p>}
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{texts.idea}</th>
+            <th scope="col">{texts.before}</th>
+            <th scope="col">{texts.after}</th>
+            {hasFates && <th scope="col">{texts.fate}</th>}
+            <th scope="col">{texts.card}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {misconceptions.map(({ idea, question, option, card, chosen, fate }) => (
+            <tr key={idea}>
+              <th scope="row">
+                <b>{ideas[idea]}</b>
+                <small>
+                  {surveyWords[question].ask} <i>{surveyWords[question].options[option]}</i>
+                </small>
+              </th>
+              {SURVEY_TIMES.map(time => (
+                <ShareCell key={time} share={chosen[time]} />
+              ))}
+              {fate !== null && <td class={`fate-${fate}`}>{texts.fates[fate]}</td>}
+              <td>
+                <a class="link" href={pathTo(`/cards#${card}`)} target="_blank" rel="noopener">
+                  {card}
+                </a>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+}
+
+/** Each question with how many were right, and how many said that they do not know. */
+export function RightAnswers({ results: { questions } }: { results: SurveyResults }) {
+  return (
+    <section>
+      <h2>{texts.questions}</h2>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{texts.question}</th>
+            <th scope="col">{texts.before}</th>
+            <th scope="col">{texts.after}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {questions.map(({ id, right, unknown }, at) => (
+            <tr key={id}>
+              <th scope="row">
+                {surveyWords[id].ask} <b>{surveyWords[id].options[RIGHT_OPTIONS[at] ?? -1]}</b>
+              </th>
+              {SURVEY_TIMES.map(time => (
+                <ShareCell key={time} share={right[time]}>
+                  <small>{texts.unknown(unknown[time]?.count ?? 0)}</small>
+                </ShareCell>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+}
+
+function ShareCell({ share, children }: { share: Share | null; children?: ComponentChildren }) {
+  if (share === null) return <td class="survey-share quiet">{texts.hidden}</td>
+  return (
+    <td class="survey-share">
+      <b>{texts.percent(percentOf(share))}</b> <span class="quiet">{texts.share(share.count, share.of)}</span>
+      <span class="survey-bar" aria-hidden="true">
+        <i style={{ width: `${percentOf(share)}%` }} />
+      </span>
+      {children}
+    </td>
+  )
+}

@@ -1,0 +1,96 @@
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { SurveyTime } from '../../../../shared/classroom/asking/sittings.ts'
+import { shuffledOptions, SURVEY_QUESTIONS } from '../../../../shared/lesson/survey/questions.ts'
+import { Button } from '../../../components/controls.tsx'
+import { refusalWords } from '../../../localized/refusals.ts'
+import { surveyWords } from '../../../localized/survey.ts'
+import { figureOf } from '../../../model/student/digit-key.ts'
+import type { Game } from '../../../model/student/game.ts'
+import { texts as all } from '../../../texts/survey.ts'
+import { OptionKeys } from '../round/question.tsx'
+import { keepDraft, keptDraft } from './draft.ts'
+
+const texts = all.student,
+  count = SURVEY_QUESTIONS.length
+
+interface SurveyFormProps {
+  game: Game
+  time: SurveyTime
+  occasion: string
+  onLater: () => void
+}
+
+/** One question at a time: a figure chooses, Enter goes on. All answers are sent together, after the last. */
+export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
+  const [orders] = useState(() => SURVEY_QUESTIONS.map(() => shuffledOptions(Math.random))),
+    [choices, setChoices] = useState(() => keptDraft(occasion)),
+    [at, setAt] = useState(Math.min(choices.length, count - 1)),
+    [isSending, setIsSending] = useState(false),
+    [refusal, setRefusal] = useState<string | null>(null)
+  const heading = useRef<HTMLHeadingElement>(null)
+  // After the sheet has opened, which puts the keyboard on its first button.
+  useEffect(() => void requestAnimationFrame(() => heading.current?.focus()), [at])
+  const id = SURVEY_QUESTIONS[at],
+    order = orders[at]
+  if (id === undefined || order === undefined) return null
+  const { ask, options } = surveyWords[id],
+    chosen = choices[at],
+    isLast = at === count - 1
+
+  const choose = (place: number): void => {
+    const option = order[place]
+    if (option === undefined || isSending) return
+    const next = [...choices.slice(0, at), option, ...choices.slice(at + 1)]
+    setChoices(next)
+    keepDraft(occasion, next)
+  }
+  const goOn = async (): Promise<void> => {
+    if (chosen === undefined || isSending) return
+    if (!isLast) return setAt(at + 1)
+    setIsSending(true)
+    const answer = await game.link.request('survey', { time, choices })
+    if (answer.ok) return keepDraft(occasion, [])
+    setRefusal(refusalWords(answer.reason, null))
+    setIsSending(false)
+  }
+  const hear = (event: KeyboardEvent): void => {
+    if (event.ctrlKey || event.altKey || event.metaKey || event.repeat) return
+    const figure = figureOf(event)
+    if (figure !== null) {
+      choose(figure - 1)
+      heading.current?.focus()
+    } else if (event.key === 'Enter' && event.target === heading.current) void goOn()
+  }
+  return (
+    <div class="survey" onKeyDown={hear}>
+      <p class="quiet">{texts.private}</p>
+      <h3 ref={heading} tabIndex={-1}>
+        <small>{texts.place(at + 1, count)}</small> {ask}
+      </h3>
+      <OptionKeys
+        options={order.map(option => options[option] ?? texts.unknown)}
+        chosen={order.indexOf(chosen ?? -1)}
+        onChoose={choose}
+      />
+      <p role="status">{isSending ? texts.sending : (refusal ?? (isLast && chosen !== undefined && texts.ready))}</p>
+      <div class="survey-ways">
+        <Button kind="quiet" onClick={onLater}>
+          {texts.later}
+        </Button>
+        {at > 0 && (
+          <Button icon="left" onClick={() => setAt(at - 1)}>
+            {texts.back}
+          </Button>
+        )}
+        <Button
+          kind="primary"
+          iconAfter="right"
+          refusal={chosen === undefined ? texts.choose : isSending ? texts.sending : null}
+          onClick={() => void goOn()}
+        >
+          {isLast ? texts.send : texts.next}
+        </Button>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,83 @@
+import { useState } from 'preact/hooks'
+import { SURVEY_QUESTIONS } from '../../../../shared/lesson/survey/questions.ts'
+import type { SurveyTold } from '../../../../shared/wire/survey.ts'
+import { Button } from '../../../components/controls.tsx'
+import { Icon } from '../../../components/icon.tsx'
+import { Sheet } from '../../../components/sheet.tsx'
+import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
+import { surveyWords } from '../../../localized/survey.ts'
+import type { Game } from '../../../model/student/game.ts'
+import { texts as all } from '../../../texts/survey.ts'
+import { SurveyForm } from './survey-form.tsx'
+import './survey.css'
+
+const texts = all.student
+
+/**
+ * The questions before or after the course, over whatever the page shows. Who puts them away finds them behind a key
+ * in the corner. Who has answered is not asked again.
+ */
+export function Survey({ game, told }: { game: Game; told: SurveyTold }) {
+  const occasion = `${game.student.studentId.value} ${told.stage === 'open' ? told.time : told.stage}`
+  return <Occasion key={occasion} game={game} told={told} occasion={occasion} />
+}
+
+/** `occasion` names a student and what they are shown: two may share a laptop. */
+function Occasion({ game, told, occasion }: { game: Game; told: SurveyTold; occasion: string }) {
+  const isDone = told.stage === 'open' && told.hasAnswered,
+    [isShown, setIsShown] = useState(() => !isDone && keptInTab('survey-put-away') !== occasion)
+  const title =
+    told.stage === 'open' ? `${all.times[told.time]}: ${texts.title(SURVEY_QUESTIONS.length)}` : texts.solved
+  const putAway = (): void => {
+    keepInTab('survey-put-away', occasion)
+    setIsShown(false)
+  }
+  if (!isShown)
+    return isDone ? null : (
+      <aside class="survey-key" aria-label={title}>
+        <Button kind={told.stage === 'open' ? 'primary' : 'plain'} icon="help" onClick={() => setIsShown(true)}>
+          {title}
+        </Button>
+      </aside>
+    )
+  return (
+    <Sheet title={title} closeWords={all.close} onClose={putAway}>
+      {told.stage === 'solved' ? (
+        <Solved right={told.right} />
+      ) : isDone ? (
+        <Counted onClose={putAway} />
+      ) : (
+        <SurveyForm game={game} time={told.time} occasion={occasion} onLater={putAway} />
+      )}
+    </Sheet>
+  )
+}
+
+function Counted({ onClose }: { onClose: () => void }) {
+  return (
+    <div class="survey" role="status">
+      <h3>{texts.counted}</h3>
+      <p>{texts.solution}</p>
+      <p>
+        <Button kind="primary" onClick={onClose}>
+          {all.close}
+        </Button>
+      </p>
+    </div>
+  )
+}
+
+function Solved({ right }: { right: readonly number[] }) {
+  return (
+    <ol class="survey-solved">
+      {SURVEY_QUESTIONS.map((id, at) => (
+        <li key={id}>
+          {surveyWords[id].ask}
+          <b>
+            <Icon name="check" /> {surveyWords[id].options[right[at] ?? -1]}
+          </b>
+        </li>
+      ))}
+    </ol>
+  )
+}

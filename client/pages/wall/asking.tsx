@@ -1,0 +1,43 @@
+import type { ComponentChildren } from 'preact'
+import type { AskedQuestion } from '../../../shared/wire/question.ts'
+import { VoteResult } from '../../components/class/vote-result.tsx'
+import { texts } from '../../texts/wall.ts'
+import './asking.css'
+
+interface AskingProps {
+  question: AskedQuestion
+  head: ComponentChildren
+  /** The concept card that the class is shown: it stays, beside the vote. */
+  card?: ComponentChildren
+}
+
+/** A question with its answers, and how many have answered. Then what the instructor shows of the result. */
+export function Asking({ question, head, card = null }: AskingProps) {
+  const { open, first, tally } = question
+  return (
+    <main class={card === null ? 'wall wall-asking' : 'wall wall-asking has-card'}>
+      {head}
+      <div class="wall-asking-parts">
+        {card !== null && <div class="wall-asking-card">{card}</div>}
+        <section class={tally === null ? undefined : 'has-result'}>
+          <h1>{question.text}</h1>
+          {tally === null ? (
+            <ol class="wall-options">
+              {question.options.map((option, at) => (
+                <li key={option}>
+                  <b class="mono">{at + 1}</b> <span>{option}</span>
+                </li>
+              ))}
+            </ol>
+          ) : (
+            <VoteResult question={question} withConfidence={card === null} />
+          )}
+        </section>
+      </div>
+      <p class="wall-count" role="status">
+        <span>{texts.asked(question.answered, question.asked)}</span>
+        {tally === null && <b>{open ? first !== null && texts.talk : texts.voteOver}</b>}
+      </p>
+    </main>
+  )
+}

@@ -1,0 +1,159 @@
+import type { MissionAnswers } from './mission-questions.ts'
+
+export const answers: MissionAnswers = {
+  heartbeat: [
+    null,
+    {
+      option: 3,
+      why: 'All that reaches you is silence. A crashed node, a slow node and a cut link give the same silence.',
+    },
+    {
+      option: 0,
+      why: 'The heartbeats waited in its inbox. It reads them first, so each peer that beats is fresh again before a timer is looked at.',
+    },
+    {
+      option: 2,
+      why: 'While a silence lasts, a crash looks like a slow node or a cut link. Only what comes later tells them apart.',
+    },
+    null,
+    {
+      option: 0,
+      why: 'A shorter timeout ends sooner in every silence: in that of a dead node, and in that of a slow one.',
+    },
+    null,
+  ],
+  election: [
+    {
+      option: 1,
+      why: 'No message crosses the cut. Without answers from a majority the lease is not renewed, and the leader’s own clock ends it.',
+    },
+    null,
+    {
+      option: 1,
+      why: 'Its clock ran on during the pause. If it looks at the lease before it stamps, it sees that the lease is over.',
+    },
+    null,
+    null,
+    {
+      option: 0,
+      why: 'With a shorter timeout a late heartbeat looks like a dead leader. Two leaders in a term stay impossible: each node has one vote.',
+    },
+    null,
+  ],
+  'quorum-store': [
+    {
+      option: 2,
+      why: 'Each acknowledged write is on three copies, so one of them outlives the loss of two. The three that are left are still a quorum.',
+    },
+    {
+      option: 3,
+      why: 'It cannot reach a quorum, so its newest copy may be old. To fail or to wait breaks no promise.',
+    },
+    { option: 1, why: 'A write is acknowledged only when a quorum has it on disk. Before that, nothing was promised.' },
+    null,
+    {
+      option: 0,
+      why: 'The few copies that have it can fail, or be missed by a read. The customer was told that it is safe.',
+    },
+    null,
+    { option: 1, why: 'What was written but not synced is still in memory. Only what was synced is on the disk.' },
+  ],
+  'logical-clocks': [
+    { option: 2, why: 'Neither knew of the other, so neither happened before the other. They are concurrent.' },
+    { option: 0, why: 'Each side gets the operations of the other, and all nodes sort them by the same rule.' },
+    {
+      option: 0,
+      why: 'If neither vector is at least as high as the other in every place, the two are concurrent. One number cannot show that.',
+    },
+    null,
+    null,
+    null,
+  ],
+  cap: [
+    { option: 0, why: 'CAP asks only during a partition. With a whole network a node can be sure and still answer.' },
+    { option: 2, why: 'A sure balance needs news from every node. The other side may have paid since the cut.' },
+    {
+      option: 2,
+      why: 'Each list has one writer, so no two copies conflict. The nodes keep the longer copy of each list.',
+    },
+    null,
+    {
+      option: 0,
+      why: 'A node pays only from its own part of the money. All parts together are never more than the account holds.',
+    },
+    {
+      option: 1,
+      why: '“Sure” needs an answer from every node. A cut keeps that from both sides, for as long as it lasts.',
+    },
+    { option: 0, why: 'Both sides took posts without asking anybody, and merged them after the cut.' },
+    { option: 0, why: 'Both say no to a customer, so that they need not risk a promise.' },
+    {
+      option: 0,
+      why: 'During a cut each side shows only what has reached it. Nothing is lost, and no reply comes before its post.',
+    },
+  ],
+  'exactly-once': [
+    {
+      option: 2,
+      why: 'The charge may be lost, or still on its way, or booked with its answer lost. All three are the same silence.',
+    },
+    {
+      option: 2,
+      why: 'A longer line only makes the wait longer, and sooner tries add work. The senders must slow down: backpressure.',
+    },
+    {
+      option: 1,
+      why: 'A crash empties the memory. If the booking outlives it and its key does not, a retry is booked again.',
+    },
+    { option: 1, why: 'The till stops only after one has arrived. If an answer is lost, the charge arrives again.' },
+    {
+      option: 2,
+      why: 'The key must be the same for every try of one purchase, at any till, and different for the next purchase.',
+    },
+    { option: 1, why: 'After many failures it sends nothing for a while, so the bank can work off its line.' },
+    {
+      option: 2,
+      why: 'A message may be sent twice and arrive twice. Only the effect that checks the number happens once.',
+    },
+    {
+      option: 1,
+      why: 'To put the same thing into a set twice changes nothing: it is idempotent. A payment is not, so a key must make it so.',
+    },
+  ],
+  'latency-budget': [
+    {
+      option: 2,
+      why: 'A page needs three desks. All three are open in 7/8 × 7/8 × 7/8 of the cases: about two in three.',
+    },
+    {
+      option: 1,
+      why: 'At once doubles the work, and at the end it is too late. After the usual wait only the few slow parts are asked twice.',
+    },
+    {
+      option: 1,
+      why: 'One late part makes the page late, so the three small chances nearly add up. Each part gets a third.',
+    },
+    { option: 1, why: 'Every copy does the work, and the late answers are thrown away.' },
+    { option: 0, why: 'Both tell the sender that the line is full, so that it does not grow: backpressure.' },
+    {
+      option: 1,
+      why: 'It opens only after failures. The first pages wait, and those after them do not ask that peer.',
+    },
+    { option: 1, why: 'A page is still of use without its picture. A page with a gap must not look whole.' },
+  ],
+  sharding: [
+    {
+      option: 1,
+      why: 'The hot range would make its next owner just as busy, and many wait while it moves. Giving away a cool one makes room for it.',
+    },
+    {
+      option: 1,
+      why: 'It comes again because your answer was lost or late. To take it over again would put old values over new ones.',
+    },
+    { option: 1, why: 'They are safe on its disk, but there is no copy. Splitting gives room, not safety.' },
+    { option: 0, why: 'Any copy can answer a read, but every copy must do every write.' },
+    { option: 0, why: 'While a range travels, nobody serves it. Only those who want its keys notice.' },
+    { option: 0, why: 'An old owner may not know that it was replaced. Its lower epoch gives it away.' },
+    { option: 1, why: 'A hash spreads different keys. One key always has the same hash, and so the same nodes.' },
+  ],
+}

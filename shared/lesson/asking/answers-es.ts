@@ -1,0 +1,171 @@
+import type { MissionAnswers } from './mission-questions.ts'
+
+export const answers: MissionAnswers = {
+  heartbeat: [
+    null,
+    {
+      option: 3,
+      why: 'Solo te llega silencio. Un nodo caído, un nodo lento y un enlace cortado dan el mismo silencio.',
+    },
+    {
+      option: 0,
+      why: 'Los latidos esperaban en su buzón. Los lee primero, así que cada compañero que late está al día antes de que mire un temporizador.',
+    },
+    {
+      option: 2,
+      why: 'Mientras dura un silencio, una caída parece un nodo lento o un enlace cortado. Solo lo que llega después los distingue.',
+    },
+    null,
+    {
+      option: 0,
+      why: 'Una espera más corta acaba antes en todo silencio: en el de un nodo muerto y en el de uno lento.',
+    },
+    null,
+  ],
+  election: [
+    {
+      option: 1,
+      why: 'Ningún mensaje cruza el corte. Sin respuestas de una mayoría el permiso no se renueva, y el propio reloj del líder lo acaba.',
+    },
+    null,
+    {
+      option: 1,
+      why: 'Su reloj siguió andando durante la pausa. Si mira el permiso antes de sellar, ve que ya ha acabado.',
+    },
+    null,
+    null,
+    {
+      option: 0,
+      why: 'Con una espera más corta, un latido tardío parece un líder muerto. Dos líderes en un mandato siguen siendo imposibles: cada nodo tiene un voto.',
+    },
+    null,
+  ],
+  'quorum-store': [
+    {
+      option: 2,
+      why: 'Cada escritura confirmada está en tres copias, así que una sobrevive a la pérdida de dos. Las tres que quedan aún son un quórum.',
+    },
+    {
+      option: 3,
+      why: 'No alcanza un quórum, así que su copia más nueva puede ser vieja. Fallar o esperar no rompe ninguna promesa.',
+    },
+    {
+      option: 1,
+      why: 'Una escritura solo se confirma cuando un quórum la tiene en disco. Antes de eso no se prometió nada.',
+    },
+    null,
+    {
+      option: 0,
+      why: 'Las pocas copias que la tienen pueden fallar, o una lectura puede no verlas. Al cliente se le dijo que estaba a salvo.',
+    },
+    null,
+    { option: 1, why: 'Lo escrito pero no sincronizado sigue en memoria. Solo lo sincronizado está en el disco.' },
+  ],
+  'logical-clocks': [
+    { option: 2, why: 'Ninguno sabía del otro, así que ninguno ocurrió antes que el otro. Son concurrentes.' },
+    { option: 0, why: 'Cada lado recibe las operaciones del otro, y todos los nodos las ordenan con la misma regla.' },
+    {
+      option: 0,
+      why: 'Si ningún vector es al menos tan alto como el otro en cada posición, las dos son concurrentes. Un solo número no puede mostrarlo.',
+    },
+    null,
+    null,
+    null,
+  ],
+  cap: [
+    {
+      option: 0,
+      why: 'CAP solo pregunta durante una partición. Con la red entera, un nodo puede estar seguro y aun así responder.',
+    },
+    {
+      option: 2,
+      why: 'Un saldo seguro necesita noticias de todos los nodos. El otro lado puede haber pagado desde el corte.',
+    },
+    {
+      option: 2,
+      why: 'Cada lista tiene un solo autor, así que dos copias nunca chocan. Los nodos guardan la copia más larga de cada lista.',
+    },
+    null,
+    {
+      option: 0,
+      why: 'Un nodo solo paga de su propia parte del dinero. Todas las partes juntas nunca son más de lo que hay en la cuenta.',
+    },
+    {
+      option: 1,
+      why: '«Seguro» necesita respuesta de todos los nodos. Un corte lo impide en ambos lados, mientras dure.',
+    },
+    { option: 0, why: 'Ambos lados aceptaron mensajes sin preguntar a nadie, y los unieron después del corte.' },
+    { option: 0, why: 'Ambos dicen que no a un cliente, para no arriesgar una promesa.' },
+    {
+      option: 0,
+      why: 'Durante un corte cada lado muestra solo lo que le ha llegado. Nada se pierde, y ninguna respuesta sale antes que su mensaje.',
+    },
+  ],
+  'exactly-once': [
+    {
+      option: 2,
+      why: 'El cargo puede haberse perdido, seguir en camino, o estar anotado con la respuesta perdida. Los tres son el mismo silencio.',
+    },
+    {
+      option: 2,
+      why: 'Una cola más larga solo alarga la espera, y reintentar antes añade trabajo. Quien envía debe frenar: contrapresión.',
+    },
+    {
+      option: 1,
+      why: 'Una caída vacía la memoria. Si la anotación sobrevive y su clave no, un reintento se anota otra vez.',
+    },
+    { option: 1, why: 'La caja solo para cuando uno ha llegado. Si se pierde una respuesta, el cargo llega otra vez.' },
+    {
+      option: 2,
+      why: 'La clave debe ser la misma en cada intento de una compra, en cualquier caja, y distinta en la compra siguiente.',
+    },
+    { option: 1, why: 'Tras muchos fallos no envía nada durante un rato, y el banco puede vaciar su cola.' },
+    {
+      option: 2,
+      why: 'Un mensaje puede enviarse dos veces y llegar dos veces. Solo el efecto que comprueba el número ocurre una vez.',
+    },
+    {
+      option: 1,
+      why: 'Meter dos veces lo mismo en un conjunto no cambia nada: es idempotente. Un pago no lo es, y una clave debe hacer que lo sea.',
+    },
+  ],
+  'latency-budget': [
+    {
+      option: 2,
+      why: 'Una página necesita tres mostradores. Los tres están abiertos en 7/8 × 7/8 × 7/8 de los casos: unos dos de cada tres.',
+    },
+    {
+      option: 1,
+      why: 'Enseguida duplica el trabajo, y al final ya es tarde. Tras la espera habitual solo se piden dos veces las pocas partes lentas.',
+    },
+    {
+      option: 1,
+      why: 'Una parte tardía retrasa la página, así que las tres pequeñas probabilidades casi se suman. A cada parte le toca un tercio.',
+    },
+    { option: 1, why: 'Cada copia hace el trabajo, y las respuestas tardías se tiran.' },
+    { option: 0, why: 'Ambos le dicen a quien envía que la cola está llena, para que no crezca: contrapresión.' },
+    {
+      option: 1,
+      why: 'Solo se abre después de fallos. Las primeras páginas esperan, y las siguientes ya no preguntan a ese compañero.',
+    },
+    { option: 1, why: 'Una página sigue sirviendo sin su imagen. Una página con un hueco no debe parecer entera.' },
+  ],
+  sharding: [
+    {
+      option: 1,
+      why: 'El rango caliente cargaría igual a su próximo dueño, y muchos esperan mientras viaja. Ceder uno frío le deja sitio.',
+    },
+    {
+      option: 1,
+      why: 'Llega otra vez porque tu respuesta se perdió o tardó. Asumirlo de nuevo pondría valores viejos sobre los nuevos.',
+    },
+    { option: 1, why: 'Están a salvo en su disco, pero no hay copia. Repartir da sitio, no seguridad.' },
+    { option: 0, why: 'Cualquier copia puede responder a una lectura, pero cada copia debe hacer cada escritura.' },
+    { option: 0, why: 'Mientras un rango viaja, nadie lo atiende. Solo lo notan quienes quieren sus claves.' },
+    { option: 0, why: 'Un dueño antiguo puede no saber que lo han sustituido. Su época más baja lo delata.' },
+    {
+      option: 1,
+      why: 'Un hash reparte claves distintas. Una clave tiene siempre el mismo hash, y por eso los mismos nodos.',
+    },
+  ],
+}

@@ -1,0 +1,66 @@
+import type { SurveyWords } from '../questions.ts'
+
+export const words: SurveyWords = {
+  silence: {
+    ask: 'A lleva un minuto sin saber nada de B. ¿Qué sabe A?',
+    options: [
+      'B se ha caído.',
+      'B está muerto o va lento.',
+      'Solo que no ha llegado nada.',
+      'El enlace está cortado: un B muerto habría avisado.',
+    ],
+  },
+  cap: {
+    ask: 'La red funciona. Según CAP, ¿a qué debe renunciar ahora una base de datos?',
+    options: [
+      'A algo de disponibilidad, si es consistente.',
+      'A nada: sin corte no hay que elegir.',
+      'A una de las tres, la que eligieron sus autores.',
+      'A nada, ni ahora ni en un corte, si es moderna.',
+    ],
+  },
+  copies: {
+    ask: 'Cada máquina tiene todos los datos, y cualquiera puede responder a una lectura. Añades máquinas. ¿Qué crece?',
+    options: [
+      'La cantidad de datos que cabe.',
+      'El número de escrituras que se pueden atender.',
+      'La protección contra un borrado por error.',
+      'El número de lecturas que se pueden atender.',
+    ],
+  },
+  lamport: {
+    ask: 'El evento x tiene reloj de Lamport 4, y el evento y tiene 7. ¿Qué se deduce?',
+    options: ['x causó y.', 'y no causó x.', 'x fue antes según el reloj de la pared.', 'Nada en absoluto.'],
+  },
+  stamps: {
+    ask: 'Dos nodos escriben la misma clave. El almacén guarda la escritura con la marca de tiempo más tardía. ¿Qué puede pasar?',
+    options: [
+      'Nada malo: más tarde es más nuevo.',
+      'Nada malo, si los relojes se ajustan cada hora.',
+      'Se pierde la escritura más nueva.',
+      'El almacén avisa del conflicto.',
+    ],
+  },
+  payment: {
+    ask: 'Pagas en una tienda en la web. La página dice «sin respuesta a tiempo». ¿Has pagado?',
+    options: [
+      'Quizá: solo el banco lo sabe.',
+      'No, ha fallado.',
+      'Sí, la orden se envió.',
+      'No, así que pulsar otra vez es seguro.',
+    ],
+  },
+  lock: {
+    ask: 'A tiene un cerrojo por 20 s. Justo antes de escribir se queda parado 45 s. ¿Qué protege el archivo?',
+    options: [
+      'El cerrojo, porque solo un nodo lo tiene.',
+      'A mira la hora antes de escribir.',
+      'A nota que está parado.',
+      'El servidor del archivo rechaza el número viejo de A.',
+    ],
+  },
+  tail: {
+    ask: 'Cada uno de 100 servidores va lento una de cada 100 veces, cada cual en su momento. Una página necesita los 100. ¿Cuántas páginas van lentas?',
+    options: ['1 de cada 100.', 'Unas 63 de cada 100.', 'Todas.', 'Casi ninguna: 99 son rápidos.'],
+  },
+}

@@ -1,0 +1,28 @@
+import type { Misconception } from '../key.ts'
+
+export const ideas: { readonly [Id in Misconception]: string } = {
+  'silence-is-death': 'Silencio significa muerte.',
+  'network-delivers': 'La red siempre entrega.',
+  'failures-announce': 'Los fallos avisan.',
+  'cap-always': 'CAP se aplica siempre.',
+  'cap-menu': 'CAP es un menú.',
+  'all-three': 'El buen software tiene las tres.',
+  'copy-is-split': 'Copiar es repartir.',
+  'copies-share-writes': 'Las copias se reparten las escrituras.',
+  'copy-is-backup': 'Una réplica es una copia de seguridad.',
+  'lower-is-cause': 'Un número menor es una causa.',
+  'counters-measure-time': 'Los relojes de Lamport miden el tiempo.',
+  'counters-say-nothing': 'Los contadores no dicen nada del orden.',
+  'stamps-are-true': 'Las marcas de tiempo son la verdad.',
+  'clocks-equal': 'Los relojes se pueden igualar.',
+  'losses-noticed': 'Las escrituras perdidas se notan.',
+  'silence-is-not-done': 'Sin respuesta significa sin hacer.',
+  'sent-is-done': 'Enviado significa hecho.',
+  'retry-is-harmless': 'Reintentar no hace daño.',
+  'lock-stops-holder': 'Un cerrojo detiene a su antiguo dueño.',
+  'checked-is-safe': 'Comprobar una vez basta.',
+  'pause-is-felt': 'Un nodo siente su propia pausa.',
+  'page-as-one-server': 'La página es tan buena como un servidor.',
+  'chances-add': 'Las probabilidades se suman.',
+  'average-decides': 'Decide la media.',
+}

@@ -1,0 +1,128 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { askedIn } from '../../../../client/model/replay/bookmarks.ts'
+import { RIGHT_OPTIONS } from '../../../../shared/lesson/survey/key.ts'
+import { decode } from '../../../../shared/recording/format.ts'
+import type { OpenedClass } from '../../../../shared/wire/messages.ts'
+import { classOf, done, joinAt, serve, startRound, until } from '../../harness/classroom.ts'
+import type { Served, TestPage } from '../../harness/classroom.ts'
+import { dropFrames, framesOf, keepFrames, textOf } from '../../harness/frames.ts'
+import { ask } from '../../harness/shared-class.ts'
+
+let served: Served
+beforeAll(async () => {
+  keepFrames()
+  served = await serve()
+})
+afterAll(async () => {
+  dropFrames()
+  await served.stop()
+})
+
+/** Another server on the same disk, with the instructor and one student back in the class. */
+async function restart({ code, secret }: OpenedClass, student: TestPage): Promise<[TestPage, TestPage]> {
+  const { token } = await student.first('welcome')
+  await served.running.stop()
+  served = await serve({ folder: served.folder })
+  return [
+    await joinAt(served.url, code, { role: 'host', secret }),
+    await joinAt(served.url, code, { role: 'student', name: '', token }),
+  ]
+}
+
+let seq = 0
+function send(page: TestPage, type: 'answer' | 'survey', body: object) {
+  page.room.send(type, { seq: ++seq, ...body })
+  return page.answer(seq)
+}
+const vote = (page: TestPage, question: number, option: number) =>
+  done(send(page, 'answer', { question, option, confidence: 75 }))
+const lastQuestion = (page: TestPage) => page.all('question').at(-1)?.question
+const counts = (tally: readonly { count: number }[] | null | undefined) => tally?.map(({ count }) => count)
+
+test.each(['lobby', 'round'])(
+  '[VOTE-6] in the %s neither votes nor the answer reach a student or the wall before their key, through a second vote and a restart',
+  async phase => {
+    const { opened, host, students } = await classOf(served.url, 2),
+      [ann, bob] = students as [TestPage, TestPage]
+    if (phase === 'round') await startRound(host, 3)
+    const wall = async () => (await ask(served.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
+    const heard = async (page: TestPage) => textOf(framesOf(page.room.sessionId)) + (await wall())
+    await done(
+      host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'], right: { option: 0, why: 'Secret one' } }),
+    )
+    await Promise.all([vote(ann, 1, 0), vote(bob, 1, 0)])
+    await done(host.command({ kind: 'close-question', shows: 'nothing' }))
+    await done(host.command({ kind: 'mark-answer', right: { option: 1, why: 'Secret two' } }))
+    expect(lastQuestion(host)).toMatchObject({ shows: 'nothing', tally: [{ count: 2 }, {}], right: { option: 1 } })
+    await done(host.command({ kind: 'vote-again' }))
+    await vote(ann, 2, 1)
+    expect(await heard(ann)).toMatch(/Who leads/)
+    expect(await heard(ann)).not.toMatch(/Secret|why|count/)
+
+    const [hostAgain, annAgain] = await restart(opened, ann)
+    await until('both votes', () => counts(lastQuestion(hostAgain)?.tally)?.[1] === 1)
+    expect(await heard(annAgain)).not.toMatch(/Secret|why|count/)
+    await done(hostAgain.command({ kind: 'close-question' }))
+    const shown = await until('the votes', () => lastQuestion(annAgain)?.shows === 'votes' && lastQuestion(annAgain))
+    expect([counts(shown.first?.tally), counts(shown.tally)]).toEqual([
+      [2, 0],
+      [0, 1],
+    ])
+    expect([shown.first?.own?.option, shown.own?.option]).toEqual([0, 1])
+    expect(await heard(annAgain)).not.toMatch(/Secret|why/)
+    await done(hostAgain.command({ kind: 'close-question', shows: 'answer' }))
+    await until('the answer', () => textOf(framesOf(annAgain.room.sessionId)).includes('Secret two'))
+    expect(await wall()).toContain('"right":{"option":1,"why":"Secret two"}')
+    if (phase !== 'round') return
+
+    await done(hostAgain.command({ kind: 'end' }))
+    const { recordings } = await hostAgain.first('recordings'),
+      { text } = await ask(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] }),
+      read = decode(text)
+    expect(read.ok && askedIn(read.recording).map(({ answers }) => answers)).toMatchObject([
+      [{ answer: 'A', count: 2 }],
+      [{ answer: 'B', count: 1 }],
+    ])
+  },
+)
+
+test('[SURVEY-10] each student counts once, over a restart too; nobody is told sums or answers early, and the disk has no token', async () => {
+  const { opened, host, students } = await classOf(served.url, 5),
+    [ann] = students as [TestPage],
+    { token } = await ann.first('welcome')
+  const told = (key: string) => ask(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] }),
+    before = (choices: readonly number[]) => ({ time: 'before', choices })
+  await done(host.command({ kind: 'survey', time: 'before', open: true }))
+  await Promise.all([...students, ann].map(page => done(send(page, 'survey', before(RIGHT_OPTIONS)))))
+  expect(await send(host, 'survey', before(RIGHT_OPTIONS))).toEqual({ ok: false, reason: 'Only students answer.' })
+  expect(host.all('sittings').map(one => one.before?.sums)).toEqual(Array(6).fill(null))
+  expect(JSON.parse((await told(opened.secret)).text)).toEqual({
+    before: { open: true, answered: 5, sums: null },
+    after: null,
+  })
+
+  const [hostAgain, annAgain] = await restart(opened, ann)
+  expect((await annAgain.first('survey')).survey).toEqual({ stage: 'open', time: 'before', hasAnswered: true })
+  await done(send(annAgain, 'survey', before(RIGHT_OPTIONS.map(() => 0))))
+  await done(hostAgain.command({ kind: 'survey', time: 'before', open: false }))
+  expect(hostAgain.all('sittings').at(-1)?.before?.sums?.[0]).toEqual([0, 0, 5, 0, 0])
+  expect((await told(token)).status).toBe(403)
+
+  await done(hostAgain.command({ kind: 'survey', time: 'after', open: true }))
+  await done(send(annAgain, 'survey', { time: 'after', choices: RIGHT_OPTIONS }))
+  expect(textOf([ann, annAgain].flatMap(page => framesOf(page.room.sessionId)))).not.toMatch(/right|sums/)
+  await done(hostAgain.command({ kind: 'survey', time: 'after', open: false }))
+  await annAgain.first('survey', ({ survey }) => survey?.stage === 'solved')
+
+  // Every version of the record that the files still hold: receipts are there, and nothing that makes one.
+  const disk = readdirSync(served.folder, { withFileTypes: true })
+    .filter(one => one.isFile())
+    .map(({ name }) => readFileSync(join(served.folder, name), 'latin1'))
+    .join('')
+  const receipts = [...disk.matchAll(/"receipts":\[([^\]]+)\]/g)].map(([, list]) => list).join()
+  expect(receipts).not.toBe('')
+  expect(receipts).not.toContain((await ann.first('welcome')).student)
+  expect(disk).not.toContain(token.slice(token.indexOf('.') + 1))
+})

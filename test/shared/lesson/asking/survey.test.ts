@@ -1,0 +1,137 @@
+import { describe, expect, test } from 'vitest'
+import type { SurveyTime } from '../../../../shared/classroom/asking/sittings.ts'
+import { newClass } from '../../../../shared/classroom/class-record.ts'
+import type { Change, ClassRecord } from '../../../../shared/classroom/class-record.ts'
+import { RIGHT_OPTIONS } from '../../../../shared/lesson/survey/key.ts'
+import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '../../../../shared/lesson/survey/questions.ts'
+import { fateOf, gainOf, resultsOf } from '../../../../shared/lesson/survey/results.ts'
+import {
+  answerSurvey,
+  closeSurvey,
+  openSurvey,
+  RECEIPTS_MAX,
+  sittingsOf,
+  surveyFor,
+} from '../../../../shared/lesson/survey/sittings.ts'
+import { words } from '../../../../shared/lesson/survey/words/en.ts'
+
+function must(change: Change): ClassRecord {
+  if (!change.ok) throw new Error(change.reason)
+  return change.record
+}
+const refusal = (change: Change): string | null => (change.ok ? null : change.reason)
+
+const unknowing = SURVEY_QUESTIONS.map(() => DO_NOT_KNOW),
+  /** Right, but for "B has crashed". */
+  nearly = RIGHT_OPTIONS.with(0, 0),
+  times = (count: number, choices: readonly number[]) => Array.from({ length: count }, () => choices)
+
+const answered = (record: ClassRecord, time: SurveyTime, all: readonly (readonly number[])[]): ClassRecord =>
+  all.reduce((so, choices, at) => must(answerSurvey(so, time, `r${at}`, choices)), must(openSurvey(record, time)))
+const taken = (record: ClassRecord, time: SurveyTime, all: readonly (readonly number[])[]): ClassRecord =>
+  must(closeSurvey(answered(record, time, all), time))
+const empty = newClass('Class')
+
+describe('the questions before and after', () => {
+  test('[SURVEY-1] the key names the right answers', () => {
+    expect(SURVEY_QUESTIONS.map((id, at) => words[id].options[RIGHT_OPTIONS[at]!])).toEqual([
+      'Only that nothing arrived.',
+      'Nothing: no cut, no choice.',
+      'The number of reads that can be served.',
+      'y did not cause x.',
+      'The newer write is lost.',
+      'Perhaps: only the bank can tell.',
+      'The file’s server refuses A’s old number.',
+      'About 63 in 100.',
+    ])
+  })
+
+  test('[SURVEY-2] each of the 24 orders comes from as many draws, and "I do not know" is last', () => {
+    const orders = Array.from({ length: 24 }, (_, n) => {
+      const draws = [0, (n % 2) / 2, ((Math.floor(n / 2) % 3) + 0.5) / 3, Math.floor(n / 6) / 4]
+      return shuffledOptions(() => draws.shift()!).join('')
+    })
+    expect(new Set(orders).size).toBe(24)
+    for (const order of orders) expect(order).toMatch(/^(?!.*(.).*\1)[0-3]{4}4$/)
+  })
+
+  test('[SURVEY-3] the record is the same, whoever gave which answers and in whichever order', () => {
+    const open = must(openSurvey(empty, 'before')),
+      both = (...given: [string, readonly number[]][]) =>
+        given.reduce((so, [receipt, choices]) => must(answerSurvey(so, 'before', receipt, choices)), open)
+    expect(both(['a', nearly], ['b', unknowing])).toEqual(both(['b', nearly], ['a', unknowing]))
+  })
+
+  test('[SURVEY-4] a receipt counts once, also after the end; bad answers and too many count not at all', () => {
+    const open = answered(empty, 'before', [nearly]),
+      closed = must(closeSurvey(open, 'before'))
+    expect(must(answerSurvey(open, 'before', 'r0', unknowing))).toBe(open)
+    expect(must(answerSurvey(closed, 'before', 'r0', nearly))).toBe(closed)
+    expect(refusal(answerSurvey(closed, 'before', 'new', nearly))).toBe('These questions are not open.')
+    expect(refusal(answerSurvey(open, 'after', 'new', nearly))).toBe('These questions are not open.')
+    for (const bad of [[], nearly.slice(1), [...nearly, 0], nearly.with(3, DO_NOT_KNOW + 1)])
+      expect(refusal(answerSurvey(open, 'before', 'new', bad))).toBe('Choose one answer for each question.')
+    const full = answered(empty, 'before', times(RECEIPTS_MAX, nearly))
+    expect(refusal(answerSurvey(full, 'before', 'new', nearly))).toMatch(/^Too many/)
+  })
+
+  test('[SURVEY-5] sums are told only of five or more, once they can change no more', () => {
+    const five = answered(empty, 'before', times(5, nearly)),
+      four = taken(empty, 'before', times(4, nearly)),
+      shown = must(closeSurvey(five, 'before'))
+    expect(sittingsOf(five).before).toEqual({ open: true, answered: 5, sums: null })
+    expect(sittingsOf(four).before).toEqual({ open: false, answered: 4, sums: null })
+    expect(sittingsOf(shown).before?.sums?.[0]).toEqual([5, 0, 0, 0, 0])
+    expect(sittingsOf({ ...five, phase: 'closed' })).toEqual(sittingsOf(shown))
+    expect(refusal(openSurvey(shown, 'before'))).toBe('These questions are closed for good.')
+    expect(sittingsOf(must(openSurvey(four, 'before'))).before).toMatchObject({ open: true, answered: 4 })
+  })
+
+  test('[SURVEY-6] the right answers are told when the second time is closed, and then nothing opens again', () => {
+    const first = taken(empty, 'before', [nearly]),
+      second = answered(first, 'after', [nearly]),
+      over = must(closeSurvey(second, 'after'))
+    expect(refusal(openSurvey(answered(empty, 'before', []), 'after'))).toMatch(/still open/)
+    expect([first, second, over].map(record => surveyFor(record, () => 'r0'))).toEqual([
+      null,
+      { stage: 'open', time: 'after', hasAnswered: true },
+      { stage: 'solved', right: RIGHT_OPTIONS },
+    ])
+    expect([openSurvey(over, 'after').ok, openSurvey(over, 'before').ok]).toEqual([false, false])
+  })
+})
+
+describe('what the sums say', () => {
+  test('[SURVEY-7] shares are compared, so a class that halves has learnt nothing by it', () => {
+    const before = taken(empty, 'before', [...times(10, nearly), ...times(10, unknowing)]),
+      same = resultsOf(sittingsOf(taken(before, 'after', [...times(5, nearly), ...times(5, unknowing)]))),
+      better = resultsOf(sittingsOf(taken(before, 'after', [...times(4, RIGHT_OPTIONS), unknowing])))
+    expect(same?.gain).toBe(0)
+    expect(same?.misconceptions[0]).toMatchObject({
+      idea: 'silence-is-death',
+      card: 'silence',
+      chosen: { before: { count: 10, of: 20 }, after: { count: 5, of: 10 } },
+      fate: 'stayed',
+    })
+    // 70 of 160 before and 32 of 40 after.
+    expect(better?.gain).toBeCloseTo(0.6444, 4)
+    expect(better?.misconceptions.map(({ fate }) => fate)).toEqual(['went', ...Array<string>(23).fill('rare')])
+    expect(resultsOf(sittingsOf(before))).toMatchObject({ gain: null, right: { after: null } })
+    expect(resultsOf(sittingsOf(empty))).toBeNull()
+  })
+
+  test('[SURVEY-8] a class that knew everything has no gain, and one that got worse has less than none', () => {
+    expect(gainOf({ count: 40, of: 40 }, { count: 30, of: 48 })).toBeNull()
+    expect(gainOf({ count: 20, of: 40 }, { count: 12, of: 48 })).toBe(-0.5)
+  })
+
+  test.each([
+    [4, 4, 'rare'],
+    [5, 4, 'went'],
+    [4, 5, 'came'],
+    [20, 10, 'shrank'],
+    [20, 11, 'stayed'],
+  ])('[SURVEY-9] chosen by %i of 40 and then by %i: %s', (before, after, fate) => {
+    expect(fateOf({ count: before, of: 40 }, { count: after, of: 40 })).toBe(fate)
+  })
+})

@@ -1,0 +1,76 @@
+import { describe, expect, test } from 'vitest'
+import {
+  answerAfter,
+  ask,
+  closeQuestion,
+  markAnswer,
+  voteAgain,
+} from '../../../../shared/classroom/asking/questions.ts'
+import { newClass } from '../../../../shared/classroom/class-record.ts'
+import type { Change, ClassRecord } from '../../../../shared/classroom/class-record.ts'
+import { adviceOn } from '../../../../shared/lesson/asking/advice.ts'
+import { answers as english } from '../../../../shared/lesson/asking/answers-en.ts'
+import { answers as spanish } from '../../../../shared/lesson/asking/answers-es.ts'
+import { questionsOf } from '../../../../shared/lesson/asking/mission-questions.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { WHY_LENGTH_MAX } from '../../../../shared/wire/question.ts'
+
+function must(change: Change): ClassRecord {
+  if (!change.ok) throw new Error(change.reason)
+  return change.record
+}
+const refusal = (change: Change): string | null => (change.ok ? null : change.reason)
+
+describe('a question with a right answer', () => {
+  const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] },
+    right = { option: 1, why: 'It has the lease.' },
+    asked = must(ask(newClass('Class'), question))
+
+  test('[VOTE-1] the right answer is one of the answers, and is not shown before there is one', () => {
+    const wrong = { option: 2, why: '' }
+    expect(refusal(ask(newClass('Class'), { ...question, right: wrong }))).toMatch(/one of the answers/)
+    expect(refusal(markAnswer(asked, wrong))).toMatch(/one of the answers/)
+    expect(refusal(closeQuestion(asked, 'answer'))).toBe('Mark the right answer first.')
+  })
+
+  test('[VOTE-2] what was shown is not hidden again, and an answer that was taken back needs the key anew', () => {
+    const shown = must(closeQuestion(must(markAnswer(asked, right)), 'answer'))
+    expect(must(closeQuestion(shown, 'nothing'))).toBe(shown)
+    expect(must(markAnswer(must(markAnswer(shown, null)), right)).question?.shows).toBe('votes')
+    expect(refusal(voteAgain(shown, {}))).toMatch(/has seen the answer/)
+  })
+
+  test('[VOTE-3] a second vote begins empty, takes no late answer to the first, and is the last', () => {
+    const answer = { option: 0, confidence: 75 },
+      second = must(voteAgain(must(closeQuestion(must(answerAfter(asked, 'ann', 1, answer)))), {}))
+    expect(second.question).toEqual({ ...question, n: 2, open: true, answers: {}, first: { ann: answer } })
+    expect(second.questions).toBe(2)
+    expect(refusal(answerAfter(second, 'bob', 1, answer))).toBe('This question is closed.')
+    expect(refusal(voteAgain(second, {}))).toMatch(/voted twice/)
+  })
+
+  test.each([
+    [0, 0, 1, undefined],
+    [29, 71, 1, 'explain'],
+    [30, 70, 1, 'talk'],
+    [70, 30, 1, 'talk'],
+    [71, 29, 1, 'show'],
+    [70, 30, 2, 'explain'],
+    [71, 29, 2, 'show'],
+  ])('[VOTE-4] with %i right and %i wrong in vote %i the advice is %s', (good, bad, vote, next) => {
+    const tally = [bad, good].map(count => ({ count, confidence: null }))
+    expect(adviceOn({ tally, right, first: vote === 1 ? null : { tally, own: null } })?.next).toBe(next)
+  })
+})
+
+test.each(Object.keys(english))('[VOTE-5] %s has its right answers beside its questions, in both languages', id => {
+  const mission = scenarios[id]!,
+    questions = questionsOf(mission, english)
+  expect(english[id]).toHaveLength(questions.length)
+  expect(spanish[id]!.map(one => one?.option)).toEqual(english[id]!.map(one => one?.option))
+  for (const one of [...english[id]!, ...spanish[id]!]) expect(one?.why.length ?? 0).toBeLessThanOrEqual(WHY_LENGTH_MAX)
+  // Answers are found by their places. Whoever moves a question or an option sees here what has become right.
+  return expect(
+    questions.map(({ text, options, right }) => `${text}\n  ${right ? options[right.option] : '-'}\n`).join(''),
+  ).toMatchFileSnapshot(`./right-answers/${id}.txt`)
+})

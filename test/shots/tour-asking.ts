@@ -1,0 +1,80 @@
+import { RIGHT_OPTIONS } from '../../shared/lesson/survey/key.ts'
+import { done, joinAt, openAt } from '../server/harness/classroom.ts'
+import type { TestPage } from '../server/harness/classroom.ts'
+import type { Walk } from './tour-class.ts'
+
+/** Two votes on one question in the lobby, and the questions before and after the course. */
+export async function asking({ url, look, visit }: Walk): Promise<void> {
+  const { code, secret } = await openAt(url),
+    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
+    others: TestPage[] = []
+  for (let n = 0; n < 9; n++) others.push(await joinAt(url, code, { role: 'student', name: `Student ${n}` }))
+  await done(host.command({ kind: 'set-up', scenario: 'exactly-once', level: 'L2', clusterSize: 5 }))
+  const cockpit = await visit(`/host#${code}.${secret}`),
+    wall = await visit(`/wall#${code}.${secret}`),
+    student = await visit(`/play?code=${code}#name=Ann`)
+  const press = (name: string) => cockpit.getByRole('button', { name, exact: true }).first().click()
+  let seq = 0
+  async function allSend(type: 'answer' | 'survey', bodyOf: (at: number) => object, pages = others): Promise<void> {
+    seq++
+    for (const [at, page] of pages.entries()) page.room.send(type, { seq, ...bodyOf(at) })
+    await Promise.all(pages.map(page => done(page.answer(seq))))
+  }
+
+  await student.getByText('meet your node').waitFor()
+  await press('Ask')
+  await cockpit.getByLabel('Questions at hand').selectOption({ index: 7 })
+  await look('asking-form', cockpit)
+  await press('Ask the class')
+  await student.getByRole('button', { name: 'The arrival' }).click()
+  await allSend('answer', at => ({ question: 1, option: [2, 1, 2, 0, 3][at % 5], confidence: 75 }))
+  await cockpit.getByText('40% are right. Let them talk').waitFor()
+  await look('asking-advice', cockpit)
+  await press('Talk, then vote again')
+  await student.getByText('Talk to your neighbour.').waitFor()
+  await wall.getByText('Talk to your neighbour.').waitFor()
+  await look('asking-again', student, true)
+  await look('asking-again-wall', wall, true)
+  await student.keyboard.press('3')
+  await allSend('answer', at => ({ question: 2, option: at === 0 ? 1 : 2, confidence: 95 }))
+  await cockpit.getByText('90% are right. Show the answer.').waitFor()
+  await press('Show the answer')
+  for (const page of [student, wall]) await page.getByText('Only the effect that checks').waitFor()
+  await look('asking-answer', student, true)
+  await look('asking-answer-wall', wall, true)
+  await look('asking-answer-host', cockpit)
+  await press('Take it off')
+
+  await press('Ask')
+  await cockpit.getByRole('radio', { name: 'Before and after' }).click()
+  await press('Open')
+  for (const [at] of RIGHT_OPTIONS.entries()) {
+    await student.locator('h3:focus', { hasText: `Question ${at + 1} of 8` }).waitFor()
+    await student.keyboard.press('5')
+    await student.getByText('your answer').waitFor()
+    if (at === 2) await look('asking-survey', student)
+    await student.keyboard.press('Enter')
+  }
+  await student.getByText('Your answers are counted.').waitFor()
+  await allSend('survey', at => ({ time: 'before', choices: RIGHT_OPTIONS.map((_, n) => (at * n + n) % 4) }))
+  await cockpit.getByText('Answers so far: 10.').waitFor()
+  await look('asking-survey-host', cockpit)
+  await press('Close it')
+  await press('Yes, close it')
+  await press('Open')
+  await student.getByRole('button', { name: 'Later' }).click()
+  await look('asking-survey-later', student)
+  await allSend(
+    'survey',
+    at => ({ time: 'after', choices: RIGHT_OPTIONS.map((right, n) => (at % 2 === 0 && n % 3 === 1 ? 0 : right)) }),
+    others.slice(1),
+  )
+  await press('Close it')
+  await press('Yes, close it')
+  await student.getByText('About 63 in 100.').waitFor()
+  await look('asking-survey-solved', student)
+  const marks = await visit(`/marks?class=${code}&tab=survey#${secret}`)
+  await marks.getByText('10 students answered before, and 8 after.').waitFor()
+  await look('asking-survey-results', marks)
+  await Promise.all([host, ...others].map(page => page.leave()))
+}
