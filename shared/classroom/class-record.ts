@@ -1,6 +1,6 @@
 import type { ChaosPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
-import type { Seating } from './seatings.ts'
+import type { EarlierSeatings, Seating } from './seatings.ts'
 import { FIRST_MISSION, scenarios } from '../scenarios/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
@@ -37,6 +37,8 @@ export interface ClassRecord {
   keys?: { coHash: string; wallHash: string }
   /** Who sat where in the latest rounds, the oldest first; absent: from before this was noted. */
   seatings?: readonly Seating[]
+  /** Who sat where in the rounds before those; absent: there were none. */
+  earlierSeatings?: EarlierSeatings
   /** The homework that was set, the oldest first; absent: none. */
   exercises?: readonly Exercise[]
   /** How many votes were called so far; absent: none. */
@@ -130,6 +132,8 @@ export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord
     },
   }
 }
+
+export const hasHomework = (record: ClassRecord | null): boolean => (record?.exercises?.length ?? 0) > 0
 
 /** Who asked for a change, and with which of their numbers. */
 export interface Commanded {
