@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { SURVEY_TIMES } from '../../../../shared/classroom/asking/sittings.ts'
+import { cardPlaces } from '../../../../shared/lesson/cards/registry.ts'
 import { RIGHT_OPTIONS } from '../../../../shared/lesson/survey/key.ts'
 import { fractionOf, HELD_ONE_IN } from '../../../../shared/lesson/survey/results.ts'
 import type { Share, SurveyResults } from '../../../../shared/lesson/survey/results.ts'
@@ -46,7 +47,7 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
               {fate !== null && <td class={`fate-${fate}`}>{texts.fates[fate]}</td>}
               <td>
                 <a class="link" href={pathTo(`/cards#${card}`)} target="_blank" rel="noopener">
-                  {card}
+                  {cardPlaces[card][language].title}
                 </a>
               </td>
             </tr>

@@ -1,30 +1,33 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { askedIn } from '../../../../client/model/replay/bookmarks.ts'
 import { RIGHT_OPTIONS } from '../../../../shared/lesson/survey/key.ts'
-import { decode } from '../../../../shared/recording/format.ts'
+import { readRecording } from '../../../../shared/recording/replay.ts'
 import type { OpenedClass } from '../../../../shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, startRound, until } from '../../harness/classroom.ts'
 import type { Served, TestPage } from '../../harness/classroom.ts'
 import { dropFrames, framesOf, keepFrames, textOf } from '../../harness/frames.ts'
 import { ask } from '../../harness/shared-class.ts'
 
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-asking-'))
 let served: Served
 beforeAll(async () => {
   keepFrames()
-  served = await serve()
+  served = await serve({ folder })
 })
 afterAll(async () => {
   dropFrames()
   await served.stop()
+  rmSync(folder, { recursive: true, force: true })
 })
 
 /** Another server on the same disk, with the instructor and one student back in the class. */
 async function restart({ code, secret }: OpenedClass, student: TestPage): Promise<[TestPage, TestPage]> {
   const { token } = await student.first('welcome')
-  await served.running.stop()
-  served = await serve({ folder: served.folder })
+  await served.stop()
+  served = await serve({ folder })
   return [
     await joinAt(served.url, code, { role: 'host', secret }),
     await joinAt(served.url, code, { role: 'student', name: '', token }),
@@ -59,11 +62,11 @@ test.each(['lobby', 'round'])(
     await done(host.command({ kind: 'vote-again' }))
     await vote(ann, 2, 1)
     expect(await heard(ann)).toMatch(/Who leads/)
-    expect(await heard(ann)).not.toMatch(/Secret|why|count/)
+    expect(await heard(ann)).not.toMatch(/Secret|why(?!Paused)|count/)
 
     const [hostAgain, annAgain] = await restart(opened, ann)
     await until('both votes', () => counts(lastQuestion(hostAgain)?.tally)?.[1] === 1)
-    expect(await heard(annAgain)).not.toMatch(/Secret|why|count/)
+    expect(await heard(annAgain)).not.toMatch(/Secret|why(?!Paused)|count/)
     await done(hostAgain.command({ kind: 'close-question' }))
     const shown = await until('the votes', () => lastQuestion(annAgain)?.shows === 'votes' && lastQuestion(annAgain))
     expect([counts(shown.first?.tally), counts(shown.tally)]).toEqual([
@@ -71,7 +74,7 @@ test.each(['lobby', 'round'])(
       [0, 1],
     ])
     expect([shown.first?.own?.option, shown.own?.option]).toEqual([0, 1])
-    expect(await heard(annAgain)).not.toMatch(/Secret|why/)
+    expect(await heard(annAgain)).not.toMatch(/Secret|why(?!Paused)/)
     await done(hostAgain.command({ kind: 'close-question', shows: 'answer' }))
     await until('the answer', () => textOf(framesOf(annAgain.room.sessionId)).includes('Secret two'))
     expect(await wall()).toContain('"right":{"option":1,"why":"Secret two"}')
@@ -80,7 +83,7 @@ test.each(['lobby', 'round'])(
     await done(hostAgain.command({ kind: 'end' }))
     const { recordings } = await hostAgain.first('recordings'),
       { text } = await ask(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] }),
-      read = decode(text)
+      read = readRecording(text)
     expect(read.ok && askedIn(read.recording).map(({ answers }) => answers)).toMatchObject([
       [{ answer: 'A', count: 2 }],
       [{ answer: 'B', count: 1 }],
@@ -117,9 +120,9 @@ test('[SURVEY-10] each student counts once, over a restart too; nobody is told s
   await annAgain.first('survey', ({ survey }) => survey?.stage === 'solved')
 
   // Every version of the record that the files still hold: receipts are there, and nothing that makes one.
-  const disk = readdirSync(served.folder, { withFileTypes: true })
+  const disk = readdirSync(folder, { withFileTypes: true })
     .filter(one => one.isFile())
-    .map(({ name }) => readFileSync(join(served.folder, name), 'latin1'))
+    .map(({ name }) => readFileSync(join(folder, name), 'latin1'))
     .join('')
   const receipts = [...disk.matchAll(/"receipts":\[([^\]]+)\]/g)].map(([, list]) => list).join()
   expect(receipts).not.toBe('')
