@@ -46,7 +46,7 @@ export function PrivacyPage() {
           <section>
             <h2>{server.title}</h2>
             <dl>
-              {[server.name, server.rounds, server.address].map(([what, words]) => (
+              {[server.name, server.rounds, server.survey, server.address].map(([what, words]) => (
                 <div key={what}>
                   <dt>{what}</dt>
                   <dd>{words}</dd>

@@ -14,6 +14,10 @@ export const texts = {
       'Your rounds',
       'What each node did and when, what you foresaw or bet on, and what you answered to questions. No name stands in a round, unless your instructor wrote one into a question; the list of the class says who had which node.',
     ],
+    survey: [
+      'The questions before and after a course',
+      'Only sums of the whole class, and a receipt that somebody has answered. Only the key in your browser tells that it is yours. Your instructor sees sums of five students or more.',
+    ],
     address: [
       "Your network's address",
       "In memory, until the server restarts, so that nobody can try out codes without end, or fill a class with invented names: those can be told by it, and removed. When somebody tries far too many, the address is written into the server's log.",

@@ -13,6 +13,10 @@ export const texts: Words<typeof english> = {
       'Tus rondas',
       'Qué hizo cada nodo y cuándo, qué previste o apostaste y qué respondiste a las preguntas. En una ronda no hay ningún nombre, salvo que quien dirige lo escriba en una pregunta; la lista de la clase dice quién tuvo qué nodo.',
     ],
+    survey: [
+      'Las preguntas antes y después de un curso',
+      'Solo sumas de toda la clase, y un recibo de que alguien ha respondido. Solo la clave de tu navegador dice que es tuyo. Quien dirige ve sumas de cinco estudiantes o más.',
+    ],
     address: [
       'La dirección de tu red',
       'En la memoria, hasta que el servidor se reinicie, para que nadie pruebe códigos sin fin ni llene una clase de nombres inventados: por ella se reconocen, y se quitan. Si alguien prueba demasiados, la dirección se escribe en el registro del servidor.',

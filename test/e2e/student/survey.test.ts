@@ -1,0 +1,40 @@
+import { describe, expect, test } from 'vitest'
+import { RIGHT_OPTIONS } from '../../../shared/lesson/survey/key.ts'
+import { SURVEY_QUESTIONS } from '../../../shared/lesson/survey/questions.ts'
+import { words } from '../../../shared/lesson/survey/words/en.ts'
+import { needs } from '../../needs.ts'
+import { classOf, done } from '../../server/harness/classroom.ts'
+import { site } from '../browser.ts'
+
+describe.skipIf(needs('chromium'))('the questions before the course', () => {
+  const at = site('survey')
+
+  test('[SURVEY-11] what a student chooses, in whichever order it stood, reaches the sums, over a question to the class and a reload', async () => {
+    const { opened, host, students } = await classOf(at.served.url, 4)
+    await done(host.command({ kind: 'survey', time: 'before', open: true }))
+    for (const other of students) {
+      other.room.send('survey', { seq: 1, time: 'before', choices: RIGHT_OPTIONS })
+      await done(other.answer(1))
+    }
+    const page = await at.visit(`/play?code=${opened.code}#name=Ann`)
+    for (const [n, id] of SURVEY_QUESTIONS.entries()) {
+      if (n === 3) {
+        await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
+        await page.getByText('Press its number, or click.').waitFor()
+        await page.keyboard.press('2')
+        await page.getByText('Answered.').waitFor()
+        await done(host.command({ kind: 'dismiss' }))
+      }
+      if (n === 5) await page.reload()
+      await page.locator('h3:focus', { hasText: words[id].ask }).waitFor()
+      const key = page.getByRole('button', { name: words[id].options[RIGHT_OPTIONS[n]!]! })
+      await page.keyboard.press((await key.getAttribute('aria-keyshortcuts'))!)
+      await page.getByText('your answer').waitFor()
+      await page.keyboard.press('Enter')
+    }
+    await page.getByText('Your answers are counted.').waitFor()
+    await done(host.command({ kind: 'survey', time: 'before', open: false }))
+    const sums = host.all('sittings').at(-1)?.before?.sums
+    expect(RIGHT_OPTIONS.map((right, n) => sums?.[n]?.[right])).toEqual(Array(8).fill(5))
+  })
+})
