@@ -87,8 +87,8 @@ export function PlayPage({ game }: { game: Game }) {
     isFree = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
   return (
     <>
-      <InPhase game={game} />
       {told !== null && part !== null && isFree && <part.Survey game={game} told={told} />}
+      <InPhase game={game} />
     </>
   )
 }

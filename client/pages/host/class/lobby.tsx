@@ -12,7 +12,7 @@ import { switchTheme, theme } from '../state/theme.ts'
 import { rulesAt } from '../../../../shared/scenarios/said-at.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
-import { picked } from '../lesson/ask/ask-class.ts'
+import { picked } from '../lesson/ask/picked.ts'
 
 /** A round trip above this, in ms, is worth a word. */
 const slowMs = 400

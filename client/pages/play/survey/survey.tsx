@@ -15,7 +15,7 @@ const texts = all.student
 
 /**
  * The questions before or after the course, over whatever the page shows. Who puts them away finds them behind a key
- * in the corner. Who has answered is not asked again.
+ * above the page. Who has answered is not asked again.
  */
 export function Survey({ game, told }: { game: Game; told: SurveyTold }) {
   const occasion = `${game.student.studentId.value} ${told.stage === 'open' ? told.time : told.stage}`

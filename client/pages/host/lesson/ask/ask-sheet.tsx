@@ -21,37 +21,41 @@ export function AskSheet({ session, ready, inRound }: { session: Session; ready:
     isSurvey = kind === 'survey' && !inRound,
     survey = useLoaded(() => (isSurvey ? import('./survey-panel.tsx') : undefined), [isSurvey])
   return (
-    <Sheet
-      title={question === null ? (inRound ? words.title : words.sendAfter) : question.open ? words.open : words.closed}
-      closeWords={texts.close}
-      onClose={() => {
-        session.sheet.value = null
-      }}
-    >
-      {question !== null ? (
-        <VotePanel session={session} question={question} inRound={inRound} />
-      ) : (
-        <>
-          {!inRound && (
-            <div>
-              <Segmented
-                label={kinds.label}
-                value={kind}
-                onChange={setKind}
-                options={[
-                  { value: 'one', label: kinds.one },
-                  { value: 'survey', label: kinds.survey },
-                ]}
-              />
-            </div>
-          )}
-          {isSurvey ? (
-            survey !== null && <survey.SurveyPanel session={session} />
-          ) : (
-            <AskForm session={session} ready={ready} inRound={inRound} />
-          )}
-        </>
-      )}
-    </Sheet>
+    <div class="ask">
+      <Sheet
+        title={
+          question === null ? (inRound ? words.title : words.sendAfter) : question.open ? words.open : words.closed
+        }
+        closeWords={texts.close}
+        onClose={() => {
+          session.sheet.value = null
+        }}
+      >
+        {question !== null ? (
+          <VotePanel session={session} question={question} inRound={inRound} />
+        ) : (
+          <>
+            {!inRound && (
+              <div>
+                <Segmented
+                  label={kinds.label}
+                  value={kind}
+                  onChange={setKind}
+                  options={[
+                    { value: 'one', label: kinds.one },
+                    { value: 'survey', label: kinds.survey },
+                  ]}
+                />
+              </div>
+            )}
+            {isSurvey ? (
+              survey !== null && <survey.SurveyPanel session={session} />
+            ) : (
+              <AskForm session={session} ready={ready} inRound={inRound} />
+            )}
+          </>
+        )}
+      </Sheet>
+    </div>
   )
 }

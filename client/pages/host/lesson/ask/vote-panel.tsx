@@ -23,7 +23,8 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
   const { open, shows, right, first, answered, asked } = question
   // Advice on the first few answers would change with each of them.
   const isDue = shows !== 'answer' && (!open || 2 * answered > asked),
-    advice = isDue ? adviceOn(question) : null
+    advice = isDue ? adviceOn(question) : null,
+    isOver = shows === (right === null ? 'votes' : 'answer')
   const send = (command: HostCommand) => (): void => void session.command(command)
   const leave = (command: HostCommand) => (): void => {
     session.sheet.value = null
@@ -31,7 +32,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
   }
   const kind = (isNext: boolean): 'primary' | 'plain' => (isNext ? 'primary' : 'plain')
   return (
-    <div class="ask-sheet ask-vote">
+    <div class="ask-sheet">
       <p class="ask-text">{question.text}</p>
       <VoteResult question={question} withConfidence withoutWhy />
       <p role="status">
@@ -69,15 +70,11 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
           </Button>
         )}
         {inRound && (
-          <Button
-            kind={kind(shows === (right === null ? 'votes' : 'answer'))}
-            icon="play"
-            onClick={leave({ kind: 'resume' })}
-          >
+          <Button kind={kind(isOver)} icon="play" onClick={leave({ kind: 'resume' })}>
             {words.goOn}
           </Button>
         )}
-        <Button kind="quiet" onClick={leave({ kind: 'dismiss' })}>
+        <Button kind={isOver && !inRound ? 'primary' : 'quiet'} onClick={leave({ kind: 'dismiss' })}>
           {inRound ? words.keepStill : words.takeOff}
         </Button>
       </div>
