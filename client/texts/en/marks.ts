@@ -11,6 +11,7 @@ export const texts = {
     label: 'What is shown',
     sheets: 'Worksheets',
     students: 'Students',
+    survey: 'Before and after',
   },
   sheets: {
     none: {

@@ -19,8 +19,8 @@ export const texts = {
       'With your name: your drafts, what you hand in and when, the moves of a round that you hand in as homework, your marks, and the lines that your instructor writes back. They go when you are taken off the list, when the names are removed, and with the class.',
     ],
     survey: [
-      'The questions before and after',
-      'Without names: only how many of the class chose each answer. Nobody can look up what you chose.',
+      'The questions before and after a course',
+      'Only sums of the whole class, and a receipt that somebody has answered. Only the key in your browser tells that it is yours. Your instructor sees sums of five students or more.',
     ],
     address: [
       "Your network's address",
@@ -54,6 +54,7 @@ export const texts = {
     kept: [
       'your name and your seat in each class, so that you find your way back',
       'language, colours, sound, which course you follow, and what you have practised',
+      'what you typed on a worksheet: in a class until the server has it, without a class for good',
       'the moments that you marked in a replay, with your notes',
       'if you teach: the keys of your classes, where your lesson stands, and who breaks the network',
       'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the wall',

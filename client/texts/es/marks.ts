@@ -12,6 +12,7 @@ export const texts: Words<typeof english> = {
     label: 'Qué se muestra',
     sheets: 'Hojas',
     students: 'Estudiantes',
+    survey: 'Antes y después',
   },
   sheets: {
     none: {

@@ -18,8 +18,8 @@ export const texts: Words<typeof english> = {
       'Con tu nombre: tus borradores, qué entregas y cuándo, las jugadas de una ronda que entregas como tarea, tus notas y los comentarios de quien dirige. Desaparecen si te quitan de la lista, si se quitan los nombres, y con la clase.',
     ],
     survey: [
-      'Las preguntas de antes y después',
-      'Sin nombres: solo cuántos de la clase eligieron cada respuesta. Nadie puede consultar qué elegiste tú.',
+      'Las preguntas antes y después de un curso',
+      'Solo sumas de toda la clase, y un recibo de que alguien ha respondido. Solo la clave de tu navegador dice que es tuyo. Quien dirige ve sumas de cinco estudiantes o más.',
     ],
     address: [
       'La dirección de tu red',
@@ -53,6 +53,7 @@ export const texts: Words<typeof english> = {
     kept: [
       'tu nombre y tu puesto en cada clase, para que encuentres el camino de vuelta',
       'idioma, colores, sonido, qué curso sigues, y qué has practicado',
+      'lo que escribiste en una ficha: en una clase hasta que lo tenga el servidor, sin clase para siempre',
       'los momentos que marcaste en una repetición, con tus notas',
       'si das clase: las claves de tus clases, por dónde va tu lección, y quién rompe la red',
       'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del muro',
