@@ -2,7 +2,8 @@ import { onOneLine, partsOf } from './format.ts'
 
 /** Tables as the spreadsheet of a locale opens them by double click: RFC 4180, but for the separator. */
 
-export type Cell = string | number | null
+/** `verbatim`: a sign of a program's format, which gets neither an apostrophe nor quotes. Never what somebody typed. */
+export type Cell = string | number | null | { verbatim: string }
 
 /** What stands between cells, and what before decimals. */
 export interface Dialect {
@@ -47,6 +48,7 @@ export const rowText = (cells: readonly Cell[], dialect: Dialect): string =>
 function cellText(cell: Cell, { separator, point }: Dialect): string {
   if (cell === null) return ''
   if (typeof cell === 'number') return String(cell).replace('.', point)
+  if (typeof cell === 'object') return cell.verbatim
   const text = onOneLine(cell).replace(/(?:^|[,;])(?=[\s"]*[=+\-@\uff1d\uff0b\uff0d\uff20])/g, before =>
     before === separator ? before : `${before}'`,
   )

@@ -34,4 +34,10 @@ const allBut = (code: string): HeldClass[] => heldClasses().filter(one => one.co
 /** Keeps a class, as the newest; says whether the browser did. No class gives way: nobody can make a key again. */
 export const holdClass = (one: HeldClass): boolean => keep([one, ...allBut(one.code)])
 
-export const dropClass = (code: string): boolean => keep(allBut(code))
+/** Under this key the table of the term remembers something of a class, for as long as the class is held. */
+export const termKey = (code: string): string => `netsplit-term-${code}`
+
+export function dropClass(code: string): boolean {
+  attempt(() => localStorage.removeItem(termKey(code)), undefined)
+  return keep(allBut(code))
+}

@@ -1,0 +1,163 @@
+import type { ComponentChildren } from 'preact'
+import { homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from '../../../../shared/lesson/term/items.ts'
+import type { Naming } from '../../../../shared/lesson/term/items.ts'
+import type { Points } from '../../../../shared/lesson/term/points.ts'
+import { overPar, qualityIn, summaryOf } from '../../../../shared/lesson/term/table.ts'
+import type { Played, StudentRow, Term } from '../../../../shared/lesson/term/table.ts'
+import { itemKey, MARK_LEVELS, standingOf } from '../../../../shared/wire/work.ts'
+import type { HandedPiece } from '../../../../shared/wire/work.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import { language } from '../../../texts/language.ts'
+import { texts } from '../../../texts/term.ts'
+
+const { words } = texts
+
+/** A column of the table. `value`: what it is sorted by; null for a row that has none. */
+export interface Column {
+  key: string
+  kind: 'summary' | 'work' | 'round'
+  title: string
+  /** In small letters below the title. */
+  about?: string
+  value: (row: StudentRow) => number | null
+  cell: (row: StudentRow) => ComponentChildren
+}
+
+/** What a round's cell may show. */
+export const MEASURES = ['quality', 'par', 'played'] as const
+export type Measure = (typeof MEASURES)[number]
+
+const quiet = (text: string) => <span class="term-none">{text}</span>
+/** A sign to look at, and words to hear. */
+const sign = (shown: string, said: string) => (
+  <span class="term-none" role="img" aria-label={said} title={said}>
+    {shown}
+  </span>
+)
+const pending = () => sign('…', words.parts.pending)
+
+export function summaryColumns({ rounds, items }: Term, points: Points): Column[] {
+  const column = (key: keyof typeof words.summary, text: (value: number) => string, ofRounds: boolean): Column => {
+    const value: Column['value'] = row => summaryOf(row, points)[key]
+    return {
+      key,
+      kind: 'summary',
+      title: words.summary[key],
+      value,
+      cell: row => {
+        const one = value(row)
+        if (one !== null) return text(one)
+        if (!ofRounds) return sign('–', texts.gradebook.nothingMarked)
+        return row.parts.some(({ is }) => is === 'pending') ? pending() : sign('–', texts.noDecisions)
+      },
+    }
+  }
+  const ofRounds = [
+      column('rounds', count => texts.of(count, rounds.length), true),
+      column('quality', share => `${share}%`, true),
+    ],
+    ofWork = [
+      column('handedIn', count => texts.of(count, items.length), false),
+      column('pointsMean', mean => mean.toLocaleString(language), false),
+    ]
+  return [...(rounds.length > 0 ? ofRounds : []), ...(items.length > 0 ? ofWork : [])]
+}
+
+/** The address of this page at the tab that shows a piece. */
+function addressOf({ student, item }: HandedPiece): string {
+  const address = new URL(location.href)
+  address.searchParams.set('tab', item.kind === 'round' ? 'homework' : 'sheets')
+  address.searchParams.set('item', itemKey(item))
+  address.searchParams.set('student', student)
+  return address.href
+}
+
+function pieceCell(piece: HandedPiece, naming: Naming) {
+  const { mark } = piece,
+    result = homeworkResult(piece, naming)
+  const notes = [
+    ...(mark !== null && result !== null ? [texts.againstPar(result.earned, result.par.total)] : []),
+    ...(standingOf(piece) === 'changed' ? [texts.changed] : []),
+    ...(latenessOf(piece, naming) === 'late' ? [words.lateness.late] : []),
+  ]
+  return (
+    <a href={addressOf(piece)} tabIndex={-1} title={mark?.line}>
+      {mark !== null ? (
+        words.levels[mark.level]
+      ) : result !== null ? (
+        texts.againstPar(result.earned, result.par.total)
+      ) : (
+        <i>{texts.toMark}</i>
+      )}
+      {notes.length > 0 && <small> {notes.join(', ')}</small>}
+    </a>
+  )
+}
+
+export const workColumns = ({ items, rows }: Term, naming: Naming): Column[] =>
+  items.map((item, at) => {
+    const isMarked = rows.some(({ pieces }) => pieces[at]?.mark)
+    return {
+      key: itemKey(item),
+      kind: 'work',
+      title: occasionTitle(item, naming),
+      about: itemTitle(item, naming),
+      value({ pieces }) {
+        const piece = pieces[at] ?? null
+        if (piece === null) return null
+        if (!isMarked) return homeworkResult(piece, naming)?.earned ?? 0
+        return piece.mark === null ? -1 : MARK_LEVELS.indexOf(piece.mark.level)
+      },
+      cell({ pieces }) {
+        const piece = pieces[at] ?? null
+        return piece === null ? sign('–', words.standings.none) : pieceCell(piece, naming)
+      },
+    }
+  })
+
+const measured: { readonly [M in Measure]: (part: Played) => number | null } = {
+  quality: ({ decisions }) => qualityIn(decisions),
+  par: overPar,
+  played: ({ played }) => played,
+}
+
+function measureShown(part: Played, measure: Measure): ComponentChildren {
+  const value = measured[measure](part),
+    { par, earned, decisions } = part
+  if (measure !== 'par') return value === null ? quiet(decisions ? texts.noDecisions : texts.notJudged) : `${value}%`
+  if (par === 'pending') return pending()
+  if (par === null || value === null) return quiet(texts.noPar)
+  const mayBeLuck = earned >= par.low && earned <= par.high
+  return `${mayBeLuck ? '≈ ' : ''}${value > 0 ? '+' : value < 0 ? '−' : ''}${Math.abs(value)}`
+}
+
+/** All that is known of a part, for whoever points at it. */
+const partTitle = ({ cluster, node, level, played, decisions, earned, par }: Played): string =>
+  [
+    `${texts.seat(cluster, node)}, ${level}`,
+    `${words.head.played}: ${played}%`,
+    ...(decisions === null ? [] : [texts.decisions(decisions.agreed, decisions.offered)]),
+    `${words.head.clusterEarned}: ${par === null || par === 'pending' ? earned : texts.againstPar(earned, par.total)}`,
+    texts.watch,
+  ].join('\n')
+
+export const roundColumns = ({ rounds }: Term, measure: Measure, naming: Naming): Column[] =>
+  rounds.map(({ round, scenario }, at) => ({
+    key: `round ${round}`,
+    kind: 'round',
+    title: words.round(round),
+    about: missionTitle(scenario, naming),
+    value({ parts }) {
+      const part = parts[at]
+      return part?.is === 'played' ? measured[measure](part) : null
+    },
+    cell({ parts }) {
+      const part = parts[at] ?? { is: 'unknown' }
+      if (part.is !== 'played') return part.is === 'pending' ? pending() : quiet(words.parts[part.is])
+      return (
+        <a href={pathTo(`/replay/${part.recording}`)} target="_blank" rel="noreferrer" tabIndex={-1} title={partTitle(part)}>
+          {measureShown(part, measure)}
+        </a>
+      )
+    },
+  }))

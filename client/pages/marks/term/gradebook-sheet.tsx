@@ -1,0 +1,144 @@
+import { useMemo, useState } from 'preact/hooks'
+import { gradebookCsv } from '../../../../shared/lesson/term/gradebook/gradebook.ts'
+import { matchAll, personOf } from '../../../../shared/lesson/term/gradebook/match.ts'
+import type { Choices } from '../../../../shared/lesson/term/gradebook/match.ts'
+import { readRoster, ROSTER_BYTES_MAX } from '../../../../shared/lesson/term/gradebook/roster.ts'
+import type { PlatformId, Roster } from '../../../../shared/lesson/term/gradebook/roster.ts'
+import { fullTitle } from '../../../../shared/lesson/term/items.ts'
+import type { Naming } from '../../../../shared/lesson/term/items.ts'
+import type { Points } from '../../../../shared/lesson/term/points.ts'
+import type { Term } from '../../../../shared/lesson/term/table.ts'
+import { MARK_LEVELS } from '../../../../shared/wire/work.ts'
+import { Button, FilePick, Notice, Sheet } from '../../../components/index.ts'
+import { saveFile } from '../../../link/storage/save-file.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as all } from '../../../texts/term.ts'
+import { keepTerm, keptTerm } from './kept.ts'
+import { MatchList } from './match-list.tsx'
+
+const texts = all.gradebook
+/** More people without a match are not named one by one: the list may be that of a whole year. */
+const NAMED_MAX = 20
+
+/** The list that was read last, and what was wrong with a file that came after it. */
+export interface Listed {
+  roster: Roster | null
+  refusal: keyof typeof texts.refused | null
+}
+
+/** Reads a file that the lecturer chose. One that is refused leaves the list as it was. Never rejects. */
+export async function listedAfter(file: File, { roster }: Listed): Promise<Listed> {
+  const bytes = await file
+    .slice(0, ROSTER_BYTES_MAX + 1)
+    .arrayBuffer()
+    .catch(() => null)
+  if (bytes === null) return { roster, refusal: 'unreadable' }
+  const read = readRoster(new Uint8Array(bytes))
+  return read.ok ? { roster: read.roster, refusal: null } : { roster, refusal: read.why }
+}
+
+interface Grades {
+  code: string
+  /** Of the class: it begins each heading, so that two classes can feed one course. */
+  title: string
+  term: Term
+  points: Points
+  naming: Naming
+  /** Why the rounds cannot be counted yet; null when they can. */
+  waiting: string | null
+}
+
+interface GradebookSheetProps extends Grades {
+  listed: Listed
+  onFile: (file: File) => void
+  onClose: () => void
+}
+
+/** From a platform's list of people to a file that its gradebook imports. All of it happens in this page. */
+export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, ...grades }: GradebookSheetProps) {
+  return (
+    <Sheet title={texts.title} closeWords={all.close} onClose={onClose}>
+      {roster === null && (
+        <>
+          <p>{texts.why}</p>
+          <dl class="term-platforms">
+            {(Object.keys(texts.platforms) as PlatformId[]).map(id => (
+              <div key={id}>
+                <dt>{texts.platforms[id]}</dt>
+                <dd>{texts.exportAt[id]}</dd>
+              </div>
+            ))}
+          </dl>
+        </>
+      )}
+      <div class="term-line">
+        {roster !== null && <b>{texts.found(texts.platforms[roster.platform], roster.people.length)}</b>}
+        <FilePick
+          words={roster === null ? texts.choose : texts.another}
+          kind={`button button-${roster === null ? 'primary' : 'plain'}`}
+          icon="open"
+          accept=".csv,.txt,.tsv"
+          onFile={onFile}
+        />
+        <small>{texts.private}</small>
+      </div>
+      {refusal !== null && <Notice kind="error">{texts.refused[refusal]}</Notice>}
+      {roster !== null && <Matching key={roster} roster={roster} {...grades} />}
+    </Sheet>
+  )
+}
+
+function Matching({ roster, code, title, term, points, naming, waiting }: Grades & { roster: Roster }) {
+  const [choices, setChoices] = useState(() => keptTerm(code).choices),
+    [withRounds, setWithRounds] = useState(false),
+    matches = useMemo(() => matchAll(term.rows, roster.people, choices), [term, roster, choices])
+  const choose = (more: Choices): void => {
+    setChoices({ ...choices, ...more })
+    keepTerm(code, { choices: { ...choices, ...more } })
+  }
+  const matched = [...matches.values()].flatMap(match => personOf(match) ?? []),
+    guesses = [...matches].flatMap(([id, match]) => (match.is === 'guess' ? [[id, match.person.key] as const] : [])),
+    without = roster.people.filter(person => !matched.includes(person)).map(({ name }) => name)
+  const isMarked = term.rows.some(({ pieces }) => pieces.some(piece => piece?.mark)),
+    lacking = withRounds ? waiting : isMarked ? null : texts.nothingMarked
+  const save = (): void => {
+    const text = gradebookCsv(term, roster, matches, {
+      points,
+      titleOf: item => `${title} - ${fullTitle(item, naming)}`,
+      roundsTitle: withRounds ? `${title} - ${all.words.summary.rounds}` : null,
+    })
+    saveFile(`netsplit-${code}-${roster.platform}.csv`, [text], 'text/csv')
+  }
+  return (
+    <>
+      <div class="term-line">
+        <p role="status">{matched.length === matches.size ? texts.allMatched : texts.matched(matched.length, matches.size)}</p>
+        {guesses.length > 0 && (
+          <Button onClick={() => choose(Object.fromEntries(guesses))}>{texts.takeGuesses(guesses.length)}</Button>
+        )}
+      </div>
+      <div class="term-matches-box">
+        <MatchList students={term.rows} people={roster.people} matches={matches} onChoose={choose} />
+      </div>
+      {without.length > 0 && (
+        <small>{texts.without(without.slice(0, NAMED_MAX).join('; ') + (without.length > NAMED_MAX ? ' …' : ''))}</small>
+      )}
+      {term.rounds.length > 0 && (
+        <label class="term-line">
+          <input type="checkbox" checked={withRounds} onChange={event => setWithRounds(event.currentTarget.checked)} />
+          {texts.withRounds}
+        </label>
+      )}
+      <div class="term-line">
+        <Button kind="primary" icon="save" refusal={matched.length === 0 ? texts.nobodyMatched : lacking} onClick={save}>
+          {texts.save(texts.platforms[roster.platform])}
+        </Button>
+        <small>
+          {lacking ??
+            MARK_LEVELS.map(level => `${all.words.levels[level]}: ${points[level].toLocaleString(language)}`).join('; ')}
+        </small>
+      </div>
+      <small>{texts.importAt[roster.platform]}</small>
+    </>
+  )
+}

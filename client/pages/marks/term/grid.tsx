@@ -1,0 +1,99 @@
+import type { StudentRow } from '../../../../shared/lesson/term/table.ts'
+import { texts } from '../../../texts/term.ts'
+import type { Column } from './columns.tsx'
+
+/** `key`: of a column, or `BY_NAME`. */
+export interface Order {
+  key: string
+  descending: boolean
+}
+export const BY_NAME = 'name'
+
+const STEPS: { readonly [key: string]: readonly [rows: number, columns: number] } = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+}
+
+/** A thousand links are one stop of the Tab key: arrows go to the next cell that has something to press. */
+function moveFocus(event: KeyboardEvent): void {
+  const step = event.altKey || event.metaKey ? undefined : STEPS[event.key],
+    from = event.target instanceof Element ? event.target.closest<HTMLTableCellElement>('th, td') : null,
+    rows = from?.closest('table')?.rows
+  if (step === undefined || !from || rows === undefined) return
+  event.preventDefault()
+  const [down, right] = step,
+    row = from.closest('tr')?.rowIndex ?? 0
+  for (let n = 1; ; n++) {
+    const cell = rows[row + n * down]?.cells[from.cellIndex + n * right],
+      next = cell?.querySelector<HTMLElement>('a, button')
+    if (cell === undefined) return
+    if (!next) continue
+    next.focus({ preventScroll: true })
+    return cell.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  }
+}
+
+interface GridProps {
+  columns: readonly Column[]
+  rows: readonly StudentRow[]
+  /** Absent on paper. */
+  sorting?: { order: Order; onOrder: (order: Order) => void }
+}
+
+/** Students by columns. A heading sorts by its column, and the other way round at the second press. */
+export function Grid({ columns, rows, sorting }: GridProps) {
+  const heading = ({ key, title, about }: Pick<Column, 'key' | 'title' | 'about'>, classes?: string) => {
+    const order = sorting?.order.key === key ? sorting.order : null,
+      said = (
+        <>
+          <b>
+            {title}
+            {order !== null && <span aria-hidden="true">{order.descending ? '\u00a0↓' : '\u00a0↑'}</span>}
+          </b>{' '}
+          <small>{about}</small>
+        </>
+      )
+    return (
+      <th key={key} scope="col" class={classes} aria-sort={order === null ? undefined : order.descending ? 'descending' : 'ascending'}>
+        {sorting === undefined ? (
+          said
+        ) : (
+          <button
+            type="button"
+            tabIndex={key === BY_NAME ? 0 : -1}
+            onClick={() => sorting.onOrder({ key, descending: order === null ? key !== BY_NAME : !order.descending })}
+          >
+            {said}
+          </button>
+        )}
+      </th>
+    )
+  }
+  const classes = columns.map(({ kind }, at) => `term-${kind}${columns[at - 1]?.kind === kind ? '' : ' term-first'}`)
+  return (
+    <table class="term-grid" aria-label={texts.title} onKeyDown={moveFocus}>
+      <thead>
+        <tr>
+          {heading({ key: BY_NAME, title: texts.words.student })}
+          {columns.map((column, at) => heading(column, classes[at]))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(row => (
+          <tr key={row.id}>
+            <th scope="row">
+              <bdi>{row.name}</bdi>
+            </th>
+            {columns.map(({ key, cell }, at) => (
+              <td key={key} class={classes[at]}>
+                {cell(row)}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}

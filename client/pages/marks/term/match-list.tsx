@@ -1,0 +1,89 @@
+import { useState } from 'preact/hooks'
+import { personOf } from '../../../../shared/lesson/term/gradebook/match.ts'
+import type { Choices, Match } from '../../../../shared/lesson/term/gradebook/match.ts'
+import type { Person } from '../../../../shared/lesson/term/gradebook/roster.ts'
+import type { StudentRow } from '../../../../shared/lesson/term/table.ts'
+import { Button } from '../../../components/index.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as all } from '../../../texts/term.ts'
+
+const texts = all.gradebook
+/** What needs the lecturer comes first. */
+const ORDER: readonly Match['is'][] = ['open', 'guess', 'chosen', 'same']
+/** The value of a list in which nothing is chosen. No person has this key. */
+const OPEN = '?'
+
+interface MatchListProps {
+  students: readonly StudentRow[]
+  people: readonly Person[]
+  matches: ReadonlyMap<string, Match>
+  onChoose: (more: Choices) => void
+}
+
+/** Each student beside who they are in the platform's list. Rows keep their places while they are mended. */
+export function MatchList({ students, people, matches, onChoose }: MatchListProps) {
+  const [first] = useState(matches),
+    place = ({ id }: StudentRow): number => ORDER.indexOf(first.get(id)?.is ?? 'open'),
+    taken = [...matches.values()].map(personOf),
+    byName = people.toSorted((a, b) => a.name.localeCompare(b.name, language))
+  const options = (some: readonly Person[]) =>
+    some.map(({ key, name, id }) => (
+      <option key={key} value={key}>
+        {`${name} (${id})`}
+      </option>
+    ))
+  const row = ({ id, name }: StudentRow, match: Match) => {
+    const fitting = match.is === 'open' ? match.fitting : [],
+      person = personOf(match)
+    return (
+      <tr key={id}>
+        <th scope="row">
+          <bdi>{name}</bdi>
+        </th>
+        <td>
+          <select
+            aria-label={texts.personFor(name)}
+            value={match.is === 'open' ? OPEN : (match.person?.key ?? '')}
+            onChange={event => onChoose({ [id]: event.currentTarget.value })}
+          >
+            <option value={OPEN} disabled>
+              {texts.pick}
+            </option>
+            <option value="">{texts.nobody}</option>
+            {fitting.length > 0 && <optgroup label={texts.fitting}>{options(fitting)}</optgroup>}
+            {fitting.length > 0 ? (
+              <optgroup label={texts.others}>{options(byName.filter(one => !fitting.includes(one)))}</optgroup>
+            ) : (
+              options(byName)
+            )}
+          </select>
+        </td>
+        <td>
+          {match.is === 'open' || match.is === 'guess' ? <b>{texts.matches[match.is]}</b> : texts.matches[match.is]}{' '}
+          {match.is === 'guess' && (
+            <Button label={`${texts.right}: ${name}`} onClick={() => onChoose({ [id]: match.person.key })}>
+              {texts.right}
+            </Button>
+          )}
+          {person !== null && taken.filter(one => one === person).length > 1 && <small>{texts.twice}</small>}
+        </td>
+      </tr>
+    )
+  }
+  return (
+    <table class="term-matches">
+      <thead>
+        <tr>
+          <th scope="col">{texts.here}</th>
+          <th scope="col">{texts.there}</th>
+          <th scope="col">{texts.how}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {students
+          .toSorted((a, b) => place(a) - place(b))
+          .map(student => row(student, matches.get(student.id) ?? { is: 'open', fitting: [] }))}
+      </tbody>
+    </table>
+  )
+}

@@ -1,0 +1,59 @@
+import type { RoundFigures } from '../../../../shared/lesson/term/figures.ts'
+import type { Range } from '../../../../shared/report/par.ts'
+import { recordingText } from '../../../link/api/recording-text.ts'
+import { watchWorker } from '../../../link/page/updates.ts'
+import type { TermAsked, TermTold } from '../../../workers/term-worker.ts'
+
+/** One core is left to the page, and a lecturer's laptop may be running the class. */
+const WORKERS_MAX = 4
+
+/** As `Reckoned`, to be filled. */
+export interface Reckoning {
+  figures: Map<string, RoundFigures | null>
+  pars: Map<string, Range | null>
+}
+
+interface Job {
+  id: string
+  want: TermAsked['want']
+}
+
+/**
+ * Works out what `into` lacks of these recordings, in their order: the figures of all, and then par, which takes many
+ * times as long. `onStep`: `into` has one more. Ends when `signal` says so.
+ */
+export function reckon(ids: readonly string[], into: Reckoning, onStep: () => void, signal: AbortSignal): void {
+  const jobs: Job[] = [
+    ...ids.filter(id => !into.figures.has(id)).map(id => ({ id, want: 'figures' as const })),
+    ...ids.filter(id => !into.pars.has(id)).map(id => ({ id, want: 'par' as const })),
+  ]
+  const work = async (): Promise<void> => {
+    const worker = watchWorker(new Worker(new URL('../../../workers/term-worker.ts', import.meta.url), { type: 'module' }))
+    signal.addEventListener('abort', () => worker.terminate())
+    for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) {
+      const told = await answerTo(job, worker, signal)
+      if (signal.aborted) return
+      if (job.want === 'par') into.pars.set(job.id, told?.par ?? null)
+      else into.figures.set(job.id, told?.figures ?? null)
+      onStep()
+    }
+    worker.terminate()
+  }
+  const workers = Math.min(jobs.length, WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1 || 1))
+  for (let n = 0; n < workers; n++) void work()
+}
+
+/** Null where the server has nothing to work from. */
+async function answerTo({ id, want }: Job, worker: Worker, signal: AbortSignal): Promise<TermTold | null> {
+  const ask = (asked: TermAsked): Promise<TermTold> =>
+    new Promise(done => {
+      worker.addEventListener('message', ({ data }: MessageEvent<TermTold>) => done(data), { once: true })
+      worker.postMessage(asked)
+    })
+  const text = await recordingText(id, signal)
+  if (text === null) return null
+  const told = await ask({ want, text })
+  if (want === 'par' || told.figures !== null) return told
+  const keptFacts = await recordingText(id, signal, '/facts')
+  return keptFacts === null ? null : ask({ want, text, keptFacts })
+}

@@ -1,0 +1,165 @@
+import { useMemo, useState } from 'preact/hooks'
+import { TERM_TABLES, termCsv } from '../../../../shared/lesson/term/csv.ts'
+import type { Naming } from '../../../../shared/lesson/term/items.ts'
+import type { Points } from '../../../../shared/lesson/term/points.ts'
+import { sortedBy, termOf } from '../../../../shared/lesson/term/table.ts'
+import type { Reckoned, StudentRow } from '../../../../shared/lesson/term/table.ts'
+import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
+import { Button, Notice, Segmented } from '../../../components/index.ts'
+import { SaveTables } from '../../../components/tables/save-tables.tsx'
+import { language } from '../../../texts/language.ts'
+import { texts } from '../../../texts/term.ts'
+import type { TabProps } from '../tab.ts'
+import { MEASURES, roundColumns, summaryColumns, workColumns } from './columns.tsx'
+import type { Column, Measure } from './columns.tsx'
+import { GradebookSheet, listedAfter } from './gradebook-sheet.tsx'
+import type { Listed } from './gradebook-sheet.tsx'
+import { BY_NAME, Grid } from './grid.tsx'
+import type { Order } from './grid.tsx'
+import { keepTerm, keptTerm } from './kept.ts'
+import { Paper } from './paper.tsx'
+import { PointsSheet } from './points-sheet.tsx'
+import { useCourse, useReckoned } from './use-rounds.ts'
+import type { Course } from './use-rounds.ts'
+import './term.css'
+
+const SHOWN = ['all', 'work', 'rounds'] as const
+
+/** Each student over all rounds, sheets and homework; to read, to print, and to take to other programs. */
+export function TermTab({ access, work }: TabProps) {
+  const course = useCourse(access)
+  if (course === null) return null
+  const isEmpty = course.rounds.length + work.pieces.length === 0
+  if (!isEmpty && work.students.length > 0) return <Table code={access.code} work={work} course={course} />
+  return (
+    <div class="marks-plain">
+      <h2>{texts.title}</h2>
+      <p>{isEmpty ? texts.empty : texts.noStudents}</p>
+    </div>
+  )
+}
+
+/** What is being worked out, and how far it is; null when all is done. */
+function progressOf(ids: readonly string[], reckoned: Reckoned): { of: keyof Reckoned; done: number } | null {
+  for (const of of ['figures', 'pars'] as const) {
+    const done = ids.filter(id => reckoned[of].has(id)).length
+    if (done < ids.length) return { of, done }
+  }
+  return null
+}
+
+/** Equal rows stay in the order of their names. */
+function inOrder(rows: readonly StudentRow[], columns: readonly Column[], { key, descending }: Order): StudentRow[] {
+  const { compare } = new Intl.Collator(language, { numeric: true }),
+    byName = rows.toSorted((a, b) => compare(a.name, b.name)),
+    column = columns.find(one => one.key === key)
+  if (column !== undefined) return sortedBy(byName, column.value, descending)
+  return key === BY_NAME && descending ? byName.toReversed() : byName
+}
+
+function Table({ code, work, course }: Pick<TabProps, 'work'> & { code: string; course: Course }) {
+  const ids = course.rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id)),
+    reckoned = useReckoned(code, ids),
+    term = useMemo(() => termOf(work, course.rounds, reckoned), [work, course, reckoned]),
+    naming: Naming = { language, words: texts.words, exercises: course.exercises }
+  const [points, setPoints] = useState(() => keptTerm(code).points),
+    [shown, setShown] = useState<(typeof SHOWN)[number]>('all'),
+    [measure, setMeasure] = useState<Measure>('quality'),
+    [order, setOrder] = useState<Order>({ key: BY_NAME, descending: false }),
+    [open, setOpen] = useState<'points' | 'csv' | 'gradebook' | null>(null),
+    [listed, setListed] = useState<Listed>({ roster: null, refusal: null })
+  const close = (): void => setOpen(null)
+  const choosePoints = (chosen: Points): void => {
+    setPoints(chosen)
+    keepTerm(code, { points: chosen })
+  }
+  const takeList = (file: File): void => {
+    setOpen('gradebook')
+    void listedAfter(file, listed).then(setListed)
+  }
+  useFileDrop(takeList)
+
+  const hasRounds = term.rounds.length > 0 && shown !== 'work'
+  const columns = [
+    ...summaryColumns(term, points),
+    ...(shown === 'rounds' ? [] : workColumns(term, naming)),
+    ...(hasRounds ? roundColumns(term, measure, naming) : []),
+  ]
+  const rows = inOrder(term.rows, columns, order),
+    sorted = { ...term, rows },
+    note = `${hasRounds ? texts.explained[measure] : texts.points.rule} ${texts.absentIsNoZero}`
+  const progress = progressOf(ids, reckoned),
+    progressText = progress === null ? null : texts.progress[progress.of](progress.done, ids.length),
+    waiting = progress?.of === 'figures' ? progressText : null,
+    unreadable = ids.filter(id => reckoned.figures.get(id) === null).length
+  return (
+    <>
+      <div class="term">
+        <div class="term-line">
+          {term.rounds.length > 0 && term.items.length > 0 && (
+            <Segmented
+              label={texts.columns.label}
+              value={shown}
+              onChange={setShown}
+              options={SHOWN.map(value => ({ value, label: texts.columns[value] }))}
+            />
+          )}
+          {hasRounds && (
+            <Segmented
+              label={texts.measures.label}
+              value={measure}
+              onChange={setMeasure}
+              options={MEASURES.map(value => ({ value, label: texts.measures[value] }))}
+            />
+          )}
+          <div class="term-line term-actions">
+            <Button onClick={() => setOpen('points')}>{texts.points.title}</Button>
+            <Button onClick={() => print()}>{texts.print}</Button>
+            <Button icon="save" onClick={() => setOpen('csv')}>
+              {texts.csv}
+            </Button>
+            <Button icon="save" onClick={() => setOpen('gradebook')}>
+              {texts.gradebook.title}
+            </Button>
+          </div>
+        </div>
+        {unreadable > 0 && <Notice kind="info">{texts.unreadable(unreadable)}</Notice>}
+        <div class="term-scroll">
+          <Grid columns={columns} rows={rows} sorting={{ order, onOrder: setOrder }} />
+        </div>
+        <footer>
+          <small>
+            {note} {texts.keys}
+          </small>
+          {progress !== null && (
+            <label class="term-progress">
+              <small>{progressText}</small>
+              <progress max={ids.length} value={progress.done} />
+            </label>
+          )}
+        </footer>
+        {open === 'points' && <PointsSheet points={points} onChange={choosePoints} onClose={close} />}
+        {open === 'csv' && (
+          <SaveTables
+            onClose={close}
+            tables={TERM_TABLES.map(table => ({
+              ...texts.tables[table],
+              ...(table === 'rounds' && progress !== null ? { note: texts.tables.withoutPar } : {}),
+              file: `netsplit-${code}-${table}`,
+              refusal: table === 'work' ? null : waiting,
+              csv: dialect => termCsv(table, sorted, points, naming, dialect),
+            }))}
+          />
+        )}
+        {open === 'gradebook' && (
+          <GradebookSheet
+            {...{ code, title: work.title, term: sorted, points, naming, waiting, listed }}
+            onFile={takeList}
+            onClose={close}
+          />
+        )}
+      </div>
+      <Paper title={`${texts.title}: ${work.title}`} note={note} columns={columns} rows={rows} />
+    </>
+  )
+}

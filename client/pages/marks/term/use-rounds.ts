@@ -1,0 +1,67 @@
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import type { Exercise } from '../../../../shared/classroom/exercises.ts'
+import type { Reckoned } from '../../../../shared/lesson/term/table.ts'
+import type { SeatedRound } from '../../../../shared/wire/rounds.ts'
+import { askExercises } from '../../../link/api/homework.ts'
+import { askSeatings } from '../../../link/api/rounds.ts'
+import type { Access } from '../../../link/api/work.ts'
+import { keepTerm, keptTerm } from './kept.ts'
+import { reckon } from './reckon.ts'
+import type { Reckoning } from './reckon.ts'
+
+/** A round that has ended appears within so long, in ms. */
+const ASK_EVERY_MS = 10_000
+/** While recordings are worked out, the table is drawn and stored at most so often, in ms. */
+const DRAW_EVERY_MS = 700
+
+/** What a class has played, and what it was set. */
+export interface Course {
+  rounds: readonly SeatedRound[]
+  exercises: readonly Exercise[]
+}
+
+/** Null until the server has told, which is asked again and again; the same object while nothing has changed. */
+export function useCourse(access: Access): Course | null {
+  const [course, setCourse] = useState<Course | null>(null)
+  useEffect(() => {
+    const ask = async (): Promise<void> => {
+      const [seated, set] = await Promise.all([askSeatings(access.code, access.key), askExercises(access)])
+      // The page says what is wrong with the server, or with the key.
+      if (!seated.ok || !set.ok) return
+      const now = { rounds: seated.value.rounds, exercises: set.value.exercises }
+      setCourse(before => (JSON.stringify(before) === JSON.stringify(now) ? before : now))
+    }
+    void ask()
+    const timer = setInterval(() => {
+      if (!document.hidden) void ask()
+    }, ASK_EVERY_MS)
+    return () => clearInterval(timer)
+  }, [access])
+  return course
+}
+
+/** What could not be known is not remembered: the server may have it the next time. */
+const known = <T>(all: ReadonlyMap<string, T | null>): { [id: string]: T } =>
+  Object.fromEntries([...all].flatMap(([id, one]) => (one === null ? [] : [[id, one]])))
+
+/** The figures of recordings as they come: at once those that this browser remembers. */
+export function useReckoned(code: string, ids: readonly string[]): Reckoned {
+  const reckoning = useMemo((): Reckoning => {
+    const { figures, pars } = keptTerm(code)
+    return { figures: new Map(Object.entries(figures)), pars: new Map(Object.entries(pars)) }
+  }, [code])
+  const copy = (): Reckoned => ({ figures: new Map(reckoning.figures), pars: new Map(reckoning.pars) })
+  const [shown, setShown] = useState(copy)
+  useEffect(() => {
+    const mine = new AbortController()
+    let timer: number | undefined
+    const draw = (): void => {
+      timer = undefined
+      setShown(copy())
+      keepTerm(code, { figures: known(reckoning.figures), pars: known(reckoning.pars) })
+    }
+    reckon(ids, reckoning, () => (timer ??= window.setTimeout(draw, DRAW_EVERY_MS)), mine.signal)
+    return () => mine.abort()
+  }, [reckoning, ids.join()])
+  return shown
+}

@@ -1,0 +1,128 @@
+import { csvParts } from '../../export/csv-dialect.ts'
+import type { Cell, Dialect } from '../../export/csv-dialect.ts'
+import { typedText } from '../../export/typed-text.ts'
+import { standingOf } from '../../wire/work.ts'
+import type { HandedPiece } from '../../wire/work.ts'
+import { fullTitle, homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from './items.ts'
+import type { Naming } from './items.ts'
+import { pointsFor } from './points.ts'
+import type { Points } from './points.ts'
+import { qualityIn, summaryOf } from './table.ts'
+import type { Part, Summary, Term } from './table.ts'
+
+/**
+ * The term for a spreadsheet, one table a file. A column holds numbers or words, never both, and what is not there is
+ * an empty cell: so a mean over a column leaves out who was absent.
+ */
+
+/** `students`: a row for each. `rounds`: for each student and round. `work`: for each student and item. */
+export const TERM_TABLES = ['students', 'rounds', 'work'] as const
+export type TermTable = (typeof TERM_TABLES)[number]
+
+export function termCsv(
+  table: TermTable,
+  term: Term,
+  points: Points,
+  naming: Naming,
+  dialect: Dialect,
+): Iterable<string> {
+  return csvParts({ students: studentRows, rounds: roundRows, work: workRows }[table](term, naming, points), dialect)
+}
+
+const inPercent = (label: string): string => `${label} [%]`
+const SUMMARY = ['rounds', 'quality', 'handedIn', 'marked', 'pointsSum', 'pointsMean'] as const satisfies (keyof Summary)[]
+
+function studentRows({ rounds, items, rows }: Term, naming: Naming, points: Points): Cell[][] {
+  const { words } = naming
+  return [
+    [
+      words.student,
+      ...SUMMARY.map(key => (key === 'quality' ? inPercent(words.summary[key]) : words.summary[key])),
+      ...items.map(item => `${fullTitle(item, naming)} [${words.head.points}]`),
+      ...rounds.map(({ round }) => inPercent(`${words.round(round)}: ${words.summary.quality}`)),
+    ],
+    ...rows.map(row => {
+      const summary = summaryOf(row, points)
+      return [
+        typedText(row.name),
+        ...SUMMARY.map(key => summary[key]),
+        ...row.pieces.map(piece => pointsFor(piece, points)),
+        ...row.parts.map(part => (part.is === 'played' ? qualityIn(part.decisions) : null)),
+      ]
+    }),
+  ]
+}
+
+/** Columns, each with its heading and its cell for one thing. */
+type Columns<T> = readonly (readonly [heading: string, cell: (one: T) => Cell | undefined])[]
+
+const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) => heading)
+const cells = <T>(columns: Columns<T>, one: T | null): Cell[] =>
+  columns.map(([, cell]) => (one === null ? null : (cell(one) ?? null)))
+
+function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
+  const { words } = naming,
+    { head } = words
+  const columns: Columns<Extract<Part, { is: 'played' }>> = [
+    [head.cluster, ({ cluster }) => cluster],
+    [head.node, ({ node }) => node],
+    [head.level, ({ level }) => level],
+    [inPercent(head.played), ({ played }) => played],
+    [head.offered, ({ decisions }) => decisions?.offered],
+    [head.agreed, ({ decisions }) => decisions?.agreed],
+    [inPercent(words.summary.quality), ({ decisions }) => qualityIn(decisions)],
+    [head.clusterEarned, ({ earned }) => earned],
+    [head.par, ({ par }) => (par === 'pending' ? null : par?.total)],
+    [head.low, ({ par }) => (par === 'pending' ? null : par?.low)],
+    [head.high, ({ par }) => (par === 'pending' ? null : par?.high)],
+  ]
+  return [
+    [words.student, head.round, head.mission, head.part, ...headings(columns)],
+    ...rows.flatMap(({ name, parts }) =>
+      rounds.map(({ round, scenario }, at) => {
+        const part = parts[at] ?? { is: 'unknown' }
+        return [
+          typedText(name),
+          round,
+          missionTitle(scenario, naming),
+          words.parts[part.is],
+          ...cells(columns, part.is === 'played' ? part : null),
+        ]
+      }),
+    ),
+  ]
+}
+
+function workRows({ items, rows }: Term, naming: Naming, points: Points): Cell[][] {
+  const { words } = naming,
+    { head } = words
+  const lateness = (piece: HandedPiece): Cell => {
+    const is = latenessOf(piece, naming)
+    return is === null ? null : words.lateness[is]
+  }
+  const columns: Columns<HandedPiece> = [
+    [head.mark, ({ mark }) => mark && words.levels[mark.level]],
+    [head.points, piece => pointsFor(piece, points)],
+    [head.line, ({ mark }) => mark && typedText(mark.line)],
+    [head.lateness, lateness],
+    [inPercent(head.played), piece => homeworkResult(piece, naming)?.played],
+    [inPercent(words.summary.quality), piece => qualityIn(homeworkResult(piece, naming))],
+    [head.earned, piece => homeworkResult(piece, naming)?.earned],
+    [head.par, piece => homeworkResult(piece, naming)?.par.total],
+  ]
+  return [
+    [words.student, head.occasion, head.item, head.standing, ...headings(columns)],
+    ...rows.flatMap(({ name, pieces }) =>
+      items.map((item, at) => {
+        const piece = pieces[at] ?? null
+        return [
+          typedText(name),
+          occasionTitle(item, naming),
+          itemTitle(item, naming),
+          words.standings[piece === null ? 'none' : standingOf(piece)],
+          ...cells(columns, piece),
+        ]
+      }),
+    ),
+  ]
+}
