@@ -1,0 +1,102 @@
+import { describe, expect, test } from 'vitest'
+import { gradebookCsv } from '../../../../shared/lesson/term/gradebook/gradebook.ts'
+import { matchAll, personOf } from '../../../../shared/lesson/term/gradebook/match.ts'
+import type { Choices } from '../../../../shared/lesson/term/gradebook/match.ts'
+import { PEOPLE_MAX, readRoster } from '../../../../shared/lesson/term/gradebook/roster.ts'
+import { gradebookFor, LISTS, POINTS, rosterOf, term } from './small-term.ts'
+
+describe('the list of a platform', () => {
+  test('[TERM-13] is known by its columns; rows that are nobody are left out', () => {
+    expect(Object.values(LISTS).map(list => rosterOf(list).platform)).toEqual(Object.keys(LISTS))
+    expect(rosterOf(LISTS.canvas).people.map(({ id }) => id)).toEqual(['101', '102', '199'])
+    expect(rosterOf('LastName,FirstName,ID,Section\nRuiz,Ana,7,A').people[0]?.name).toBe('Ana Ruiz')
+    expect(rosterOf('Prénom,Nom,Courriel\nAna,Ruiz,a@b.fr').people[0]?.identity).toEqual(['Ana', 'Ruiz', 'a@b.fr'])
+  })
+
+  test('[TERM-14] is read as Excel saves it again: semicolons or tabs, Windows-1252 or UTF-16', () => {
+    const text = 'Vorname;Nachname;E-Mail-Adresse\r\n"Zoë ""Z""";"Müller; Dr.";z@uni.example\r\n\r\n'
+    for (const bytes of [
+      Buffer.from(text, 'latin1'),
+      Buffer.from(`\ufeff${text.replace(/;(?! )/g, '\t')}`, 'utf16le'),
+    ])
+      expect(readRoster(bytes)).toMatchObject({ roster: { people: [{ name: 'Zoë "Z" Müller; Dr.', id: 'z@uni.example' }] } })
+  })
+
+  test.each([
+    ['PK\x03\x04 a workbook', 'not-text'],
+    ['', 'empty'],
+    ['Student,ID,Section\nPoints Possible,,', 'empty'],
+    ['Name,Grade\nAna,"1', 'unknown'],
+    [`Name,Mail\n${'Ana,a@b.c\n'.repeat(PEOPLE_MAX + 1)}`, 'too-large'],
+  ])('[TERM-15] a wrong file is refused, with the reason (%#)', (text, why) => {
+    expect(readRoster(Buffer.from(text))).toEqual({ ok: false, why })
+  })
+})
+
+describe('who is who', () => {
+  const NAMES = ['Ana García López', 'Ana Ruiz', 'Jürgen Groß', 'Li Wei', 'Li Wei', "Seán O'Neil", 'Bo Ek', 'Bo Ek Lund'],
+    { people } = rosterOf(['Name,Mail', ...NAMES.map((name, at) => `${name},${at}@uni.example`)].join('\n'))
+  const matchOf = (name: string, choices: Choices = {}) => matchAll([{ id: 's', name }], people, choices).get('s')
+
+  test.each([
+    ['ruiz, ana', 'same', 'Ana Ruiz'],
+    ['Juergen Gross', 'same', 'Jürgen Groß'],
+    ['Sean ONeil', 'same', "Seán O'Neil"],
+    ['Ana G.', 'guess', 'Ana García López'],
+    ['Jürgen', 'guess', 'Jürgen Groß'],
+    ['Ana Ruiz 2', 'guess', 'Ana Ruiz'],
+    ['Ana María Ruiz', 'guess', 'Ana Ruiz'],
+    ['Ana', 'open', undefined],
+    ['Li Wei', 'open', undefined],
+    ['Bo Ek', 'open', undefined],
+    ['J', 'open', undefined],
+    ['🦊', 'open', undefined],
+  ])('[TERM-16] %s: %s %s', (typed, is, name) => {
+    const match = matchOf(typed)
+    expect([match?.is, match?.is === 'open' ? undefined : match?.person?.name]).toEqual([is, name])
+    expect(personOf(match) !== null).toBe(is === 'same')
+  })
+
+  test('[TERM-17] a choice holds over a name, and is remembered by what holds no address', () => {
+    const key = people[4]?.key ?? ''
+    expect(personOf(matchOf('Ana Ruiz', { s: key }))?.id).toBe('4@uni.example')
+    expect(matchOf('Ana Ruiz', { s: '' })).toEqual({ is: 'chosen', person: null })
+    expect(matchOf('Ana Ruiz', { s: 'of another list' })?.is).toBe('same')
+    expect(key).toMatch(/^\w{1,7}-\w{1,7}$/)
+  })
+})
+
+describe('the file for a gradebook', () => {
+  const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Who leads?']
+
+  test('[TERM-18] has the ids as they came, and each platform’s own way to say "no grade"', () => {
+    expect(gradebookFor('moodle').split('\r\n')).toEqual([
+      `Nombre,Apellido(s),Dirección de correo,Número de ID,${sheet},${homework}`,
+      'José,Ñúñez,jose@uni.example,007,7.5,10',
+      'Zoë,Mueller,zoe@uni.example,008,0,-',
+      '',
+    ])
+    expect(gradebookFor('canvas').split('\r\n')).toEqual([
+      `Student,ID,SIS User ID,SIS Login ID,Section,${sheet},${homework}`,
+      'Points Possible,,,,,10,10',
+      '"Ñúñez, José",101,007,jose,"DS, group 1",7.5,10',
+      '"Müller, Zoë",102,008,zoe,"DS, group 1",0,',
+      '',
+    ])
+    expect(gradebookFor('brightspace').split('\r\n')).toEqual([
+      `OrgDefinedId,Username,${sheet} Points Grade,${homework} Points Grade,End-of-Line Indicator`,
+      '#007,#jose,7.5,10,#',
+      '#008,#zoe,0,,#',
+      '',
+    ])
+  })
+
+  test('[TERM-19] who joined twice has one row with the better marks; no heading comes twice, or looks like an id', () => {
+    const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example'),
+      key = roster.people[0]?.key ?? '',
+      matches = matchAll(term.rows, roster.people, { zoe: key, jose: key })
+    expect(gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => '=DS (12)', roundsTitle: 'Rounds' })).toBe(
+      "Name,Mail,DS 12,DS 12 #2,Rounds\r\n'=cmd(),a@uni.example,7.5,10,2\r\n",
+    )
+  })
+})

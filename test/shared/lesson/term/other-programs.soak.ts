@@ -1,0 +1,152 @@
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { afterAll, describe, expect, test } from 'vitest'
+import { dialectOf } from '../../../../shared/export/csv-dialect.ts'
+import { TERM_TABLES, termCsv } from '../../../../shared/lesson/term/csv.ts'
+import type { PlatformId } from '../../../../shared/lesson/term/gradebook/roster.ts'
+import { termWords as spanish } from '../../../../shared/lesson/term/words-es.ts'
+import { recordRound } from '../../../../shared/recording/play-headless.ts'
+import { replay } from '../../../../shared/recording/replay.ts'
+import { REPORT_TABLES, reportCsv } from '../../../../shared/report/csv.ts'
+import { reportOf } from '../../../../shared/report/index.ts'
+import { reportWords } from '../../../../shared/report/words.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { needs } from '../../../needs.ts'
+import { readCsv } from '../../export/csv-reader.ts'
+import { gradebookFor, naming, POINTS, term } from './small-term.ts'
+
+/** Our files, read by programs that are not ours. */
+
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-files-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+/** A cell as a spreadsheet holds it: a number, a text, nothing, or by the name of its type what it should not be. */
+type Held = number | string | null | { type: string }
+
+const ENTITIES: { readonly [name: string]: string } = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
+
+function heldIn(attributes: string, inner: string): Held {
+  const type = attributes.includes('table:formula') ? 'formula' : /office:value-type="(\w+)"/.exec(attributes)?.[1]
+  if (type === undefined) return null
+  if (type === 'float') return Number(/office:value="([^"]+)"/.exec(attributes)?.[1])
+  if (type !== 'string') return { type }
+  return inner
+    .replace(/<[^>]+>/g, '')
+    .trim()
+    .replace(/&(\w+);/g, (_, name: string) => ENTITIES[name] ?? '')
+}
+
+/** The cells of a flat OpenDocument spreadsheet. */
+const cellsIn = (xml: string): Held[][] =>
+  [...xml.matchAll(/<table:table-row[^>]*>(.*?)<\/table:table-row>/gs)].map(([, row = '']) =>
+    [...row.matchAll(/<table:table-cell([^>]*?)(?:\/>|>(.*?)<\/table:table-cell>)/gs)].flatMap(
+      ([, attributes = '', inner = '']) =>
+        Array.from({ length: Number(/columns-repeated="(\d+)"/.exec(attributes)?.[1] ?? 1) }, () => heldIn(attributes, inner)),
+    ),
+  )
+
+/**
+ * Opens files in LibreOffice Calc, as of one locale: parted by that locale's list separator, as UTF-8, with the search
+ * for dates and formulas switched on. `language`: its Windows language id, which is how the filter names a locale.
+ */
+function opened(files: { [name: string]: string }, separator: string, language: number): { [name: string]: Held[][] } {
+  const here = join(folder, String(language)),
+    names = Object.keys(files)
+  mkdirSync(here)
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(here, `${name}.csv`), text)
+  const filter = `CSV:${separator.charCodeAt(0)},34,76,1,,${language},false,true,false,false,false,0,true`,
+    profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile')).href}`
+  execFileSync(
+    'soffice',
+    [profile, '--headless', `--infilter=${filter}`, '--convert-to', 'fods', ...names.map(name => `${name}.csv`)],
+    { cwd: here, stdio: 'ignore' },
+  )
+  return Object.fromEntries(names.map(name => [name, cellsIn(readFileSync(join(here, `${name}.fods`), 'utf8'))]))
+}
+
+describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () => {
+  const mission = scenarios['election']!,
+    round = recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' }),
+    named = [{ report: reportOf(replay(round), mission), about: null }]
+  const filesFor = (locale: string, words: typeof naming): { [name: string]: string } =>
+    Object.fromEntries(
+      [
+        ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, words, dialectOf(locale))] as const),
+        ...REPORT_TABLES.map(
+          table => [table, reportCsv(table, named, mission.title, reportWords, dialectOf(locale))] as const,
+        ),
+      ].map(([table, parts]) => [table, [...parts].join('')]),
+    )
+  /** What is meant, from the English file. */
+  const meant = (text: string): Held[][] =>
+    readCsv(text.slice(1)).map(row => row.map(cell => (cell === '' ? null : /^-?\d+(\.\d+)?$/.test(cell) ? Number(cell) : cell)))
+
+  test.each([
+    ['en-US', ',', 1033, naming],
+    ['de-DE', ';', 1031, naming],
+    ['es-ES', ';', 3082, { ...naming, language: 'es', words: spanish }],
+    ['es-MX', ',', 2058, { ...naming, language: 'es', words: spanish }],
+    ['de-CH', ';', 2055, naming],
+  ] as const)('[TERM-20] in %s every cell is in its column, numbers are numbers, and text stays text', (locale, separator, language, words) => {
+    const { careless, ...held } = opened(
+      { ...filesFor(locale, words), careless: `2024-03-04${separator}=1+1${separator}7${dialectOf(locale).point === ',' ? '.' : ','}5\r\n` },
+      separator,
+      language,
+    )
+    // Without our care this import does make dates and formulas, and does not read the other decimal sign.
+    expect(careless?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
+    expect(careless?.[0]?.[2]).not.toBe(7.5)
+    expect(held['students']?.slice(1, 4)).toEqual([
+      ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100],
+      ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75],
+      ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null],
+    ])
+    for (const [table, text] of Object.entries(filesFor('en', words))) {
+      // The moment of a breach is a time, and is taken for one.
+      const rows = meant(text).map((row, at) => (table === 'breaches' && at > 0 ? row.with(1, { type: 'time' }) : row))
+      expect([table, held[table]]).toEqual([table, rows])
+    }
+  })
+})
+
+describe('files for gradebooks', () => {
+  /** What a program prints as JSON, given the path of the file. */
+  function readBy(platform: PlatformId, program: string, ...script: string[]): unknown {
+    const path = join(folder, `${platform}.csv`)
+    writeFileSync(path, gradebookFor(platform))
+    return JSON.parse(execFileSync(program, [...script, path], { encoding: 'utf8' }))
+  }
+  const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Who leads?']
+
+  test.skipIf(needs('ruby'))("[TERM-21] Canvas's, by Ruby's CSV, with which Canvas reads it (needs ruby)", () => {
+    const script = 'puts CSV.read(ARGV[0], encoding: "utf-8", skip_lines: /^[;, ]+$/).to_json'
+    expect(readBy('canvas', 'ruby', '-rcsv', '-rjson', '-e', script)).toEqual([
+      ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', sheet, homework],
+      ['Points Possible', null, null, null, null, '10', '10'],
+      ['Ñúñez, José', '101', '007', 'jose', 'DS, group 1', '7.5', '10'],
+      ['Müller, Zoë', '102', '008', 'zoe', 'DS, group 1', '0', null],
+    ])
+  })
+
+  test.skipIf(needs('php'))("[TERM-21] Moodle's, by PHP's fgetcsv, with which Moodle reads it (needs php)", () => {
+    const script = '$f = fopen($argv[1], "r"); while ($row = fgetcsv($f, 0, ",", "\\"", "\\\\")) $all[] = $row; echo json_encode($all);'
+    expect(readBy('moodle', 'php', '-r', script)).toEqual([
+      ['Nombre', 'Apellido(s)', 'Dirección de correo', 'Número de ID', sheet, homework],
+      ['José', 'Ñúñez', 'jose@uni.example', '007', '7.5', '10'],
+      ['Zoë', 'Mueller', 'zoe@uni.example', '008', '0', '-'],
+    ])
+  })
+
+  test.skipIf(needs('python3'))("[TERM-21] Brightspace's, by Python's csv (needs python3)", () => {
+    const script =
+      'import csv, json, sys; print(json.dumps(list(csv.reader(open(sys.argv[1], encoding="utf-8", newline=""), strict=True))))'
+    expect(readBy('brightspace', 'python3', '-c', script)).toEqual([
+      ['OrgDefinedId', 'Username', `${sheet} Points Grade`, `${homework} Points Grade`, 'End-of-Line Indicator'],
+      ['#007', '#jose', '7.5', '10', '#'],
+      ['#008', '#zoe', '0', '', '#'],
+    ])
+  })
+})

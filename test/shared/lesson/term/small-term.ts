@@ -1,0 +1,127 @@
+import type { Exercise } from '../../../../shared/classroom/exercises.ts'
+import type { RoundFigures } from '../../../../shared/lesson/term/figures.ts'
+import { gradebookCsv } from '../../../../shared/lesson/term/gradebook/gradebook.ts'
+import { matchAll } from '../../../../shared/lesson/term/gradebook/match.ts'
+import { readRoster } from '../../../../shared/lesson/term/gradebook/roster.ts'
+import type { PlatformId, Roster } from '../../../../shared/lesson/term/gradebook/roster.ts'
+import { fullTitle } from '../../../../shared/lesson/term/items.ts'
+import type { Naming } from '../../../../shared/lesson/term/items.ts'
+import type { Points } from '../../../../shared/lesson/term/points.ts'
+import { termOf } from '../../../../shared/lesson/term/table.ts'
+import type { Reckoned } from '../../../../shared/lesson/term/table.ts'
+import { termWords } from '../../../../shared/lesson/term/words.ts'
+import type { SeatedRound } from '../../../../shared/wire/rounds.ts'
+import type { ClassWork, HandedPiece, Item, MarkLevel } from '../../../../shared/wire/work.ts'
+
+/** A term of two rounds, a sheet and a homework, small enough to be checked by hand; and its students on platforms. */
+
+export const POINTS: Points = { 'not-yet': 0, minimum: 6, target: 7.5, excellent: 10 }
+const DUE_MS = 1_000
+
+export const exercise: Exercise = {
+  id: 'one',
+  mission: 'election',
+  level: 'L1',
+  nodes: 5,
+  minutes: 3,
+  seed: 1,
+  sheets: [],
+  dueAtMs: DUE_MS,
+  par: { total: 20, low: 18, high: 22 },
+}
+export const naming: Naming = { language: 'en', words: termWords, exercises: [exercise] }
+export const sheet: Item = { kind: 'sheet', name: 'explain', occasion: 'r2' }
+export const homework: Item = { kind: 'round', name: 'election', occasion: 'hone' }
+
+export const piece = (student: string, item: Item, level: MarkLevel | null, line = '', atMs = 1): HandedPiece => ({
+  student,
+  item,
+  handed: {
+    n: 1,
+    atMs,
+    firstAtMs: atMs,
+    by: 'student',
+    about: null,
+    found: item.kind === 'round' ? { earned: -4, offered: 8, agreed: 6, played: 100, madeAtMs: atMs } : null,
+  },
+  mark: level === null ? null : { level, line, of: 1, atMs },
+})
+
+export const work: ClassWork = {
+  title: 'DS',
+  open: true,
+  exercises: [exercise],
+  students: Object.entries({ jose: 'José Ñúñez', zoe: 'Zoë Müller', jan: 'Jan 2', evil: '=1+1', odd: '3-4' }).map(
+    ([id, name]) => ({ id, name }),
+  ),
+  pieces: [
+    piece('jose', homework, 'excellent', '', DUE_MS + 1),
+    piece('jose', sheet, 'target', 'Bien; pero "¿cuándo?", no', 2_000),
+    piece('zoe', sheet, 'not-yet', '1/2', 2_000),
+    piece('jan', sheet, null, '', 2_000),
+  ],
+}
+
+export const rounds: readonly SeatedRound[] = [
+  { round: 1, scenario: 'election', clusters: [{ id: 'r1', name: 'Heron', seats: ['jose', 'zoe', 'jan'] }] },
+  { round: 2, scenario: 'heartbeat', clusters: [{ id: 'r2', name: 'Heron', seats: ['zoe', 'jose', 'zoe'] }] },
+]
+
+/** Each seat as time played, and good decisions of all. */
+const figures = (earned: number, ...seats: [number, number, number][]): RoundFigures => ({
+  level: 'L1',
+  earned,
+  seats: seats.map(([played, agreed, offered], at) => ({
+    node: 'ABC'.charAt(at),
+    played,
+    decisions: played === 0 ? null : { agreed, offered },
+  })),
+})
+
+export const reckoned: Reckoned = {
+  figures: new Map([
+    ['r1', figures(-12, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
+    ['r2', figures(30, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
+  ]),
+  pars: new Map([['r1', { total: 25, low: 22, high: 28 }]]),
+}
+
+export const term = termOf(work, rounds, reckoned)
+
+/** Lists in the shapes that the platforms export. */
+export const LISTS: { readonly [P in PlatformId]: string } = {
+  moodle: [
+    'Nombre,Apellido(s),"Número de ID",Institución,"Dirección de correo","Total del curso (Real)"',
+    'José,Ñúñez,007,,jose@uni.example,-',
+    'Zoë,Mueller,008,,zoe@uni.example,-',
+    'Ida,Elsewhere,009,,ida@uni.example,-',
+  ].join('\n'),
+  canvas: [
+    '\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Essay (4711),Current Score',
+    ',,,,,Manual Posting,',
+    '    Points Possible,,,,,10.00,(read only)',
+    '"Ñúñez, José",101,007,jose,"DS, group 1",9.00,90',
+    '"Müller, Zoë",102,008,zoe,"DS, group 1",,',
+    '"Student, Test",199,,4f2a,"DS, group 1",,',
+  ].join('\n'),
+  brightspace: [
+    'OrgDefinedId,Username,Last Name,First Name,Essay Points Grade <Numeric MaxPoints:10>,End-of-Line Indicator',
+    '#007,#jose,Ñúñez,José,9,#',
+    '#008,#zoe,Müller,Zoë,,#',
+  ].join('\r\n'),
+}
+
+export function rosterOf(text: string): Roster {
+  const read = readRoster(new TextEncoder().encode(text))
+  if (!read.ok) throw new Error(read.why)
+  return read.roster
+}
+
+export function gradebookFor(platform: PlatformId): string {
+  const roster = rosterOf(LISTS[platform])
+  return gradebookCsv(term, roster, matchAll(term.rows, roster.people, {}), {
+    points: POINTS,
+    titleOf: item => fullTitle(item, naming),
+    roundsTitle: null,
+  })
+}

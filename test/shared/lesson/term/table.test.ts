@@ -1,0 +1,125 @@
+import { describe, expect, test } from 'vitest'
+import { dialectOf } from '../../../../shared/export/csv-dialect.ts'
+import { typedText } from '../../../../shared/export/typed-text.ts'
+import { TERM_TABLES, termCsv } from '../../../../shared/lesson/term/csv.ts'
+import type { TermTable } from '../../../../shared/lesson/term/csv.ts'
+import { figuresOf } from '../../../../shared/lesson/term/figures.ts'
+import { readPoints } from '../../../../shared/lesson/term/points.ts'
+import { sortedBy, summaryOf, termOf } from '../../../../shared/lesson/term/table.ts'
+import { packedAll } from '../../../../shared/recording/compact-facts.ts'
+import { encodeRecording } from '../../../../shared/recording/format.ts'
+import { replay } from '../../../../shared/recording/replay.ts'
+import { reportOf } from '../../../../shared/report/index.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import type { Input } from '../../../../shared/sim/model/inputs.ts'
+import { play } from '../../analysis/decisions.ts'
+import { readCsv } from '../../export/csv-reader.ts'
+import { homework, naming, POINTS, reckoned, rounds, sheet, term, work } from './small-term.ts'
+
+describe('the figures of a recording', () => {
+  const mission = scenarios['election']!,
+    played = (...more: Input[]) => play(mission, { seed: 4, level: 'L0', who: 'eager', minutes: 1, more }).recording
+  const recording = played({ kind: 'seat', atMs: 45_000, seat: 0, playedBy: 'bot', reason: 'absent' }),
+    replayed = replay(recording),
+    figures = figuresOf(encodeRecording(recording))
+
+  test('[TERM-2] are those of its report; a seat that only a bot played has no time and no decisions', () => {
+    const report = reportOf(replayed, mission),
+      { offered = 0, agreed } = report.seats[0]?.quality ?? {}
+    expect(offered).toBeGreaterThan(0)
+    expect(figures?.earned).toBe(report.figures.earned.total)
+    expect(figures?.seats.slice(0, 2)).toEqual([
+      { node: 'A', played: 75, decisions: { offered, agreed } },
+      { node: 'B', played: 0, decisions: null },
+    ])
+  })
+
+  test('[TERM-3] a latecomer gets none of the time of who sat there before', () => {
+    const late = played({ kind: 'seat', atMs: 54_000, seat: 0, playedBy: 'student', reason: 'latecomer' })
+    expect(figuresOf(encodeRecording(late))?.seats[0]?.played).toBe(10)
+  })
+
+  test('[TERM-4] a round that plays otherwise now is told from its kept facts, without decisions; damage is no figure', () => {
+    const { header } = recording,
+      other = encodeRecording({ ...recording, header: { ...header, scenarioVersion: header.scenarioVersion + 1, seed: 5 } }),
+      facts = JSON.stringify(packedAll(replayed.facts))
+    expect([figuresOf(other), figuresOf('nonsense'), figuresOf(other, '[]')]).toEqual([null, null, null])
+    expect(figuresOf(other, facts)).toEqual({ ...figures, seats: figures?.seats.map(seat => ({ ...seat, decisions: null })) })
+  })
+})
+
+describe('the table of the term', () => {
+  const [jose, zoe, jan] = term.rows
+
+  test('[TERM-5] absent is not zero: who had a seat and never played it, or had none, is in no mean', () => {
+    expect(jan?.parts).toEqual([{ is: 'absent' }, { is: 'absent' }])
+    expect(term.rows.slice(0, 3).map(row => summaryOf(row, POINTS))).toEqual([
+      // 19 of 20 decisions, and not the mean of 50% and 100%.
+      { rounds: 2, quality: 95, handedIn: 2, marked: 2, pointsSum: 17.5, pointsMean: 8.75 },
+      { rounds: 2, quality: 38, handedIn: 1, marked: 1, pointsSum: 0, pointsMean: 0 },
+      { rounds: 0, quality: null, handedIn: 1, marked: 0, pointsSum: null, pointsMean: null },
+    ])
+    for (const descending of [true, false])
+      expect(sortedBy([jan!, zoe!, jose!], row => summaryOf(row, POINTS).pointsMean, descending)).toEqual(
+        descending ? [jose, zoe, jan] : [zoe, jose, jan],
+      )
+  })
+
+  test('[TERM-6] who was moved in a round has both seats', () => {
+    expect(zoe?.parts[1]).toMatchObject({ node: 'C', played: 90, decisions: { agreed: 3, offered: 4 }, par: 'pending' })
+  })
+
+  test('[TERM-7] what is not worked out yet, or cannot be known, is no absence', () => {
+    const unseated = { round: 3, scenario: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] },
+      [row] = termOf(work, [...rounds, unseated], { ...reckoned, figures: new Map([['r1', null]]) }).rows
+    expect(row?.parts.map(({ is }) => is)).toEqual(['unknown', 'pending', 'unknown'])
+    expect(summaryOf(row!, POINTS).rounds).toBeNull()
+  })
+
+  test('[TERM-8] sheets of classes stand before homework, whichever came first', () => {
+    expect(term.items).toEqual([sheet, homework])
+  })
+
+  test('[TERM-9] points are typed with either decimal sign', () => {
+    expect(['7,5', ' 7.25 ', '0', '1000'].map(readPoints)).toEqual([7.5, 7.25, 0, 1_000])
+    for (const wrong of ['', '-1', '1e2', '1001', '1,000', 'ten']) expect(readPoints(wrong)).toBeNull()
+  })
+})
+
+describe('the term as files', () => {
+  const lines = (table: TermTable, locale: string): string[] =>
+    [...termCsv(table, term, POINTS, naming, dialectOf(locale))].join('').split('\r\n')
+
+  test('[TERM-10] each file is one table, with as many cells in each row as it has different headings', () => {
+    for (const table of TERM_TABLES) {
+      const [head = [], ...rows] = readCsv(lines(table, 'de').join('\r\n'), ';')
+      expect([...new Set(rows.map(row => row.length))]).toEqual([new Set(head).size])
+    }
+  })
+
+  test('[TERM-11] nothing is an empty cell and zero a 0; names are neither formulas nor dates', () => {
+    expect(lines('students', 'de').slice(1)).toEqual([
+      'José Ñúñez;2;95;2;2;17,5;8,75;7,5;10;50;100',
+      'Zoë Müller;2;38;1;1;0;0;0;;0;75',
+      "'Jan 2;0;;1;0;;;;;;",
+      "'=1+1;0;;0;0;;;;;;",
+      "'3-4;0;;0;0;;;;;;",
+      '',
+    ])
+    expect([1, 5].map(at => lines('rounds', 'en')[at])).toEqual([
+      'José Ñúñez,1,Who leads?,took part,Heron,A,L1,100,2,1,50,-12,25,22,28',
+      "'Jan 2,1,Who leads?,absent,,,,,,,,,,,",
+    ])
+    expect(lines('work', 'en').slice(2, 5)).toEqual([
+      'José Ñúñez,Homework 1,Who leads?,marked,Excellent,10,,late,100,75,-4,20',
+      "Zoë Müller,After round 2,Replication or sharding?,marked,Not yet,0,'1/2,,,,,",
+      'Zoë Müller,Homework 1,Who leads?,not handed in,,,,,,,,',
+    ])
+  })
+
+  test('[TERM-12] only what a spreadsheet would change gets an apostrophe', () => {
+    for (const text of ['Julio 2', '2 Mrz', 'SEPT1', '007', '1e5', '12:30 pm', '50%', '(3)', '2024-01-02T03:04', 'True'])
+      expect(typedText(text)).toBe(`'${text}`)
+    for (const text of ['Ana 2', 'Jan', 'April May', 'R2D2', 'Jan Smith 2', '李 2', '']) expect(typedText(text)).toBe(text)
+  })
+})
