@@ -18,7 +18,7 @@ export interface Naming {
 
 /** A mission that this version does not have is called by its id. */
 export const missionTitle = (id: string, { language }: Naming): string =>
-  stops.find(stop => stop.id === id)?.[language].title ?? id
+  stops.find(stop => stop.id === id)?.[language].name ?? id
 
 export function itemTitle({ kind, name }: Item, naming: Naming): string {
   if (kind === 'round') return missionTitle(name, naming)

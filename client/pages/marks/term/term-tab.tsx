@@ -4,6 +4,7 @@ import type { Naming } from '../../../../shared/lesson/term/items.ts'
 import type { Points } from '../../../../shared/lesson/term/points.ts'
 import { sortedBy, termOf } from '../../../../shared/lesson/term/table.ts'
 import type { Reckoned, StudentRow } from '../../../../shared/lesson/term/table.ts'
+import type { SeatedRound } from '../../../../shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, Segmented } from '../../../components/index.ts'
 import { SaveTables } from '../../../components/tables/save-tables.tsx'
@@ -19,18 +20,17 @@ import type { Order } from './grid.tsx'
 import { keepTerm, keptTerm } from './kept.ts'
 import { Paper } from './paper.tsx'
 import { PointsSheet } from './points-sheet.tsx'
-import { useCourse, useReckoned } from './use-rounds.ts'
-import type { Course } from './use-rounds.ts'
+import { useRounds, useReckoned } from './use-rounds.ts'
 import './term.css'
 
 const SHOWN = ['all', 'work', 'rounds'] as const
 
 /** Each student over all rounds, sheets and homework; to read, to print, and to take to other programs. */
 export function TermTab({ access, work }: TabProps) {
-  const course = useCourse(access)
-  if (course === null) return null
-  const isEmpty = course.rounds.length + work.pieces.length === 0
-  if (!isEmpty && work.students.length > 0) return <Table code={access.code} work={work} course={course} />
+  const rounds = useRounds(access)
+  if (rounds === null) return null
+  const isEmpty = rounds.length + work.pieces.length === 0
+  if (!isEmpty && work.students.length > 0) return <Table code={access.code} work={work} rounds={rounds} />
   return (
     <div class="marks-plain">
       <h2>{texts.title}</h2>
@@ -57,11 +57,11 @@ function inOrder(rows: readonly StudentRow[], columns: readonly Column[], { key,
   return key === BY_NAME && descending ? byName.toReversed() : byName
 }
 
-function Table({ code, work, course }: Pick<TabProps, 'work'> & { code: string; course: Course }) {
-  const ids = course.rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id)),
+function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
+  const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id)),
     reckoned = useReckoned(code, ids),
-    term = useMemo(() => termOf(work, course.rounds, reckoned), [work, course, reckoned]),
-    naming: Naming = { language, words: texts.words, exercises: course.exercises }
+    term = useMemo(() => termOf(work, rounds, reckoned), [work, rounds, reckoned]),
+    naming: Naming = { language, words: texts.words, exercises: work.exercises }
   const [points, setPoints] = useState(() => keptTerm(code).points),
     [shown, setShown] = useState<(typeof SHOWN)[number]>('all'),
     [measure, setMeasure] = useState<Measure>('quality'),

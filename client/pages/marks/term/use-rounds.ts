@@ -1,8 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { Exercise } from '../../../../shared/classroom/exercises.ts'
 import type { Reckoned } from '../../../../shared/lesson/term/table.ts'
 import type { SeatedRound } from '../../../../shared/wire/rounds.ts'
-import { askExercises } from '../../../link/api/homework.ts'
 import { askSeatings } from '../../../link/api/rounds.ts'
 import type { Access } from '../../../link/api/work.ts'
 import { keepTerm, keptTerm } from './kept.ts'
@@ -14,22 +12,18 @@ const ASK_EVERY_MS = 10_000
 /** While recordings are worked out, the table is drawn and stored at most so often, in ms. */
 const DRAW_EVERY_MS = 700
 
-/** What a class has played, and what it was set. */
-export interface Course {
-  rounds: readonly SeatedRound[]
-  exercises: readonly Exercise[]
-}
-
-/** Null until the server has told, which is asked again and again; the same object while nothing has changed. */
-export function useCourse(access: Access): Course | null {
-  const [course, setCourse] = useState<Course | null>(null)
+/**
+ * The rounds of a class that are over. Null until the server has told, which is asked again and again; the same object
+ * while nothing has changed.
+ */
+export function useRounds(access: Access): readonly SeatedRound[] | null {
+  const [rounds, setRounds] = useState<readonly SeatedRound[] | null>(null)
   useEffect(() => {
     const ask = async (): Promise<void> => {
-      const [seated, set] = await Promise.all([askSeatings(access.code, access.key), askExercises(access)])
-      // The page says what is wrong with the server, or with the key.
-      if (!seated.ok || !set.ok) return
-      const now = { rounds: seated.value.rounds, exercises: set.value.exercises }
-      setCourse(before => (JSON.stringify(before) === JSON.stringify(now) ? before : now))
+      const told = await askSeatings(access.code, access.key)
+      // What is wrong with the server, or with the key, the page says above all tabs.
+      if (!told.ok) return
+      setRounds(before => (JSON.stringify(before) === JSON.stringify(told.value.rounds) ? before : told.value.rounds))
     }
     void ask()
     const timer = setInterval(() => {
@@ -37,7 +31,7 @@ export function useCourse(access: Access): Course | null {
     }, ASK_EVERY_MS)
     return () => clearInterval(timer)
   }, [access])
-  return course
+  return rounds
 }
 
 /** What could not be known is not remembered: the server may have it the next time. */

@@ -67,7 +67,7 @@ describe('who is who', () => {
 })
 
 describe('the file for a gradebook', () => {
-  const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Who leads?']
+  const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Election']
 
   test('[TERM-18] has the ids as they came, and each platform’s own way to say "no grade"', () => {
     expect(gradebookFor('moodle').split('\r\n')).toEqual([

@@ -119,7 +119,7 @@ describe('files for gradebooks', () => {
     writeFileSync(path, gradebookFor(platform))
     return JSON.parse(execFileSync(program, [...script, path], { encoding: 'utf8' }))
   }
-  const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Who leads?']
+  const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Election']
 
   test.skipIf(needs('ruby'))("[TERM-21] Canvas's, by Ruby's CSV, with which Canvas reads it (needs ruby)", () => {
     const script = 'puts CSV.read(ARGV[0], encoding: "utf-8", skip_lines: /^[;, ]+$/).to_json'

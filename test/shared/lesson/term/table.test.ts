@@ -35,7 +35,7 @@ describe('the figures of a recording', () => {
   })
 
   test('[TERM-3] a latecomer gets none of the time of who sat there before', () => {
-    const late = played({ kind: 'seat', atMs: 54_000, seat: 0, playedBy: 'student', reason: 'latecomer' })
+    const late = played({ kind: 'seat', atMs: 30_000, seat: 0, playedBy: 'bot', reason: 'absent' }, { kind: 'seat', atMs: 54_000, seat: 0, playedBy: 'student', reason: 'latecomer' })
     expect(figuresOf(encodeRecording(late))?.seats[0]?.played).toBe(10)
   })
 
@@ -107,13 +107,13 @@ describe('the term as files', () => {
       '',
     ])
     expect([1, 5].map(at => lines('rounds', 'en')[at])).toEqual([
-      'José Ñúñez,1,Who leads?,took part,Heron,A,L1,100,2,1,50,-12,25,22,28',
-      "'Jan 2,1,Who leads?,absent,,,,,,,,,,,",
+      'José Ñúñez,1,Election,took part,Heron,A,L1,100,2,1,50,-12,25,22,28',
+      "'Jan 2,1,Election,absent,,,,,,,,,,,",
     ])
     expect(lines('work', 'en').slice(2, 5)).toEqual([
-      'José Ñúñez,Homework 1,Who leads?,marked,Excellent,10,,late,100,75,-4,20',
+      'José Ñúñez,Homework 1,Election,marked,Excellent,10,,late,100,75,-4,20',
       "Zoë Müller,After round 2,Replication or sharding?,marked,Not yet,0,'1/2,,,,,",
-      'Zoë Müller,Homework 1,Who leads?,not handed in,,,,,,,,',
+      'Zoë Müller,Homework 1,Election,not handed in,,,,,,,,',
     ])
   })
 
