@@ -1,0 +1,83 @@
+import type { Page } from 'playwright-core'
+import { encodeRecording } from '../../../shared/recording/format.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import type { SeatedRound } from '../../../shared/wire/rounds.ts'
+import { MARK_LEVELS } from '../../../shared/wire/work.ts'
+import type { ClassWork, Item } from '../../../shared/wire/work.ts'
+import { play } from '../../shared/analysis/decisions.ts'
+import { exercise, homework, piece, sheet } from '../../shared/lesson/term/small-term.ts'
+
+/** A term of 40 students in eight clusters, as the server would answer for it. No test waits for so many real rounds. */
+
+const FIRST = ['Ana', 'Jürgen', 'Mei', 'Olu', 'Sofía', 'Tomasz', 'Priya', 'Jan'],
+  LAST = ['García López', 'Müller', 'Okafor', 'Nguyen', 'Lindqvist']
+const PEOPLE = LAST.flatMap(last => FIRST.map(first => ({ first, last })))
+const CLUSTERS = ['Heron', 'Plover', 'Osprey', 'Tern', 'Wren', 'Swift', 'Crane', 'Finch']
+const MISSIONS = ['heartbeat', 'logical-clocks', 'quorum-store', 'election']
+
+/** Most type their whole name, some less of it, and one something else. */
+const students = PEOPLE.map(({ first, last }, at) => ({
+  id: `s${at}`,
+  name: at === 7 ? 'Calm Badger' : at === 8 ? first : at % 6 === 0 ? `${first} ${last.charAt(0)}.` : `${first} ${last}`,
+}))
+
+/** The same people, as Moodle exports them. */
+export const MOODLE_LIST = [
+  'First name,Last name,Email address',
+  ...PEOPLE.map(({ first, last }, at) => `${first},${last},u${1_000 + at}@uni.example`),
+].join('\n')
+
+const ITEMS: readonly Item[] = [
+  { ...sheet, name: 'detector', occasion: 'r1' },
+  { ...sheet, name: 'partition-table', occasion: 'r3' },
+  homework,
+]
+
+const work: ClassWork = {
+  title: 'Distributed systems',
+  open: true,
+  exercises: [exercise],
+  students,
+  pieces: students.flatMap(({ id }, at) =>
+    ITEMS.flatMap((item, n) =>
+      (at + n) % 9 === 0 ? [] : [piece(id, item, MARK_LEVELS[(at * 3 + n) % 5] ?? null, '', at === 3 ? 2_000 : 1)],
+    ),
+  ),
+}
+
+/** The path of its table, for a page that `answerTerm` answers. */
+export const TERM_PATH = '/marks?class=ABCDEF&tab=term#key'
+
+/**
+ * Answers a page's questions about a term of so many rounds. Each mission is played twice, by five students who decide
+ * well and by five with a wrong idea; the clusters share these recordings under ids of their own, which the page
+ * cannot know. Returns the ids that were asked for, as they come.
+ */
+export async function answerTerm(page: Page, count: number, minutes: number): Promise<string[]> {
+  const recordings = MISSIONS.map(id => {
+    const mission = scenarios[id]!
+    return ['good', Object.keys(mission.misconceptions)[0] ?? 'idle'].map((who, seed) =>
+      encodeRecording(play(mission, { seed, level: 'L1', who, together: true, minutes }).recording),
+    )
+  })
+  const texts = new Map<string, string>(),
+    asked: string[] = []
+  const rounds = Array.from({ length: count }, (_, n): SeatedRound => ({
+    round: n + 1,
+    scenario: MISSIONS[n % MISSIONS.length] ?? '',
+    clusters: CLUSTERS.map((name, cluster) => {
+      const id = `${name}-${n + 1}`,
+        seated = students.slice(5 * cluster, 5 * cluster + 5)
+      texts.set(id, recordings[n % MISSIONS.length]?.[(n + cluster) % 3 === 0 ? 1 : 0] ?? '')
+      return { id, name, seats: seated.map((one, seat) => ((5 * cluster + seat + n) % 11 === 0 ? null : one.id)) }
+    }),
+  }))
+  await page.route('**/api/classes/*/work', route => route.fulfill({ json: work }))
+  await page.route('**/api/classes/*/seatings', route => route.fulfill({ json: { rounds } }))
+  await page.route('**/api/recordings/*', route => {
+    const id = route.request().url().split('/').at(-1) ?? ''
+    asked.push(id)
+    return route.fulfill({ contentType: 'text/plain; charset=utf-8', body: texts.get(id) ?? '' })
+  })
+  return asked
+}

@@ -1,0 +1,68 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { markPiece, pieceWriter } from '../../../client/link/api/work.ts'
+import { idOf } from '../../../server/infra/secrets.ts'
+import { needs } from '../../needs.ts'
+import { joinAt } from '../../server/harness/classroom.ts'
+import { playedClass } from '../../server/harness/shared-class.ts'
+import { aSheet } from '../../server/harness/sheet.ts'
+import { ITEM, pagesAsk, sure } from '../../server/work/class-at-work.ts'
+import { site } from '../browser.ts'
+
+describe.skipIf(needs('chromium'))('the table of the term', () => {
+  const at = site('term')
+
+  test('[TERM-22] from a round and a marked sheet to a gradebook; the list leaves the page nowhere', async () => {
+    const { url } = at.served,
+      { opened, tokens, recordings } = await playedClass(url, 2),
+      { code, secret } = opened,
+      token = tokens[1] ?? ''
+    await joinAt(url, code, { role: 'student', name: 'Late Lia' })
+    pagesAsk(() => url)
+    await sure(pieceWriter({ code, key: token }, ITEM, 0).handIn(aSheet('Copy first, split later.')))
+    await sure(markPiece({ code, key: secret }, { student: idOf(token), item: ITEM }, { of: 1, level: 'target', line: '' }))
+
+    const page = await at.visit(`/marks?class=${code}&tab=term#${secret}`),
+      press = (name: string): Promise<void> => page.getByRole('button', { name }).press('Enter'),
+      rows = (): Promise<string[]> => page.locator('.term tbody tr').allInnerTexts(),
+      sent: string[] = []
+    page.on('request', request => sent.push(request.url() + (request.postData() ?? '')))
+    const saved = async (button: string): Promise<string> => {
+      const [file] = await Promise.all([page.waitForEvent('download'), press(button)])
+      return readFileSync(await file.path(), 'utf8')
+    }
+    await page.locator(`a[href="/replay/${recordings[0]}"]`).first().waitFor()
+    await press('Mean of points')
+    await expect
+      .poll(async () => (await rows()).map(row => row.split(/\s*\t\s*/).join('|').trim()))
+      .toEqual([
+        'Student 2|1 of 1|–|1 of 1|80|Target|no decisions',
+        'Late Lia|0 of 1|–|0 of 1|–|–|absent',
+        'Student 1|1 of 1|–|0 of 1|–|–|no decisions',
+      ])
+
+    await page.getByRole('button', { name: 'Points', exact: true }).click()
+    await page.getByLabel('Target').fill('7,5')
+    await page.keyboard.press('Escape')
+    await press('CSV')
+    await page.getByRole('radio', { name: '1,5' }).click()
+    expect((await saved('Students')).split('\r\n')[1]).toBe('Student 2;1;;1;1;7,5;7,5;7,5;')
+    await page.keyboard.press('Escape')
+
+    await press('Gradebook')
+    const list = 'Student,ID,Section\n"Vance, Lia",1,A\n"Quill, Zed",2,A'
+    await page.getByLabel('Choose the list').setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
+    await page.getByLabel('Who is Student 2?').selectOption({ label: 'Quill, Zed (2)' })
+    expect((await saved('Save the file for Canvas')).split('\r\n').slice(1)).toEqual([
+      'Points Possible,,,100',
+      '"Quill, Zed",2,A,7.5',
+      '',
+    ])
+    expect(sent.join() + (await page.evaluate(() => JSON.stringify(localStorage)))).not.toMatch(/Quill|Vance|Student 2/)
+    await page.keyboard.press('Escape')
+
+    await page.getByRole('button', { name: 'Before round 1' }).press('ArrowDown')
+    await page.keyboard.press('Enter')
+    await page.getByText('Copy first, split later.').first().waitFor()
+  })
+})

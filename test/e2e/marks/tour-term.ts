@@ -1,0 +1,28 @@
+import type { Walk } from '../../shots/tour-class.ts'
+import { answerTerm, MOODLE_LIST, TERM_PATH } from './long-term.ts'
+
+/** The table of the term, and the ways from it into other programs. */
+export async function term({ url, look, visit }: Walk): Promise<void> {
+  const page = await visit('/privacy'),
+    press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
+  await answerTerm(page, 4, 1)
+  await page.goto(url + TERM_PATH)
+  await page.getByText('Working out par').waitFor()
+  await look('term', page, true)
+  await press('Points')
+  await look('term-points', page)
+  await page.keyboard.press('Escape')
+  await press('CSV')
+  await look('term-csv', page)
+  await page.keyboard.press('Escape')
+  await press('Gradebook')
+  await look('term-gradebook', page)
+  await page.getByLabel('Choose the list').setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(MOODLE_LIST) })
+  await page.getByText('A list for Moodle').waitFor()
+  await look('term-gradebook-matches', page)
+  await page.evaluate(() => localStorage.setItem('netsplit-language', 'es'))
+  await page.reload()
+  await page.getByRole('radio', { name: 'Grupo frente al par' }).click()
+  await page.evaluate(() => (document.documentElement.dataset['theme'] = 'light'))
+  await look('term-par-spanish', page, true)
+}
