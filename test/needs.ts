@@ -6,7 +6,16 @@ import { findBun } from './tools/bun.ts'
 import { findPostgres } from './tools/postgres.ts'
 
 /** Programs, and data from elsewhere, that some tests need and that a machine may lack. */
-export type Program = keyof typeof browsers | 'bun' | 'redis-server' | 'postgres' | 'soffice' | 'ruby' | 'php' | 'python3' | 'histories'
+export type Program =
+  | keyof typeof browsers
+  | 'bun'
+  | 'redis-server'
+  | 'postgres'
+  | 'soffice'
+  | 'ruby'
+  | 'php'
+  | 'python3'
+  | 'histories'
 
 /**
  * True when this machine lacks it, for `test.skipIf(needs('chromium'))('the host draws a cut', ...)`. `npm test` names

@@ -1,3 +1,4 @@
+import type { Exercise } from '../classroom/exercises.ts'
 import type { Json } from '../sim/model/types.ts'
 
 /**
@@ -100,6 +101,8 @@ export interface ClassWork {
   open: boolean
   students: readonly { id: string; name: string }[]
   pieces: readonly HandedPiece[]
+  /** The homework that was set, the oldest first. */
+  exercises: readonly Exercise[]
 }
 
 /** For an instructor: one piece with what was handed in. */

@@ -9,6 +9,7 @@ import { missions } from './tour-missions.ts'
 import { others } from './tour-other.ts'
 import { solo } from './tour-solo.ts'
 import { studentAsked, studentDown, studentVotes } from './tour-student.ts'
+import { term } from '../e2e/marks/tour-term.ts'
 import { newContext } from '../e2e/laptops.ts'
 import { reveal } from './tour-reveal.ts'
 
@@ -28,7 +29,7 @@ export type Look = (stop: Stop) => Promise<void>
  * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
  * other colours, the end of a round of each mission, the middle of one, and the map of the course.
  */
-const PARTS = { aside, solo, lesson, others, reveal, missions, course }
+const PARTS = { aside, solo, lesson, others, reveal, missions, course, term }
 export type Part = keyof typeof PARTS
 export const ALL = Object.keys(PARTS) as Part[]
 

@@ -3,5 +3,6 @@ import type { Tab } from './tab.ts'
 
 /** The tabs, in the order of the bar. A key stands in the address: `/marks?class=CODE&tab=KEY`. */
 export const tabs = {
+  term: { label: texts.tabs.term, load: async () => (await import('./term/term-tab.tsx')).TermTab },
   students: { label: texts.tabs.students, load: async () => (await import('./students/students-tab.tsx')).StudentsTab },
 } as const satisfies Record<string, Tab>

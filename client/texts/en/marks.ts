@@ -9,6 +9,7 @@ export const texts = {
   },
   tabs: {
     label: 'What is shown',
+    term: 'Table of the term',
     students: 'Students',
   },
   students: {

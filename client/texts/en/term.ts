@@ -76,7 +76,8 @@ export const texts = {
       unreadable: 'This file could not be read. Choose it again.',
     },
     found: (platform: string, people: number): string => `A list for ${platform}. People in it: ${people}.`,
-    matched: (count: number, all: number): string => `Matched: ${count} of ${all}. The others are left out of the file.`,
+    matched: (count: number, all: number): string =>
+      `Matched: ${count} of ${all}. The others are left out of the file.`,
     allMatched: 'Every student is matched.',
     takeGuesses: (count: number): string => (count === 1 ? 'The guess is right' : `All ${count} guesses are right`),
     here: 'Name in this class',

@@ -10,6 +10,7 @@ export const texts: Words<typeof english> = {
   },
   tabs: {
     label: 'Qué se muestra',
+    term: 'Tabla del curso',
     students: 'Estudiantes',
   },
   students: {

@@ -36,7 +36,10 @@ export const texts: Words<typeof english> = {
   print: 'Imprimir',
   csv: 'Tablas CSV',
   tables: {
-    students: { title: 'Estudiantes', note: 'Una fila por estudiante: puntos y calidad de las decisiones en cada ronda.' },
+    students: {
+      title: 'Estudiantes',
+      note: 'Una fila por estudiante: puntos y calidad de las decisiones en cada ronda.',
+    },
     rounds: { title: 'Rondas', note: 'Una fila por estudiante y ronda, con el grupo y el par.' },
     work: { title: 'Fichas y tareas', note: 'Una fila por estudiante y trabajo, con tu comentario.' },
     withoutPar: 'El par aún no está completo: algunas de sus celdas quedan vacías.',
@@ -72,7 +75,8 @@ export const texts: Words<typeof english> = {
     refused: {
       'too-large': 'Este archivo es demasiado grande para la lista de un curso: como mucho 5 MB y 2000 personas.',
       'not-text': 'Esto es un libro de hoja de cálculo. Exporta la lista como CSV, o guárdala como CSV.',
-      unknown: 'Ninguna columna de este archivo dice quién es cada estudiante. Hacen falta nombres, y correos o identificadores.',
+      unknown:
+        'Ninguna columna de este archivo dice quién es cada estudiante. Hacen falta nombres, y correos o identificadores.',
       empty: 'Este archivo no tiene estudiantes. Hace falta una fila de títulos y una fila por estudiante.',
       unreadable: 'No se pudo leer este archivo. Elígelo otra vez.',
     },

@@ -57,7 +57,8 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
       const students = record.students.map(({ id, name }) => ({ id, name })),
         listed = new Set(students.map(({ id }) => id)),
         rows = (await store.listWork(code, null)).filter(({ student }) => listed.has(student))
-      return { title: record.title, open, students, pieces: rows.flatMap(row => listedForInstructor(row) ?? []) }
+      const pieces = rows.flatMap(row => listedForInstructor(row) ?? [])
+      return { title: record.title, open, students, pieces, exercises: record.exercises ?? [] }
     }),
   )
 

@@ -30,7 +30,14 @@ export function termCsv(
 }
 
 const inPercent = (label: string): string => `${label} [%]`
-const SUMMARY = ['rounds', 'quality', 'handedIn', 'marked', 'pointsSum', 'pointsMean'] as const satisfies (keyof Summary)[]
+const SUMMARY = [
+  'rounds',
+  'quality',
+  'handedIn',
+  'marked',
+  'pointsSum',
+  'pointsMean',
+] as const satisfies (keyof Summary)[]
 
 function studentRows({ rounds, items, rows }: Term, naming: Naming, points: Points): Cell[][] {
   const { words } = naming

@@ -20,7 +20,9 @@ describe.skipIf(needs('chromium'))('the table of the term', () => {
     await joinAt(url, code, { role: 'student', name: 'Late Lia' })
     pagesAsk(() => url)
     await sure(pieceWriter({ code, key: token }, ITEM, 0).handIn(aSheet('Copy first, split later.')))
-    await sure(markPiece({ code, key: secret }, { student: idOf(token), item: ITEM }, { of: 1, level: 'target', line: '' }))
+    await sure(
+      markPiece({ code, key: secret }, { student: idOf(token), item: ITEM }, { of: 1, level: 'target', line: '' }),
+    )
 
     const page = await at.visit(`/marks?class=${code}&tab=term#${secret}`),
       press = (name: string): Promise<void> => page.getByRole('button', { name }).press('Enter'),
@@ -34,7 +36,14 @@ describe.skipIf(needs('chromium'))('the table of the term', () => {
     await page.locator(`a[href="/replay/${recordings[0]}"]`).first().waitFor()
     await press('Mean of points')
     await expect
-      .poll(async () => (await rows()).map(row => row.split(/\s*\t\s*/).join('|').trim()))
+      .poll(async () =>
+        (await rows()).map(row =>
+          row
+            .split(/\s*\t\s*/)
+            .join('|')
+            .trim(),
+        ),
+      )
       .toEqual([
         'Student 2|1 of 1|–|1 of 1|80|Target|no decisions',
         'Late Lia|0 of 1|–|0 of 1|–|–|absent',
@@ -51,7 +60,9 @@ describe.skipIf(needs('chromium'))('the table of the term', () => {
 
     await press('Gradebook')
     const list = 'Student,ID,Section\n"Vance, Lia",1,A\n"Quill, Zed",2,A'
-    await page.getByLabel('Choose the list').setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
+    await page
+      .getByLabel('Choose the list')
+      .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
     await page.getByLabel('Who is Student 2?').selectOption({ label: 'Quill, Zed (2)' })
     expect((await saved('Save the file for Canvas')).split('\r\n').slice(1)).toEqual([
       'Points Possible,,,100',

@@ -17,7 +17,9 @@ export async function term({ url, look, visit }: Walk): Promise<void> {
   await page.keyboard.press('Escape')
   await press('Gradebook')
   await look('term-gradebook', page)
-  await page.getByLabel('Choose the list').setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(MOODLE_LIST) })
+  await page
+    .getByLabel('Choose the list')
+    .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(MOODLE_LIST) })
   await page.getByText('A list for Moodle').waitFor()
   await look('term-gradebook-matches', page)
   await page.evaluate(() => localStorage.setItem('netsplit-language', 'es'))

@@ -1,5 +1,11 @@
 import type { ComponentChildren } from 'preact'
-import { homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from '../../../../shared/lesson/term/items.ts'
+import {
+  homeworkResult,
+  itemTitle,
+  latenessOf,
+  missionTitle,
+  occasionTitle,
+} from '../../../../shared/lesson/term/items.ts'
 import type { Naming } from '../../../../shared/lesson/term/items.ts'
 import type { Points } from '../../../../shared/lesson/term/points.ts'
 import { overPar, qualityIn, summaryOf } from '../../../../shared/lesson/term/table.ts'
@@ -155,7 +161,13 @@ export const roundColumns = ({ rounds }: Term, measure: Measure, naming: Naming)
       const part = parts[at] ?? { is: 'unknown' }
       if (part.is !== 'played') return part.is === 'pending' ? pending() : quiet(words.parts[part.is])
       return (
-        <a href={pathTo(`/replay/${part.recording}`)} target="_blank" rel="noreferrer" tabIndex={-1} title={partTitle(part)}>
+        <a
+          href={pathTo(`/replay/${part.recording}`)}
+          target="_blank"
+          rel="noreferrer"
+          tabIndex={-1}
+          title={partTitle(part)}
+        >
           {measureShown(part, measure)}
         </a>
       )

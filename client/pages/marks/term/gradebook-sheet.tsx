@@ -112,7 +112,9 @@ function Matching({ roster, code, title, term, points, naming, waiting }: Grades
   return (
     <>
       <div class="term-line">
-        <p role="status">{matched.length === matches.size ? texts.allMatched : texts.matched(matched.length, matches.size)}</p>
+        <p role="status">
+          {matched.length === matches.size ? texts.allMatched : texts.matched(matched.length, matches.size)}
+        </p>
         {guesses.length > 0 && (
           <Button onClick={() => choose(Object.fromEntries(guesses))}>{texts.takeGuesses(guesses.length)}</Button>
         )}
@@ -121,7 +123,9 @@ function Matching({ roster, code, title, term, points, naming, waiting }: Grades
         <MatchList students={term.rows} people={roster.people} matches={matches} onChoose={choose} />
       </div>
       {without.length > 0 && (
-        <small>{texts.without(without.slice(0, NAMED_MAX).join('; ') + (without.length > NAMED_MAX ? ' …' : ''))}</small>
+        <small>
+          {texts.without(without.slice(0, NAMED_MAX).join('; ') + (without.length > NAMED_MAX ? ' …' : ''))}
+        </small>
       )}
       {term.rounds.length > 0 && (
         <label class="term-line">
@@ -130,12 +134,19 @@ function Matching({ roster, code, title, term, points, naming, waiting }: Grades
         </label>
       )}
       <div class="term-line">
-        <Button kind="primary" icon="save" refusal={matched.length === 0 ? texts.nobodyMatched : lacking} onClick={save}>
+        <Button
+          kind="primary"
+          icon="save"
+          refusal={matched.length === 0 ? texts.nobodyMatched : lacking}
+          onClick={save}
+        >
           {texts.save(texts.platforms[roster.platform])}
         </Button>
         <small>
           {lacking ??
-            MARK_LEVELS.map(level => `${all.words.levels[level]}: ${points[level].toLocaleString(language)}`).join('; ')}
+            MARK_LEVELS.map(level => `${all.words.levels[level]}: ${points[level].toLocaleString(language)}`).join(
+              '; ',
+            )}
         </small>
       </div>
       <small>{texts.importAt[roster.platform]}</small>

@@ -56,7 +56,12 @@ export function Grid({ columns, rows, sorting }: GridProps) {
         </>
       )
     return (
-      <th key={key} scope="col" class={classes} aria-sort={order === null ? undefined : order.descending ? 'descending' : 'ascending'}>
+      <th
+        key={key}
+        scope="col"
+        class={classes}
+        aria-sort={order === null ? undefined : order.descending ? 'descending' : 'ascending'}
+      >
         {sorting === undefined ? (
           said
         ) : (

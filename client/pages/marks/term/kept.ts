@@ -30,7 +30,9 @@ const seat = z.object({
 })
 /** Each part falls back alone: figures of another shape are worked out again, and the lecturer's choices stay. */
 const shape = z.object({
-  figures: z.record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seat) })).catch({}),
+  figures: z
+    .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seat) }))
+    .catch({}),
   pars: z.record(z.string(), z.object({ total: z.number(), low: z.number(), high: z.number() })).catch({}),
   points: z.record(z.enum(MARK_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(USUAL_POINTS),
   choices: z.record(z.string(), z.string()).catch({}),

@@ -28,7 +28,9 @@ export function reckon(ids: readonly string[], into: Reckoning, onStep: () => vo
     ...ids.filter(id => !into.pars.has(id)).map(id => ({ id, want: 'par' as const })),
   ]
   const work = async (): Promise<void> => {
-    const worker = watchWorker(new Worker(new URL('../../../workers/term-worker.ts', import.meta.url), { type: 'module' }))
+    const worker = watchWorker(
+      new Worker(new URL('../../../workers/term-worker.ts', import.meta.url), { type: 'module' }),
+    )
     signal.addEventListener('abort', () => worker.terminate())
     for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) {
       const told = await answerTo(job, worker, signal)

@@ -37,7 +37,10 @@ function rowsOf(text: string, separator: string): string[][] {
 /** The rows that are not empty, their cells trimmed. The separator is the one that the first line has most often. */
 export function readTable(bytes: Uint8Array): string[][] {
   const text = textOf(bytes),
-    [head = ''] = text.replace(/"[^"]*"/g, '').trimStart().split(/[\r\n]/, 1),
+    [head = ''] = text
+      .replace(/"[^"]*"/g, '')
+      .trimStart()
+      .split(/[\r\n]/, 1),
     [separator = ','] = SEPARATORS.toSorted((a, b) => head.split(b).length - head.split(a).length)
   return rowsOf(text, separator)
 }

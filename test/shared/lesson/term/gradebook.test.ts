@@ -15,11 +15,10 @@ describe('the list of a platform', () => {
 
   test('[TERM-14] is read as Excel saves it again: semicolons or tabs, Windows-1252 or UTF-16', () => {
     const text = 'Vorname;Nachname;E-Mail-Adresse\r\n"Zoë ""Z""";"Müller; Dr.";z@uni.example\r\n\r\n'
-    for (const bytes of [
-      Buffer.from(text, 'latin1'),
-      Buffer.from(`\ufeff${text.replace(/;(?! )/g, '\t')}`, 'utf16le'),
-    ])
-      expect(readRoster(bytes)).toMatchObject({ roster: { people: [{ name: 'Zoë "Z" Müller; Dr.', id: 'z@uni.example' }] } })
+    for (const bytes of [Buffer.from(text, 'latin1'), Buffer.from(`\ufeff${text.replace(/;(?! )/g, '\t')}`, 'utf16le')])
+      expect(readRoster(bytes)).toMatchObject({
+        roster: { people: [{ name: 'Zoë "Z" Müller; Dr.', id: 'z@uni.example' }] },
+      })
   })
 
   test.each([
@@ -34,7 +33,16 @@ describe('the list of a platform', () => {
 })
 
 describe('who is who', () => {
-  const NAMES = ['Ana García López', 'Ana Ruiz', 'Jürgen Groß', 'Li Wei', 'Li Wei', "Seán O'Neil", 'Bo Ek', 'Bo Ek Lund'],
+  const NAMES = [
+      'Ana García López',
+      'Ana Ruiz',
+      'Jürgen Groß',
+      'Li Wei',
+      'Li Wei',
+      "Seán O'Neil",
+      'Bo Ek',
+      'Bo Ek Lund',
+    ],
     { people } = rosterOf(['Name,Mail', ...NAMES.map((name, at) => `${name},${at}@uni.example`)].join('\n'))
   const matchOf = (name: string, choices: Choices = {}) => matchAll([{ id: 's', name }], people, choices).get('s')
 
@@ -95,8 +103,8 @@ describe('the file for a gradebook', () => {
     const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example'),
       key = roster.people[0]?.key ?? '',
       matches = matchAll(term.rows, roster.people, { zoe: key, jose: key })
-    expect(gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => '=DS (12)', roundsTitle: 'Rounds' })).toBe(
-      "Name,Mail,DS 12,DS 12 #2,Rounds\r\n'=cmd(),a@uni.example,7.5,10,2\r\n",
-    )
+    expect(
+      gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => '=DS (12)', roundsTitle: 'Rounds' }),
+    ).toBe("Name,Mail,DS 12,DS 12 #2,Rounds\r\n'=cmd(),a@uni.example,7.5,10,2\r\n")
   })
 })

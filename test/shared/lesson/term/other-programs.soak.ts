@@ -44,7 +44,9 @@ const cellsIn = (xml: string): Held[][] =>
   [...xml.matchAll(/<table:table-row[^>]*>(.*?)<\/table:table-row>/gs)].map(([, row = '']) =>
     [...row.matchAll(/<table:table-cell([^>]*?)(?:\/>|>(.*?)<\/table:table-cell>)/gs)].flatMap(
       ([, attributes = '', inner = '']) =>
-        Array.from({ length: Number(/columns-repeated="(\d+)"/.exec(attributes)?.[1] ?? 1) }, () => heldIn(attributes, inner)),
+        Array.from({ length: Number(/columns-repeated="(\d+)"/.exec(attributes)?.[1] ?? 1) }, () =>
+          heldIn(attributes, inner),
+        ),
     ),
   )
 
@@ -82,7 +84,9 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
     )
   /** What is meant, from the English file. */
   const meant = (text: string): Held[][] =>
-    readCsv(text.slice(1)).map(row => row.map(cell => (cell === '' ? null : /^-?\d+(\.\d+)?$/.test(cell) ? Number(cell) : cell)))
+    readCsv(text.slice(1)).map(row =>
+      row.map(cell => (cell === '' ? null : /^-?\d+(\.\d+)?$/.test(cell) ? Number(cell) : cell)),
+    )
 
   test.each([
     ['en-US', ',', 1033, naming],
@@ -90,26 +94,34 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
     ['es-ES', ';', 3082, { ...naming, language: 'es', words: spanish }],
     ['es-MX', ',', 2058, { ...naming, language: 'es', words: spanish }],
     ['de-CH', ';', 2055, naming],
-  ] as const)('[TERM-20] in %s every cell is in its column, numbers are numbers, and text stays text', (locale, separator, language, words) => {
-    const { careless, ...held } = opened(
-      { ...filesFor(locale, words), careless: `2024-03-04${separator}=1+1${separator}7${dialectOf(locale).point === ',' ? '.' : ','}5\r\n` },
-      separator,
-      language,
-    )
-    // Without our care this import does make dates and formulas, and does not read the other decimal sign.
-    expect(careless?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
-    expect(careless?.[0]?.[2]).not.toBe(7.5)
-    expect(held['students']?.slice(1, 4)).toEqual([
-      ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100],
-      ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75],
-      ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null],
-    ])
-    for (const [table, text] of Object.entries(filesFor('en', words))) {
-      // The moment of a breach is a time, and is taken for one.
-      const rows = meant(text).map((row, at) => (table === 'breaches' && at > 0 ? row.with(1, { type: 'time' }) : row))
-      expect([table, held[table]]).toEqual([table, rows])
-    }
-  })
+  ] as const)(
+    '[TERM-20] in %s every cell is in its column, numbers are numbers, and text stays text',
+    (locale, separator, language, words) => {
+      const { careless, ...held } = opened(
+        {
+          ...filesFor(locale, words),
+          careless: `2024-03-04${separator}=1+1${separator}7${dialectOf(locale).point === ',' ? '.' : ','}5\r\n`,
+        },
+        separator,
+        language,
+      )
+      // Without our care this import does make dates and formulas, and does not read the other decimal sign.
+      expect(careless?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
+      expect(careless?.[0]?.[2]).not.toBe(7.5)
+      expect(held['students']?.slice(1, 4)).toEqual([
+        ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100],
+        ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75],
+        ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null],
+      ])
+      for (const [table, text] of Object.entries(filesFor('en', words))) {
+        // The moment of a breach is a time, and is taken for one.
+        const rows = meant(text).map((row, at) =>
+          table === 'breaches' && at > 0 ? row.with(1, { type: 'time' }) : row,
+        )
+        expect([table, held[table]]).toEqual([table, rows])
+      }
+    },
+  )
 })
 
 describe('files for gradebooks', () => {
@@ -132,7 +144,8 @@ describe('files for gradebooks', () => {
   })
 
   test.skipIf(needs('php'))("[TERM-21] Moodle's, by PHP's fgetcsv, with which Moodle reads it (needs php)", () => {
-    const script = '$f = fopen($argv[1], "r"); while ($row = fgetcsv($f, 0, ",", "\\"", "\\\\")) $all[] = $row; echo json_encode($all);'
+    const script =
+      '$f = fopen($argv[1], "r"); while ($row = fgetcsv($f, 0, ",", "\\"", "\\\\")) $all[] = $row; echo json_encode($all);'
     expect(readBy('moodle', 'php', '-r', script)).toEqual([
       ['Nombre', 'Apellido(s)', 'Dirección de correo', 'Número de ID', sheet, homework],
       ['José', 'Ñúñez', 'jose@uni.example', '007', '7.5', '10'],

@@ -35,16 +35,25 @@ describe('the figures of a recording', () => {
   })
 
   test('[TERM-3] a latecomer gets none of the time of who sat there before', () => {
-    const late = played({ kind: 'seat', atMs: 30_000, seat: 0, playedBy: 'bot', reason: 'absent' }, { kind: 'seat', atMs: 54_000, seat: 0, playedBy: 'student', reason: 'latecomer' })
+    const late = played(
+      { kind: 'seat', atMs: 30_000, seat: 0, playedBy: 'bot', reason: 'absent' },
+      { kind: 'seat', atMs: 54_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
+    )
     expect(figuresOf(encodeRecording(late))?.seats[0]?.played).toBe(10)
   })
 
   test('[TERM-4] a round that plays otherwise now is told from its kept facts, without decisions; damage is no figure', () => {
     const { header } = recording,
-      other = encodeRecording({ ...recording, header: { ...header, scenarioVersion: header.scenarioVersion + 1, seed: 5 } }),
+      other = encodeRecording({
+        ...recording,
+        header: { ...header, scenarioVersion: header.scenarioVersion + 1, seed: 5 },
+      }),
       facts = JSON.stringify(packedAll(replayed.facts))
     expect([figuresOf(other), figuresOf('nonsense'), figuresOf(other, '[]')]).toEqual([null, null, null])
-    expect(figuresOf(other, facts)).toEqual({ ...figures, seats: figures?.seats.map(seat => ({ ...seat, decisions: null })) })
+    expect(figuresOf(other, facts)).toEqual({
+      ...figures,
+      seats: figures?.seats.map(seat => ({ ...seat, decisions: null })),
+    })
   })
 })
 
@@ -118,8 +127,20 @@ describe('the term as files', () => {
   })
 
   test('[TERM-12] only what a spreadsheet would change gets an apostrophe', () => {
-    for (const text of ['Julio 2', '2 Mrz', 'SEPT1', '007', '1e5', '12:30 pm', '50%', '(3)', '2024-01-02T03:04', 'True'])
+    for (const text of [
+      'Julio 2',
+      '2 Mrz',
+      'SEPT1',
+      '007',
+      '1e5',
+      '12:30 pm',
+      '50%',
+      '(3)',
+      '2024-01-02T03:04',
+      'True',
+    ])
       expect(typedText(text)).toBe(`'${text}`)
-    for (const text of ['Ana 2', 'Jan', 'April May', 'R2D2', 'Jan Smith 2', '李 2', '']) expect(typedText(text)).toBe(text)
+    for (const text of ['Ana 2', 'Jan', 'April May', 'R2D2', 'Jan Smith 2', '李 2', ''])
+      expect(typedText(text)).toBe(text)
   })
 })
