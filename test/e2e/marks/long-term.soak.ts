@@ -1,0 +1,52 @@
+import { describe, expect, test } from 'vitest'
+import { needs } from '../../needs.ts'
+import { site } from '../browser.ts'
+import { answerTerm, TERM_PATH } from './long-term.ts'
+
+/** Par is timed over one round's clusters: all of it takes minutes. */
+const PARS_TIMED = 8
+
+describe.skipIf(needs('chromium'))('a term of 40 students and 30 rounds of 8 clusters, five minutes each', () => {
+  const at = site('long-term')
+
+  test('[TERM-23] is worked out once, can be used meanwhile, and prints with all its columns', async () => {
+    const page = await at.laptop(),
+      lastCell = page.locator('.term tr:last-child td:last-child'),
+      timesMs: { [what: string]: number } = {}
+    await answerTerm(page, 30, 5)
+    page.setDefaultTimeout(600_000)
+    const timed = async (what: string, doing: () => Promise<unknown>): Promise<void> => {
+      const beganMs = performance.now()
+      await doing()
+      timesMs[what] = Math.round(performance.now() - beganMs)
+    }
+    const open = (): Promise<void> => page.goto(at.served.url + TERM_PATH).then(() => lastCell.waitFor())
+    await timed('the table with its marks', open)
+    await timed('240 recordings', () => page.getByText('Working out par').waitFor())
+    await timed(`${PARS_TIMED} pars`, () =>
+      page.waitForFunction(least => (document.querySelector('progress')?.value ?? 0) >= least, PARS_TIMED),
+    )
+    timesMs['sorting meanwhile'] = await page.evaluate(async () => {
+      const fromMs = performance.now()
+      document.querySelectorAll<HTMLElement>('.term thead button')[2]?.click()
+      await new Promise(drawn => {
+        requestAnimationFrame(() => setTimeout(drawn))
+      })
+      return Math.round(performance.now() - fromMs)
+    })
+    const links = await page.locator('.term-round a').count()
+
+    await page.unroute('**/api/recordings/*')
+    await page.route('**/api/recordings/*', route => route.abort())
+    await page.goto('about:blank')
+    await timed('the next time', open)
+    expect(await page.locator('.term-round a').count()).toBe(links)
+    expect(links).toBeGreaterThan(1_000)
+
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1'),
+      printed = await page.locator('.term-paper thead th:not(:first-child)').count()
+    expect([printed, pdf.split(/\/Type\s*\/Page\b(?!s)/).length - 1]).toEqual([4 + 3 + 30, 5])
+    const keptChars = await page.evaluate(() => JSON.stringify(localStorage).length)
+    process.stdout.write(`The term, in ms: ${JSON.stringify(timesMs)}; ${keptChars} characters kept.\n`)
+  })
+})
