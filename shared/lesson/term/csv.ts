@@ -115,7 +115,7 @@ function workRows({ items, rows }: Term, naming: Naming, points: Points): Cell[]
     [inPercent(head.played), piece => homeworkResult(piece, naming)?.played],
     [inPercent(words.summary.quality), piece => qualityIn(homeworkResult(piece, naming))],
     [head.earned, piece => homeworkResult(piece, naming)?.earned],
-    [head.par, piece => homeworkResult(piece, naming)?.par.total],
+    [head.par, piece => homeworkResult(piece, naming)?.par?.total],
   ]
   return [
     [words.student, head.occasion, head.item, head.standing, ...headings(columns)],

@@ -7,7 +7,7 @@ import type { ClassWork, Item } from '../../../shared/wire/work.ts'
 import { play } from '../../shared/analysis/decisions.ts'
 import { exercise, homework, piece, sheet } from '../../shared/lesson/term/small-term.ts'
 
-/** A term of 40 students in eight clusters, as the server would answer for it. No test waits for so many real rounds. */
+/** A term of 40 students in eight clusters, as the server would answer for it. */
 
 const FIRST = ['Ana', 'Jürgen', 'Mei', 'Olu', 'Sofía', 'Tomasz', 'Priya', 'Jan'],
   LAST = ['García López', 'Müller', 'Okafor', 'Nguyen', 'Lindqvist']

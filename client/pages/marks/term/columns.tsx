@@ -78,11 +78,14 @@ function addressOf({ student, item }: HandedPiece): string {
   return address.href
 }
 
+const earnedText = (earned: number, par: Played['par']): string =>
+  par === null || par === 'pending' ? String(earned) : texts.againstPar(earned, par.total)
+
 function pieceCell(piece: HandedPiece, naming: Naming) {
   const { mark } = piece,
     result = homeworkResult(piece, naming)
   const notes = [
-    ...(mark !== null && result !== null ? [texts.againstPar(result.earned, result.par.total)] : []),
+    ...(mark !== null && result !== null ? [earnedText(result.earned, result.par)] : []),
     ...(standingOf(piece) === 'changed' ? [texts.changed] : []),
     ...(latenessOf(piece, naming) === 'late' ? [words.lateness.late] : []),
   ]
@@ -91,7 +94,7 @@ function pieceCell(piece: HandedPiece, naming: Naming) {
       {mark !== null ? (
         words.levels[mark.level]
       ) : result !== null ? (
-        texts.againstPar(result.earned, result.par.total)
+        earnedText(result.earned, result.par)
       ) : (
         <i>{texts.toMark}</i>
       )}
@@ -143,7 +146,7 @@ const partTitle = ({ cluster, node, level, played, decisions, earned, par }: Pla
     `${texts.seat(cluster, node)}, ${level}`,
     `${words.head.played}: ${played}%`,
     ...(decisions === null ? [] : [texts.decisions(decisions.agreed, decisions.offered)]),
-    `${words.head.clusterEarned}: ${par === null || par === 'pending' ? earned : texts.againstPar(earned, par.total)}`,
+    `${words.head.clusterEarned}: ${earnedText(earned, par)}`,
     texts.watch,
   ].join('\n')
 

@@ -2,7 +2,6 @@ import { useMemo, useState } from 'preact/hooks'
 import { gradebookCsv } from '../../../../shared/lesson/term/gradebook/gradebook.ts'
 import { matchAll, personOf } from '../../../../shared/lesson/term/gradebook/match.ts'
 import type { Choices } from '../../../../shared/lesson/term/gradebook/match.ts'
-import { readRoster, ROSTER_BYTES_MAX } from '../../../../shared/lesson/term/gradebook/roster.ts'
 import type { PlatformId, Roster } from '../../../../shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '../../../../shared/lesson/term/items.ts'
 import type { Naming } from '../../../../shared/lesson/term/items.ts'
@@ -14,28 +13,12 @@ import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
 import { keepTerm, keptTerm } from './kept.ts'
+import type { Listed } from './listed.ts'
 import { MatchList } from './match-list.tsx'
 
 const texts = all.gradebook
 /** More people without a match are not named one by one: the list may be that of a whole year. */
 const NAMED_MAX = 20
-
-/** The list that was read last, and what was wrong with a file that came after it. */
-export interface Listed {
-  roster: Roster | null
-  refusal: keyof typeof texts.refused | null
-}
-
-/** Reads a file that the lecturer chose. One that is refused leaves the list as it was. Never rejects. */
-export async function listedAfter(file: File, { roster }: Listed): Promise<Listed> {
-  const bytes = await file
-    .slice(0, ROSTER_BYTES_MAX + 1)
-    .arrayBuffer()
-    .catch(() => null)
-  if (bytes === null) return { roster, refusal: 'unreadable' }
-  const read = readRoster(new Uint8Array(bytes))
-  return read.ok ? { roster: read.roster, refusal: null } : { roster, refusal: read.why }
-}
 
 interface Grades {
   code: string

@@ -3,8 +3,8 @@ import type { Person } from './roster.ts'
 /** Who of a platform's list is who in the class. A wrong match gives somebody another's grades, so a guess waits. */
 
 /**
- * `same`: the only person of this whole name. `chosen`: by the lecturer; `person` null: nobody, on purpose. `guess`: the
- * only one whom the name fits, and in no file until it is chosen. `open`: it fits nobody, or several (`fitting`).
+ * `same`: the only person of this whole name. `chosen`: by the lecturer; `person` null: nobody, on purpose. `guess`:
+ * the only one whom the name fits, and in no file until it is chosen. `open`: it fits nobody, or several (`fitting`).
  */
 export type Match =
   | { is: 'same' | 'guess'; person: Person }
