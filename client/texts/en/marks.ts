@@ -11,6 +11,7 @@ export const texts = {
     label: 'What is shown',
     term: 'Table of the term',
     students: 'Students',
+    survey: 'Before and after',
   },
   students: {
     title: (count: number): string => (count === 1 ? '1 student' : `${count} students`),

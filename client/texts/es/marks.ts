@@ -12,6 +12,7 @@ export const texts: Words<typeof english> = {
     label: 'Qué se muestra',
     term: 'Tabla del curso',
     students: 'Estudiantes',
+    survey: 'Antes y después',
   },
   students: {
     title: count => (count === 1 ? '1 estudiante' : `${count} estudiantes`),
