@@ -1,3 +1,4 @@
+import type { Exercise } from '../classroom/exercises.ts'
 import type { Json } from '../sim/model/types.ts'
 
 /**
@@ -75,7 +76,7 @@ export interface Handed {
   firstAtMs: number
   /** `instructor`: it came as a file or a code. */
   by: 'student' | 'instructor'
-  /** What the server's check of this kind of item found (`server/work/checks.ts`): small, and not the student's word. */
+  /** What the server's check of this kind of item found (`server/work/checks.ts`): not the student's word. */
   found: Json
 }
 
@@ -100,6 +101,8 @@ export interface ClassWork {
   open: boolean
   students: readonly { id: string; name: string }[]
   pieces: readonly HandedPiece[]
+  /** The homework that was set, the oldest first. */
+  exercises: readonly Exercise[]
 }
 
 /** For an instructor: one piece with what was handed in. */

@@ -68,7 +68,6 @@ const speakers = [
   'shared/lesson/survey/sittings.ts',
   'shared/classroom/names.ts',
   'shared/wire/parse.ts',
-  'shared/wire/parse-work.ts',
 ]
 /** Sentences that no page is shown: they mean that the page itself is another one than ours. */
 const UNSEEN = [/^\{0\} cannot be read/]

@@ -3,7 +3,7 @@ import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
 import { itemKey, standingOf } from '../../../shared/wire/work.ts'
 import type { HandedPiece, Item } from '../../../shared/wire/work.ts'
 
-/** All that was handed in of one sheet at one occasion, in the order in which it first came: it only grows at its end. */
+/** All that was handed in of one sheet at one occasion, by first hand-in: it grows at its end alone. */
 export interface Pile {
   key: string
   item: Item

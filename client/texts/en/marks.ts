@@ -10,6 +10,7 @@ export const texts = {
   tabs: {
     label: 'What is shown',
     sheets: 'Worksheets',
+    term: 'Table of the term',
     students: 'Students',
     survey: 'Before and after',
   },
@@ -46,8 +47,9 @@ export const texts = {
     side: 'Mark this sheet',
     line: 'A line back, if you like',
     lineGoes: 'Press Enter, then a number: the line goes with the mark.',
+    justNow: (name: string, level: string): string => `Just now, for ${name}: ${level}.`,
     takeBack: 'Take the mark back',
-    allMarked: 'All of this sheet are marked.',
+    allMarked: 'All are marked.',
     round: {
       none: "This sheet is about the example, not about the student's own round.",
       alone: (node: string): string => `Played alone, as node ${node}.`,

@@ -11,6 +11,7 @@ export const texts: Words<typeof english> = {
   tabs: {
     label: 'Qué se muestra',
     sheets: 'Hojas',
+    term: 'Tabla del curso',
     students: 'Estudiantes',
     survey: 'Antes y después',
   },
@@ -47,8 +48,9 @@ export const texts: Words<typeof english> = {
     side: 'Poner nota a esta hoja',
     line: 'Un comentario, si quieres',
     lineGoes: 'Pulsa Intro y luego un número: el comentario va con la nota.',
+    justNow: (name, level) => `Ahora mismo, para ${name}: ${level}.`,
     takeBack: 'Retirar la nota',
-    allMarked: 'Todas las entregas de esta hoja tienen nota.',
+    allMarked: 'Todas tienen nota.',
     round: {
       none: 'Esta hoja trata del ejemplo, no de una ronda propia.',
       alone: node => `Jugada a solas, como nodo ${node}.`,

@@ -40,7 +40,7 @@ describe.skipIf(needs('chromium'))('marking', () => {
     await page.getByRole('button', { name: 'Read the new one' }).click()
     await page.getByText('Better now').waitFor()
     await press('4', 'The third text')
-    await press('1', 'All of this sheet are marked.')
+    await press('1', 'All are marked.')
     await expect.poll(marks).toMatchObject([
       { level: 'target', line: 'Say 1 cost' },
       { level: 'excellent', line: '', of: 2 },

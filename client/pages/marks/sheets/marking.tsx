@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { MARK_LEVELS, standingOf } from '../../../../shared/wire/work.ts'
 import type { ClassWork, HandedPiece, MarkLevel, WantedMark } from '../../../../shared/wire/work.ts'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
@@ -17,6 +17,10 @@ import { useSheet } from './use-sheet.ts'
 
 const texts = all.sheets
 const timeOf = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
+
+/** Whether the arrow keys mean something to it. */
+const hasArrows = (target: EventTarget | null): boolean =>
+  target instanceof Element && target.closest('select, [role="radiogroup"]') !== null
 
 interface MarkingProps {
   access: Access
@@ -41,6 +45,12 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
     line = lines.get(piece?.student ?? '') ?? piece?.mark?.line ?? '',
     before = pieces.find(({ student }) => student === trail.at(-1)) ?? pieces[at - 1]
 
+  // The keys that scroll are the sheet's, unless somebody is choosing a pile or a tab with them.
+  const paper = useRef<HTMLElement>(null)
+  useLayoutEffect(() => {
+    if (!hasArrows(document.activeElement)) paper.current?.focus({ preventScroll: true })
+  }, [opened])
+
   const open = (other: HandedPiece | null | undefined): void => {
     if (other === null || other === undefined) return
     if (piece !== undefined && other !== piece) setTrail([...trail, piece.student])
@@ -54,7 +64,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
   const keep = (level: MarkLevel | null): void => {
     if (piece === undefined || !isCurrent) return
     give(piece, { of: sheet.n, level, line: line.trim() })
-    setSaid(`${nameOf(piece)}: ${level === null ? texts.unmarked : texts.levels[level]}.`)
+    setSaid(texts.justNow(nameOf(piece), level === null ? texts.unmarked : texts.levels[level]))
   }
   const mark = (level: MarkLevel): void => {
     if (!isCurrent) return
@@ -63,12 +73,11 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
   }
   useKeys(event => {
     const { key, target } = event,
-      level = MARK_LEVELS[Number(key) - 1],
-      hasArrows = target instanceof Element && target.closest('select, [role="radiogroup"]') !== null
+      level = MARK_LEVELS[Number(key) - 1]
     if (level !== undefined) mark(level)
     else if (key.toLowerCase() === 'l') document.getElementById(LINE_ID)?.focus()
-    else if (key === 'ArrowLeft' && !hasArrows) back()
-    else if (key === 'ArrowRight' && !hasArrows) open(pieces[at + 1])
+    else if (key === 'ArrowLeft' && !hasArrows(target)) back()
+    else if (key === 'ArrowRight' && !hasArrows(target)) open(pieces[at + 1])
     else return
     event.preventDefault()
   })
@@ -79,7 +88,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
   return (
     <>
       {list}
-      <section class="marking-sheet" key={piece.student} tabIndex={0} aria-labelledby="marking-name">
+      <section class="marking-sheet" key={piece.student} ref={paper} tabIndex={0} aria-labelledby="marking-name">
         <header>
           <h2 id="marking-name">
             <bdi>{nameOf(piece)}</bdi>

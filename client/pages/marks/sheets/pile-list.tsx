@@ -20,7 +20,7 @@ interface PileListProps {
   onOpen: (piece: HandedPiece) => void
 }
 
-/** Who has handed in, with their marks, and who has not. The keyboard passes it with one stop: arrows turn the sheets. */
+/** Who has handed in, with their marks, and who has not. One stop for the keyboard: arrows turn the sheets. */
 export function PileList({ pieces, students, open, onOpen }: PileListProps) {
   const list = useRef<HTMLElement>(null),
     names = new Map(students.map(({ id, name }) => [id, name])),
@@ -49,7 +49,7 @@ export function PileList({ pieces, students, open, onOpen }: PileListProps) {
       {missing.length > 0 && <h2>{texts.missing(missing.length)}</h2>}
       <ul class="quiet">
         {missing
-          .toSorted((a, b) => a.name.localeCompare(b.name, language))
+          .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))
           .map(({ id, name }) => (
             <li key={id} class="marking-missing">
               <bdi>{name}</bdi>

@@ -23,7 +23,7 @@ export function StudentsTab({ access, work }: TabProps) {
       <p class="quiet">{texts.words}</p>
       <ul class="marks-students">
         {work.students
-          .toSorted((a, b) => a.name.localeCompare(b.name, language))
+          .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))
           .map(student => (
             <li key={student.id}>
               <b>
