@@ -136,7 +136,7 @@ function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
 /** Of too few pages the p99 is only the slowest wait, and is marked as a guess. */
 const triedOf = ({ tried }: Tail, { tried: say }: Say): Panel => ({
   kind: 'table',
-  title: say.title,
+  title: tried.length === 0 ? say.nothing : say.title,
   head: say.head,
   empty: say.empty,
   rows: tried.map(({ policy, pages, p99Ms }, at) => ({

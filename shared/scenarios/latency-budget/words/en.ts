@@ -73,7 +73,8 @@ const histogram = {
   objective: (seconds: string): string => `budget ${seconds}`,
   before: 'dashed: the settings before',
   tried: {
-    title: 'Times in seconds. With ?: under 100 pages.',
+    title: 'In seconds. A ? means: fewer than 100 pages.',
+    nothing: 'Nothing yet',
     head: ['p99', 'Ask the other', 'Give up', 'Places'] as readonly string[],
     empty: 'Change a number. The old settings then stand here, with their p99.',
   },

@@ -63,7 +63,8 @@ export const spanish: LatencyWords = {
     objective: seconds => `meta ${seconds}`,
     before: 'a trazos: ajustes anteriores',
     tried: {
-      title: 'Tiempos en segundos. Con ?: menos de 100 páginas.',
+      title: 'En segundos. Un ? indica: menos de 100 páginas.',
+      nothing: 'Nada todavía',
       head: ['p99', 'Pedir al otro', 'Desistir', 'Puestos'],
       empty: 'Cambia un número. Los ajustes anteriores quedan aquí, con su p99.',
     },
