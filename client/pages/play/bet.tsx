@@ -6,6 +6,7 @@ import { GUESS_LETTERS } from './asleep.tsx'
 import type { Game } from '../../model/student/game.ts'
 import { Icon } from '../../components/icon.tsx'
 import { KeyButton } from '../../components/controls.tsx'
+import { useTick } from '../../components/hooks/use-tick.ts'
 import type { LobbyView } from '../../link/room/lobby-view.ts'
 import { STEADY_MS } from '../../model/student/selection.ts'
 import { elapsedAt } from '../../link/room/lobby-view.ts'
@@ -13,8 +14,12 @@ import { secondsText } from '../../../shared/i18n/format.ts'
 import { watchBets } from '../../model/student/bets.ts'
 import type { SimMs } from '../../../shared/sim/model/types.ts'
 
+const LOOK_EVERY_MS = 500
+
 /** A question for a quiet minute. Its keys are letters, since the node's keys keep their numbers. */
 export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; seat: Seat }) {
+  // A till that hears nothing is drawn anew by nothing else, and just then a bet is due.
+  useTick(LOOK_EVERY_MS)
   const { student } = game,
     nowMs = Math.round(elapsedAt(lobby, game.now())),
     watch = useMemo(() => watchBets(seat.scenario, nowMs, lobby.durationMs), [game, seat.round, seat.self.id]),

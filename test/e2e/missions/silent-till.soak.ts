@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import { sit } from '../../shared/reveal/students.ts'
+import { site } from '../browser.ts'
+import { takeUp } from '../student/played-so-far.ts'
+
+const here = site('silent-till')
+
+test('[ONCE-BET] a till to which nothing at all has come is asked to bet, before its first customer', async () => {
+  const mission = scenarios['exactly-once']!,
+    { recording } = sit(mission, { seed: 1, seats: [0], durationMs: 120_000, slips: 'idle' }),
+    page = await here.visit('/solo')
+  await takeUp(page, mission, recording, 0)
+  await page.getByRole('button', { name: 'Go on' }).click()
+  await page.locator('.bet .key').first().waitFor()
+  expect(await page.locator('.ticket').count()).toBe(0)
+})
