@@ -22,7 +22,10 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
   useTick(LOOK_EVERY_MS)
   const { student } = game,
     nowMs = Math.round(elapsedAt(lobby, game.now())),
-    watch = useMemo(() => watchBets(seat.scenario, nowMs, lobby.durationMs), [game, seat.round, seat.self.id]),
+    watch = useMemo(
+      () => watchBets(seat.scenario, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
+      [game, seat.round, seat.self.id],
+    ),
     [placed, setPlaced] = useState<{ askedMs: SimMs; answer: string } | null>(null)
   const runs = student.crash.value === null && !student.frozen.value && game.link.state.value === 'live'
   watch.see(seat.level, runs ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)

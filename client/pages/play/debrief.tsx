@@ -12,11 +12,13 @@ import { Explained, Glossed, Meanings } from './round/glossed.tsx'
 import { Mates } from './mates.tsx'
 import { MissionFigures } from './round/policy.tsx'
 import { QuestionAfter } from './round/question.tsx'
+import { ToSheets } from '../../components/sheets/to-sheets.tsx'
 import { OwnRounds } from './own-rounds.tsx'
 import { Scores } from './round/scores.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked } from '../../model/cluster/has-clients.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
+import { useCardLinks } from '../../components/cards/use-card-links.ts'
 import { AgainstPar } from './against-par.tsx'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { revealParts } from './reveal/load.ts'
@@ -33,6 +35,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
     seat = game.student.seat.value,
     score = game.student.score.value,
     parts = revealParts(),
+    cards = useCardLinks(),
     isAsking = game.student.question.value !== null
   const [rematch, setRematch] = useState<SoloChoice | null>(null),
     [picture, setPicture] = useState<'coming' | 'shown' | 'failed'>('coming'),
@@ -106,6 +109,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                 </a>
               </p>
             )}
+            {recording !== null && <ToSheets code={game.code} mission={lobby.scenario} />}
             {quality !== null && seat !== null && (
               <Decisions
                 told={isRevealed ? { ...quality, missed: [] } : quality}
@@ -138,6 +142,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                   </ol>
                 </Explained>
               )}
+              {cards && <cards.MissionCards mission={lobby.scenario} />}
               {mission !== undefined && game.student.figures.value !== null && (
                 <MissionFigures scenario={mission} values={game.student.figures.value} over />
               )}

@@ -3,6 +3,7 @@ import { useMemo, useState } from 'preact/hooks'
 import { worstFirst } from '../../../shared/analysis/worst-first.ts'
 import { encodeRecording } from '../../../shared/recording/format.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
+import { MissionCards } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
 import { breachSentence } from '../../localized/fact-words.ts'
 import { HANDED_OVER, handOver } from '../../link/storage/hand-over.ts'
@@ -19,6 +20,8 @@ import { Hunt } from './hunt.tsx'
 import { MissionFigures } from '../play/round/policy.tsx'
 import { Notice } from '../../components/slips.tsx'
 import { useSteps } from '../../components/hooks/use-steps.ts'
+import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
+import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 /** A server that is there answers sooner, in ms. */
@@ -122,6 +125,7 @@ export function After({ solo, onAgain, ways }: AfterProps) {
                   })}
                 </ul>
                 <AgainstPar score={solo.score()} par={par} />
+                <MissionCards mission={mission.id} />
               </section>
               <section class="solo-next">
                 <Scores score={solo.score()} asked={isAsked(mission, nodes)} par={par} over />
@@ -134,6 +138,11 @@ export function After({ solo, onAgain, ways }: AfterProps) {
                   />
                 )}
                 {figures !== null && <MissionFigures scenario={mission} values={figures} over />}
+                <SheetLinks
+                  mission={mission.id}
+                  pathOf={sheet => sheetPath({ sheet, isHanded: true })}
+                  onFollow={() => handOver(text())}
+                />
                 <Button icon="save" onClick={save}>
                   {texts.save}
                 </Button>

@@ -9,7 +9,9 @@ export const texts = {
   },
   tabs: {
     label: 'What is shown',
+    term: 'Table of the term',
     students: 'Students',
+    survey: 'Before and after',
   },
   students: {
     title: (count: number): string => (count === 1 ? '1 student' : `${count} students`),

@@ -10,7 +10,9 @@ export const texts: Words<typeof english> = {
   },
   tabs: {
     label: 'Qué se muestra',
+    term: 'Tabla del curso',
     students: 'Estudiantes',
+    survey: 'Antes y después',
   },
   students: {
     title: count => (count === 1 ? '1 estudiante' : `${count} estudiantes`),

@@ -5,11 +5,13 @@ import { canDouble, inTheAir } from '../../../shared/sim/network/caught-messages
 import { FAULTS_MAX } from '../../../shared/sim/model/limits.ts'
 import { MARKS_MAX, speedsAt } from '../../../shared/wire/messages.ts'
 import type { HostCommand } from '../../../shared/wire/messages.ts'
+import type { SessionCommand } from '../../../shared/wire/session/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
 import type { Questions } from '../questions.ts'
 import { commandName } from './command-numbers.ts'
+import { extend } from './extend-round.ts'
 import { runPlan } from './plan-commands.ts'
 import type { Refused } from '../../../shared/wire/refused.ts'
 
@@ -49,6 +51,7 @@ type RoundCommand = Exclude<
       | 'stand-in'
       | 'shared-laptops'
       | 'close'
+      | SessionCommand['kind']
   }
 >
 
@@ -94,6 +97,8 @@ async function inThisRound(round: Round, command: RoundCommand, asked: Commanded
     case 'end':
       await round.end(asked)
       return null
+    case 'extend':
+      return extend(round, asked)
     case 'halt':
       await round.halt(targets, asked)
       return null
