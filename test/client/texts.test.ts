@@ -19,6 +19,10 @@ import { texts as englishSheet } from '../../client/texts/en/sheet.ts'
 import { texts as spanishSheet } from '../../client/texts/es/sheet.ts'
 import { texts as englishPrivacy } from '../../client/texts/en/privacy.ts'
 import { texts as englishWall } from '../../client/texts/en/wall.ts'
+import { texts as englishSurvey } from '../../client/texts/en/survey.ts'
+import { texts as englishVote } from '../../client/texts/en/vote.ts'
+import { texts as spanishSurvey } from '../../client/texts/es/survey.ts'
+import { texts as spanishVote } from '../../client/texts/es/vote.ts'
 import { texts as spanishCockpit } from '../../client/texts/es/cockpit.ts'
 import { texts as spanishCommon } from '../../client/texts/es/common.ts'
 import { texts as spanishCourse } from '../../client/texts/es/course.ts'
@@ -33,6 +37,8 @@ import { texts as spanishReplay } from '../../client/texts/es/replay.ts'
 import { texts as spanishReport } from '../../client/texts/es/report.ts'
 import { texts as spanishPrivacy } from '../../client/texts/es/privacy.ts'
 import { texts as spanishWall } from '../../client/texts/es/wall.ts'
+import { texts as englishMarks } from '../../client/texts/en/marks.ts'
+import { texts as spanishMarks } from '../../client/texts/es/marks.ts'
 import { reportWords as spanishFigures } from '../../shared/report/words-es.ts'
 import { reportWords as englishFigures } from '../../shared/report/words.ts'
 import { sentences } from '../../client/texts/es/said.ts'
@@ -62,7 +68,6 @@ const speakers = [
   'shared/lesson/survey/sittings.ts',
   'shared/classroom/names.ts',
   'shared/wire/parse.ts',
-  'shared/wire/parse-work.ts',
 ]
 /** Sentences that no page is shown: they mean that the page itself is another one than ours. */
 const UNSEEN = [/^\{0\} cannot be read/]
@@ -141,8 +146,11 @@ const SAME = new Set([
 
 describe.each([
   ['play', englishPlay, spanishPlay],
+  ['marks', englishMarks, spanishMarks],
   ['host', englishHost, spanishHost],
   ['replay', englishReplay, spanishReplay],
+  ['survey', englishSurvey, spanishSurvey],
+  ['vote', englishVote, spanishVote],
   ['wall', englishWall, spanishWall],
   ['direct', englishDirect, spanishDirect],
   ['cockpit', englishCockpit, spanishCockpit],

@@ -8,8 +8,10 @@ import type { LobbyView } from '../../link/room/connection.ts'
 import { stopOf } from '../../localized/course.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/host.ts'
-import { AskSheet, picked } from './lesson/ask.tsx'
+import { picked } from './lesson/ask/picked.ts'
+import { AskSheet } from './lesson/ask/ask-sheet.tsx'
 import { Debrief } from './class/debrief.tsx'
+import { MarksLink } from '../../components/class/marks-link.tsx'
 import { EndSheet, KeepOrDelete, titleOf } from './class/end.tsx'
 import { PeopleSheet } from './class/people.tsx'
 import { runbookNow } from './lesson/runbook-panel.tsx'
@@ -112,10 +114,10 @@ function Sheets({ session, lobby }: { session: Session; lobby: LobbyView }) {
   switch (session.sheet.value) {
     case 'ask':
       return lobby.phase === 'round' ? (
-        <AskSheet session={session} ready={runbookNow(session, lobby).entry?.ask ?? ''} after={false} />
-      ) : lobby.phase === 'debrief' ? (
-        <AskSheet session={session} ready={picked.value} after />
-      ) : null
+        <AskSheet session={session} ready={runbookNow(session, lobby).entry?.ask ?? ''} inRound />
+      ) : (
+        <AskSheet session={session} ready={picked.value} inRound={false} />
+      )
     case 'people':
       return <PeopleSheet session={session} lobby={lobby} />
     case 'session':
@@ -209,6 +211,9 @@ function Ended({ session }: { session: Session }) {
         <PlayedRounds session={session} head={<p>{texts.link.stays}</p>}>
           <p class="quiet">{texts.link.noRounds}</p>
         </PlayedRounds>
+        <p>
+          <MarksLink code={session.code} secret={session.secret} />: {texts.link.workGoesOn}
+        </p>
         <KeepOrDelete session={session} />
         <OpenAnother kind="primary" />
       </main>

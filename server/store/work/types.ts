@@ -3,7 +3,7 @@
  * What its texts say is opaque here.
  */
 
-/** What lists show of a piece. `version`: 1, 2, 3, ... with every write. `bytes`: what it takes, as its writer counts. */
+/** What lists show of a piece. `version`: 1, 2, 3, ... with every write. `bytes`: as its writer counts them. */
 export interface WorkHead {
   readonly student: string
   readonly item: string

@@ -1,4 +1,5 @@
 import { Button, LinkBadge, TopBar, spaced } from '../../../components/index.ts'
+import { MarksLink } from '../../../components/class/marks-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { JoinPanel } from './join-panel.tsx'
 import { Roster } from './roster.tsx'
@@ -11,6 +12,8 @@ import { planWords, Setup } from '../setup/setup.tsx'
 import { switchTheme, theme } from '../state/theme.ts'
 import { rulesAt } from '../../../../shared/scenarios/said-at.ts'
 import { texts } from '../../../texts/host.ts'
+import { texts as voteTexts } from '../../../texts/vote.ts'
+import { picked } from '../lesson/ask/picked.ts'
 
 /** A round trip above this, in ms, is worth a word. */
 const slowMs = 400
@@ -35,6 +38,16 @@ export function HostBar({ session, lobby }: { session: Session; lobby: LobbyView
       }
       right={
         <>
+          <Button
+            kind={session.question.value === null ? 'quiet' : 'plain'}
+            icon="help"
+            onClick={() => {
+              picked.value = ''
+              session.sheet.value = 'ask'
+            }}
+          >
+            {session.question.value === null ? voteTexts.key : voteTexts.keyAsked}
+          </Button>
           {lobby.round > 0 && (
             <Button
               kind="quiet"
@@ -64,6 +77,7 @@ export function HostBar({ session, lobby }: { session: Session; lobby: LobbyView
           >
             {directTexts.share.title}
           </Button>
+          <MarksLink code={session.code} secret={session.secret} kind="button button-quiet" />
           <LinkBadge
             state={link.state.value !== 'live' ? 'gone' : (rttMs ?? 0) > slowMs ? 'slow' : 'fine'}
             latencyMs={rttMs}
