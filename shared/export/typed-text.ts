@@ -4,7 +4,7 @@
 const LOCALES = ['en', 'es', 'de', 'fr', 'it', 'pt', 'nl', 'sv', 'da', 'nb', 'fi', 'pl', 'cs', 'tr']
 /** No month is written with fewer letters. */
 const MONTH_LETTERS_MIN = 3
-/** What numbers and times have besides digits: an exponent, the halves of a day, the T of ISO 8601. And Excel's March. */
+/** What values have besides digits: an exponent, the halves of a day, the T of ISO 8601, a German March. */
 const IN_VALUES = ['e', 'a', 'p', 'am', 'pm', 't', 'mrz']
 const TRUTH = /^\s*(true|false|wahr|falsch|verdadero|falso|vrai|faux|vero|verdadeiro|waar|onwaar)\s*$/i
 

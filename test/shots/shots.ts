@@ -42,6 +42,7 @@ const MOCKS: { readonly [stop: string]: string } = {
   'asleep-election': 'student-asleep',
   'course-new': 'course',
   'sheet-partition-table': 'worksheet',
+  'session-card': 'concept-cap-notes',
   styleguide: 'sheet',
 }
 

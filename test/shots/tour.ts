@@ -3,14 +3,18 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { aside } from './tour-aside.ts'
+import { asking } from './tour-asking.ts'
 import { cards } from './tour-cards.ts'
 import { course } from './tour-course.ts'
 import { hostRound, hostSheets } from './tour-host.ts'
+import { marks } from './tour-marks.ts'
 import { missions } from './tour-missions.ts'
 import { others } from './tour-other.ts'
 import { sheets } from './tour-sheets.ts'
 import { solo } from './tour-solo.ts'
 import { studentAsked, studentDown, studentVotes } from './tour-student.ts'
+import { term } from '../e2e/marks/tour-term.ts'
+import { session } from '../e2e/lesson/tour-session.ts'
 import { newContext } from '../e2e/laptops.ts'
 import { reveal } from './tour-reveal.ts'
 
@@ -30,7 +34,7 @@ export type Look = (stop: Stop) => Promise<void>
  * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
  * other colours, the end of a round of each mission, the middle of one, and the map of the course.
  */
-const PARTS = { aside, solo, lesson, others, reveal, missions, course, cards, sheets }
+const PARTS = { aside, asking, solo, lesson, others, reveal, missions, course, cards, sheets, term, marks, session }
 export type Part = keyof typeof PARTS
 export const ALL = Object.keys(PARTS) as Part[]
 

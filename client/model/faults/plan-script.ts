@@ -110,5 +110,5 @@ export function fileName(title: string, kind: 'plan' | 'session' = 'plan'): stri
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
     .replaceAll(/^-|-$/g, '')
-  return `${words === '' ? 'netsplit' : words}.plan.json`
+  return `${words === '' ? 'netsplit' : words}.${kind}.json`
 }

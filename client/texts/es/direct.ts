@@ -21,6 +21,7 @@ export const texts: Words<typeof english> = {
     title: 'Congelar y preguntar',
     words: 'El mundo sigue hasta que preguntes. Entonces se para, con la pregunta en todas las pantallas y en el muro.',
     ready: 'Preguntas a mano',
+    own: 'Una pregunta tuya',
     question: 'Pregunta',
     answers: 'Respuestas',
     nodes: 'Nodos',
@@ -36,7 +37,6 @@ export const texts: Words<typeof english> = {
     open: 'La clase está respondiendo',
     closed: 'Lo que piensa la clase',
     answered: (answered, asked) => `${answered} de ${asked} han respondido`,
-    sure: percent => `${percent}% de seguridad`,
     show: 'Mostrar a la clase',
     goOn: 'Seguir con la ronda',
     keepStill: 'Quitarla sin seguir',
@@ -81,11 +81,12 @@ export const texts: Words<typeof english> = {
     giveBack: 'Devolver el nodo',
     remove: 'Quitar',
     reallyRemove: name => `Sí, quitar a ${name}`,
+    workGoes: 'Sus hojas, tareas y notas se borran también.',
     reallyRemoveAlike: (names, here) =>
       names === 1 ? 'Ningún otro se parece. ¿Quitarlo?' : `¿Quitar ${names} nombres, ${here} de ellos aquí?`,
     removeAlike: 'Y todos los parecidos',
     removeAlikeNote:
-      'Quita este nombre y todos los que llegaron después desde la misma red y no han jugado. Los estudiantes pueden entrar otra vez.',
+      'Quita este nombre y todos los que llegaron después desde la misma red y no han jugado ni escrito ningún trabajo. Los estudiantes pueden entrar otra vez.',
     back: 'Todos los estudiantes',
   },
   share: {

@@ -1,0 +1,69 @@
+import type { DetectorWords } from './en.ts'
+
+export const words: DetectorWords = {
+  task: 'Dibuja lo que tu nodo puede creer de un compañero. Escribe en cada flecha qué le hace cambiar de opinión.',
+  rubric: {
+    minimum: 'De confianza, sospechoso, y una flecha en cada sentido.',
+    target: 'Cada flecha depende solo de lo que el nodo puede saber.',
+    excellent: 'Un compañero que vuelve primero se pone al día, o el tiempo de espera se adapta a los intervalos.',
+  },
+  counts: {
+    ways: ({ have, isMet }) =>
+      isMet
+        ? 'a la sospecha y de vuelta'
+        : have === 0
+          ? 'falta el camino a la sospecha'
+          : 'no se vuelve de la sospecha',
+    states: ({ have, want, isMet }) => (isMet ? `${have} estados` : `${have} de ${want} estados`),
+    loose: ({ have, isMet }) => `${isMet ? 'todo' : have === 0 ? 'ningún' : 'no todo'} estado tiene entrada y salida`,
+    reasons: ({ have, want }) =>
+      have === 0 ? 'ninguna flecha dice cuándo' : `${have} de ${want} flechas dicen cuándo`,
+    time: ({ isMet }) => (isMet ? 'un tiempo con su unidad' : 'falta un tiempo con su unidad'),
+  },
+  example: {
+    states: ['de confianza', 'sospechoso', 'sustituido', 'poniéndose al día', '', ''],
+    arrows: [
+      { from: 0, to: 1, when: 'ningún latido nuevo en 18 s' },
+      { from: 1, to: 0, when: 'un latido nuevo; la espera se alarga' },
+      { from: 1, to: 2, when: '60 s de silencio' },
+      { from: 2, to: 3, when: 'pide volver' },
+      { from: 3, to: 0, when: 'dice que tiene todos los datos' },
+    ],
+  },
+  about: (node, peer) => `Lo que ${node} creía de ${peer}, y lo que era verdad.`,
+  heard: node => `${node} oyó`,
+  believed: node => `${node} creía`,
+  truth: peer => `${peer} en realidad`,
+  link: (peer, node) => `enlace de ${peer} a ${node}`,
+  beats: count => `${count} latidos`,
+  horizon: node => `${node} no podía ver lo que hay bajo la línea de trazos.`,
+  lineStates: {
+    trusted: 'de confianza',
+    suspected: 'sospechoso',
+    away: 'ausente',
+    runs: 'en marcha',
+    crashed: 'caído',
+    paused: 'parado',
+    open: 'abierto',
+    cut: 'cortado',
+    held: 'retenido',
+    loses: 'con pérdidas',
+    delays: 'con retrasos',
+  },
+  states: 'Estados: de tres a seis',
+  state: place => `Estado ${place}`,
+  stateHints: ['p. ej.: de confianza', 'p. ej.: sospechoso'],
+  arrows: 'Flechas',
+  from: 'De',
+  to: 'A',
+  when: 'Cuándo',
+  whenHint: '¿Cuándo? ¿Qué ve tu nodo?',
+  ofArrow: (field, arrow) => `${field}, flecha ${arrow}`,
+  addArrow: 'Una flecha más',
+  arrowsFull: most => `Caben ${most} flechas.`,
+  removeArrow: 'Quitar',
+  drawnHere: 'Pon nombre a tus estados: se dibujan aquí.',
+  drawHere: 'Dibuja de tres a seis estados, y las flechas entre ellos.',
+  arrow: (from, to, when) => `De ${from} a ${to}: ${when}`,
+  unfinished: 'Flechas a las que les falta un extremo:',
+}
