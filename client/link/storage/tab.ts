@@ -8,6 +8,7 @@ type Name =
   | 'guess'
   | 'wall'
   | 'session-link'
+  | 'one-screen'
   | 'somebody-else'
   | 'survey-draft'
   | 'survey-put-away'

@@ -37,6 +37,6 @@ export function demoScenes(scenario: Scenario): (forMs: number) => StageScene {
     }
     sim.runUntil(nowMs)
     const badges = sim.world.nodes.map(({ self }) => scenario.badge(self, self))
-    return seen.sceneAt(nowMs, badges, {})
+    return seen.sceneAt(nowMs, badges, { students: () => false })
   }
 }

@@ -1,4 +1,4 @@
-/** What a class is shown between rounds, on the wall and on students' pages. Cards and sheets are named by their ids. */
+/** What a class is shown between rounds, on the wall and on students' pages. Cards and sheets go by their ids. */
 
 /** The parts of the wall after a round: the worst moment with its question, the answer, and all clusters by name. */
 export const RESULT_PARTS = ['moment', 'answer', 'clusters'] as const

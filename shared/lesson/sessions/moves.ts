@@ -140,7 +140,7 @@ function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undef
     : brief(planned.record, here)
 }
 
-/** Leaves out of a step what is marked for a late session, or takes that back. The cue that is shown follows at once. */
+/** Leaves out of a step what is marked for a late session, or takes that back. What is shown follows at once. */
 export function shorten(record: ClassRecord, step: number, isOn: boolean, moment: Moment): Change {
   if (record.session === undefined) return no(NO_SESSION)
   if (record.session.plan.steps[step] === undefined) return no(NO_CUE)

@@ -16,7 +16,7 @@ import type { Slide } from '../../classroom/session/shown.ts'
 import { LEVELS } from '../../sim/model/types.ts'
 import { line } from '../line.ts'
 
-/** The shapes of slides and session plans. Whether their cards, sheets and missions exist is asked in `shared/lesson`. */
+/** The shapes of slides and session plans. Whether what they name exists is asked in `shared/lesson`. */
 
 const HOME_SHEETS_MAX = 8
 const QUESTIONS_MAX = 5

@@ -13,7 +13,7 @@ export function SessionFrame({ session, lobby, children }: InRound & { children:
     isLed = session.running.value !== null || shown !== undefined,
     slides = useLoaded(() => (isLed ? import('./presenter.tsx') : undefined), [isLed]),
     wall = useLoaded(() => (isOneScreen.value ? import('./one-screen.tsx') : undefined), [isOneScreen.value])
-  if (isOneScreen.value && wall !== null) return <wall.OneScreen session={session} lobby={lobby} />
+  if (isOneScreen.value) return wall && <wall.OneScreen session={session} lobby={lobby} />
   if (lobby.phase === 'round') return <>{children}</>
   const presenter =
     slides === null || shown === undefined || shown.slide.kind === 'result' ? null : (
@@ -22,7 +22,7 @@ export function SessionFrame({ session, lobby, children }: InRound & { children:
   return (
     <div class="session-frame">
       {presenter ?? children}
-      <SessionDock session={session} lobby={lobby} hasGuide={presenter === null} />
+      <SessionDock session={session} lobby={lobby} hasGuide={presenter === null || shown?.slide.kind === 'card'} />
     </div>
   )
 }

@@ -4,6 +4,7 @@ import { cueAt, placesFrom, wasPlayed } from '../../../../shared/lesson/sessions
 import type { HostCommand } from '../../../../shared/wire/messages.ts'
 import type { AskedQuestion } from '../../../../shared/wire/question.ts'
 import { pathTo } from '../../../link/page/paths.ts'
+import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
 import { texts } from '../../../texts/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 import { cueName } from './names.ts'
@@ -16,11 +17,12 @@ export interface Move {
   run(): void
 }
 
-/** Whether this page shows the wall in place of the cockpit. */
-export const isOneScreen = signal(false)
+/** Whether this page shows the wall in place of the cockpit. A reload must not put names on the projector. */
+export const isOneScreen = signal(keptInTab('one-screen') !== null)
 
 export function switchScreen(): void {
   isOneScreen.value = !isOneScreen.value
+  keepInTab('one-screen', isOneScreen.value ? 'on' : null)
   // A browser may refuse, and then the wall fills its window.
   const change = isOneScreen.value ? document.documentElement.requestFullscreen?.() : document.exitFullscreen?.()
   change?.catch(() => undefined)

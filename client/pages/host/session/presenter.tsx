@@ -46,8 +46,9 @@ export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
         </section>
         <section class="presenter-notes" key={shown.sinceMs} aria-label={words.notes} tabIndex={0}>
           <Vote session={session} />
-          {slide.kind === 'card' && isCardId(slide.card) && <CardNotes id={slide.card} />}
-          {running !== null && <Guide session={session} lobby={lobby} running={running} />}
+          {slide.kind === 'card'
+            ? isCardId(slide.card) && <CardNotes id={slide.card} />
+            : running !== null && <Guide session={session} lobby={lobby} running={running} />}
           {slide.kind === 'code' && <Screens session={session} />}
           {(slide.kind === 'home' || slide.kind === 'sheet') && <p class="quiet">{words.marks}</p>}
         </section>

@@ -20,7 +20,7 @@ import './plans.css'
 
 const words = texts.choose
 
-/** Which session plan to follow, and the way to change one. Without a plan, any card or sheet can be shown from here. */
+/** Which session plan to follow, and the way to change one. Any card or sheet can be shown from here too. */
 export function PlansSheet({ session, lobby }: InRound) {
   const [edited, setEdited] = useState<SessionPlan | null>(null),
     [brought, setBrought] = useState<SessionPlan | null>(null),
@@ -53,7 +53,12 @@ export function PlansSheet({ session, lobby }: InRound) {
     setOwn(keptPlans())
   }
   return (
-    <Sheet title={edited === null ? texts.label : texts.edit.title} closeWords={directTexts.close} onClose={close}>
+    <Sheet
+      key={edited === null}
+      title={edited === null ? texts.label : texts.edit.title}
+      closeWords={directTexts.close}
+      onClose={close}
+    >
       {edited !== null ? (
         <PlanEditor first={edited} onStart={start} onBack={leaveEditor} />
       ) : (

@@ -1,0 +1,45 @@
+import { describe, expect, test } from 'vitest'
+import { needs } from '../../needs.ts'
+import { openAt } from '../../server/harness/classroom.ts'
+import { site } from '../browser.ts'
+
+describe.skipIf(needs('chromium'))('a session plan', () => {
+  const at = site('session-plan')
+
+  test('[SESSION-15] is changed, goes to a colleague as a link, and is led by keys on one screen; a bad file is told why', async () => {
+    const [mine, theirs] = [await openAt(at.served.url), await openAt(at.served.url)],
+      page = await at.visit(`/host#${mine.code}.${mine.secret}`)
+    await page.getByRole('button', { name: 'Session', exact: true }).click()
+    await page
+      .getByRole('dialog')
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'old.json', mimeType: 'application/json', buffer: Buffer.from('{"steps":[]}') })
+    await page.getByText('old.json: This is no session plan').waitFor()
+    await page.getByRole('button', { name: 'Change: The lesson, 60 minutes' }).click()
+    await page.getByLabel('Title').fill('Tuesday')
+    await page.getByRole('button', { name: 'Remove: Step 1' }).click()
+    await page.getByLabel('Say').fill('Good morning.')
+    await page.getByRole('button', { name: 'Move up: Quorums' }).click()
+    await page.getByRole('button', { name: 'Save in this browser' }).click()
+    await page.getByRole('button', { name: 'Make a link' }).click()
+    const { hash } = new URL(await page.getByRole('textbox', { name: 'Link to this plan' }).inputValue())
+    await page.getByRole('button', { name: 'All plans' }).click()
+    await page.getByRole('button', { name: 'Delete: Tuesday, 55 minutes' }).waitFor()
+
+    const other = await at.visit(`/host${hash}`)
+    await other.waitForURL(({ hash: now }) => now === '')
+    await other.goto(`${at.served.url}/host#${theirs.code}.${theirs.secret}`)
+    await other.getByRole('button', { name: 'Start: Tuesday, 55 minutes' }).click()
+    await other.getByText('Good morning.').waitFor()
+    await other.locator('[data-card=illusions]').waitFor()
+    await other.keyboard.press('l')
+    await other.locator('[data-card=silence]').waitFor()
+    await other.keyboard.press('w')
+    await other.locator('.one-screen [data-card=silence]').waitFor()
+    await other.keyboard.press('Space')
+    await other.locator('.one-screen [data-card=quorum]').waitFor()
+    await other.keyboard.press('b')
+    await other.locator('.one-screen .slide-blank').waitFor()
+    expect(await other.getByText('Good morning.').count()).toBe(0)
+  })
+})

@@ -1,0 +1,203 @@
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
+import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
+import type { ClassWork } from '../../../shared/wire/work.ts'
+import { needs } from '../../needs.ts'
+import { openAt } from '../../server/harness/classroom.ts'
+import { ask } from '../../server/harness/shared-class.ts'
+import { barriers } from '../barriers.ts'
+import { site } from '../browser.ts'
+
+/** With `LESSON_SHOTS=FOLDER` a picture of the cockpit, the wall and a student's page is saved there at each step. */
+const SHOTS = process.env['LESSON_SHOTS']
+
+const DELIVERABLES = ['partition-table', 'reflection', 'time-budget', 'explain'] as const satisfies SheetId[]
+const LEVELS = ['target', 'excellent'] as const
+
+/** Types into the fields of a sheet from its first one on; a tab goes to the next. */
+async function typeInto(page: Page, ...fields: string[]): Promise<void> {
+  await page.locator('.ws-form .ws-input').first().focus()
+  for (const field of fields) {
+    await page.keyboard.insertText(field)
+    await page.keyboard.press('Tab')
+  }
+}
+
+const WRITE: { readonly [Id in (typeof DELIVERABLES)[number]]: (page: Page) => Promise<void> } = {
+  async 'partition-table'(page) {
+    await page
+      .getByText(/you were [A-E]/)
+      .first()
+      .waitFor()
+    await page.keyboard.type('1Reads meet it.\n2C sends it on.\n2Keep the newer.\n2Finish it.')
+  },
+  async reflection(page) {
+    await page.getByRole('radio').nth(2).check()
+    await typeInto(page, 'An old count of likes does no harm, but an old balance lets me pay twice. '.repeat(4))
+  },
+  'time-budget': page => typeInto(page, '250', 'Network', '80', '1000', '', '', 'Database', '100', '500'),
+  explain: page =>
+    typeInto(page, 'A photo service', 'Replication keeps each photo three times. Sharding splits the photos by user.'),
+}
+
+describe.skipIf(needs('chromium'))('the lesson', () => {
+  const at = site('sixty-minutes')
+
+  test('[LESSON-60] is walked with the space bar; each deliverable of two students is handed in, marked, and in the table of the term', async () => {
+    const { url } = at.served,
+      { code, secret } = await openAt(url),
+      cockpit = await at.visit(`/host?renderer=canvas#${code}.${secret}`)
+    await cockpit.getByRole('button', { name: 'The lesson, 60 minutes' }).click()
+    const wall = await at.visit(
+        (await cockpit.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
+      ),
+      students = [await at.visit(`/?code=${code}`), await at.visit(`/?code=${code}`)] as const,
+      [ada, ben] = students
+    let shots = 0
+
+    async function shoot(
+      name: string,
+      pages: { [who: string]: Page } = { cockpit, wall, student: ada },
+    ): Promise<void> {
+      if (SHOTS === undefined) return
+      mkdirSync(SHOTS, { recursive: true })
+      const number = String(++shots).padStart(2, '0')
+      for (const [who, page] of Object.entries(pages))
+        await page.screenshot({ path: join(SHOTS, `${number}-${name}-${who}.png`) })
+    }
+    /** Presses the space bar once the cockpit says that it will do this. */
+    async function next(words: string | RegExp): Promise<void> {
+      await cockpit.locator('.session-next', { hasText: words }).waitFor()
+      await cockpit.keyboard.press('Space')
+    }
+    const standsAt = (step: string): Promise<void> =>
+      cockpit.locator('.session-strip [aria-current="step"]', { hasText: step }).waitFor()
+    const onScreens = async (selector: string, pages: readonly Page[]): Promise<void> => {
+      await Promise.all(pages.map(page => page.locator(selector).waitFor()))
+    }
+    async function cards(step: string, ...ids: string[]): Promise<void> {
+      for (const id of ids) {
+        await cockpit.keyboard.press('Space')
+        await onScreens(`[data-card="${id}"]`, [cockpit, wall, ...students])
+        await standsAt(step)
+        await shoot(id)
+      }
+    }
+    async function handIn(sheet: (typeof DELIVERABLES)[number], link: string): Promise<void> {
+      for (const student of students) {
+        const [page] = await Promise.all([
+          student.context().waitForEvent('page'),
+          student.getByRole('link', { name: link }).click(),
+        ])
+        await page.locator('.ws-form').waitFor()
+        await WRITE[sheet](page)
+        await page.keyboard.press('Control+Enter')
+        const anyway = page.getByRole('button', { name: /^Hand in anyway/ }),
+          handed = page.getByText(/^Handed in .+\.$/)
+        await anyway.or(handed).waitFor()
+        if (await anyway.isVisible()) await anyway.click()
+        await handed.waitFor()
+        if (student === ada) await shoot(sheet, { sheet: page })
+        await page.close()
+      }
+    }
+
+    await ada.getByRole('button', { name: 'Join the class' }).click()
+    await wall.getByText('1 of 5 here').waitFor()
+    await shoot('code')
+    await cockpit.keyboard.press('Space')
+    // Ben is late: he finds the code below the card, and the card on his screen.
+    await wall.locator('.wall-slide > p', { hasText: code.slice(0, 3) }).waitFor()
+    await ben.getByRole('button', { name: 'Join the class' }).click()
+    await onScreens('[data-card="definition"]', [cockpit, wall, ...students])
+    await shoot('definition')
+
+    await cards('Concepts 1', 'illusions')
+    await cockpit.keyboard.press('a')
+    for (const student of students) await student.getByRole('button', { name: /late, old, or never come/ }).click()
+    await cockpit.getByText('2 of 2 have answered').waitFor()
+    await next('Show the votes')
+    await next('Show the answer')
+    await wall.getByText(/^The value can come late/).waitFor()
+    await shoot('vote')
+    await next('Take the question off')
+    await cockpit.locator('.session-next', { hasText: 'What silence tells' }).waitFor()
+    await cards('Concepts 1', 'silence', 'replication-sharding', 'quorum')
+
+    await next(/Play 4 min/)
+    await Promise.all([wall, ...students].map(page => page.getByText('Your mission').waitFor()))
+    await shoot('rules')
+    await next('Start the round')
+    await cockpit.getByRole('button', { name: /^\+1 min/ }).click()
+    await wall.locator('.wall-timer', { hasText: /^(5:00|4:[345]\d)$/ }).waitFor()
+    await cockpit.getByRole('radio', { name: '4x' }).click()
+    await cockpit.getByText('1 fault active').waitFor()
+    await shoot('round')
+    await cockpit.locator('.stage-head', { hasText: /01:[45]\d/ }).waitFor()
+    await cockpit.getByRole('button', { name: 'End', exact: true }).click()
+    await cockpit.getByRole('button', { name: 'Really end' }).click()
+    await wall.getByRole('button', { name: /answer/i }).waitFor()
+    await shoot('moment')
+    await next('The answer')
+    await wall.getByRole('button', { name: /clusters/i }).waitFor()
+    await shoot('answer')
+    await next(sheetTitle('partition-table', 'en'))
+    await wall.getByText('0 handed in').waitFor()
+    await handIn('partition-table', 'Open the sheet')
+    await Promise.all([wall, cockpit].map(page => page.getByText('2 handed in').waitFor()))
+    await shoot('sheet')
+    for (const page of [cockpit, wall, ada]) expect(await barriers(page)).toEqual([])
+
+    await cards('Concepts 2', 'clocks', 'lamport')
+    await cockpit.reload()
+    await standsAt('Concepts 2')
+    await cards('Concepts 2', 'vectors', 'failures', 'slow-or-dead')
+    await cards('Discuss', 'cap', 'degrade')
+    await next('A blank wall')
+    await onScreens('.slide-blank', [cockpit, wall])
+    await shoot('pairs')
+    await next('The five sentences')
+    await Promise.all([wall, ada].map(page => page.getByText(/^The slowest answers decide/).waitFor()))
+    await shoot('sentences')
+    await next(sheetTitle('reflection', 'en'))
+    await handIn('reflection', 'Open the sheet')
+    await next('The terms')
+    await expect.poll(() => wall.locator('.slide-terms dt').count()).toBe(6)
+    await shoot('terms')
+    await next('What is for home')
+    await wall.getByText(sheetTitle('time-budget', 'en')).waitFor()
+    await shoot('home')
+    for (const sheet of ['time-budget', 'explain'] as const) await handIn(sheet, sheetTitle(sheet, 'en'))
+
+    await next('Go to the marks')
+    for (const sheet of DELIVERABLES) {
+      const piles = cockpit.locator('.marking-head select')
+      await piles.selectOption(`sheet.${sheet}.r1`)
+      for (const [index, level] of LEVELS.entries()) {
+        await cockpit.locator('.marking-keys .key:not(.key-refused)', { hasText: new RegExp(level, 'i') }).click()
+        await piles
+          .locator(':checked', { hasText: index === 0 ? /1 to mark/ : /^(?!.*[12] to mark)/ })
+          .waitFor({ state: 'attached' })
+      }
+      await shoot(`marked-${sheet}`, { cockpit })
+    }
+    const marked = async (): Promise<string[]> =>
+      (await ask<ClassWork>(url, `/api/classes/${code}/work`, { keys: [secret] })).body.pieces
+        .map(({ item, mark }) => `${item.name} ${mark?.level}`)
+        .toSorted()
+    await expect
+      .poll(marked)
+      .toEqual(DELIVERABLES.flatMap(sheet => LEVELS.map(level => `${sheet} ${level}`)).toSorted())
+
+    await cockpit.goto(`${url}/marks?class=${code}&tab=term`)
+    const table = cockpit.getByRole('table', { name: 'Table of the term' }).first()
+    for (const sheet of DELIVERABLES) await table.getByRole('columnheader', { name: sheetTitle(sheet, 'en') }).waitFor()
+    expect(await table.locator('tbody tr').count()).toBe(students.length)
+    for (const level of LEVELS)
+      expect(await table.getByRole('link', { name: new RegExp(`^${level}`, 'i') }).count()).toBe(DELIVERABLES.length)
+    await shoot('term', { cockpit })
+  })
+})
