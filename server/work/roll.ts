@@ -1,4 +1,5 @@
 import type { Change, ClassRecord, Student } from '../../shared/classroom/class-record.ts'
+import { distinctName } from '../../shared/classroom/distinct-name.ts'
 import { cleanName } from '../../shared/classroom/names.ts'
 import { listStudent, renewToken } from '../../shared/classroom/students.ts'
 import { CLOSED, REFUSED } from '../../shared/wire/messages.ts'
@@ -29,10 +30,18 @@ function studentIn({ students }: ClassRecord, id: string): GivenSeat['student'] 
   return { id, name: student.name }
 }
 
-/** Who has just this name on the list, once it is cleaned. */
+/**
+ * Who has just this name on the list, once it is cleaned. Refuses one that only looks like another: it would get a
+ * number, and another one each time that it is put in.
+ */
 export function namesake({ students }: ClassRecord, rawName: string): Student | undefined {
   const cleaned = cleanName(rawName)
-  return cleaned.ok ? students.find(({ name }) => name === cleaned.name) : undefined
+  if (!cleaned.ok) throw refusalOf(cleaned.reason)
+  const same = students.find(({ name }) => name === cleaned.name),
+    alike = students.find(({ name }) => distinctName(cleaned.name, [name]) !== cleaned.name)
+  if (same === undefined && alike !== undefined)
+    throw refusalOf(`The list has a name like this one: ${alike.name}. Choose that student, or write another name.`)
+  return same
 }
 
 /** The list of a class as work needs it: of one that is served, dormant, or has ended. Refusals are `WorkRefused`. */

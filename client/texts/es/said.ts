@@ -170,6 +170,8 @@ export const sentences: Sayings = {
     'Llegaron demasiados trabajos desde esta red. Inténtalo en una hora.',
   'This is too long to be kept: at most {0} KB are.': 'Es demasiado largo para guardarlo: caben {0} KB como mucho.',
   'This is another worksheet than the one that was set.': 'Esta hoja no es la que se pidió.',
+  'The list has a name like this one: {0}. Choose that student, or write another name.':
+    'En la lista hay un nombre parecido: {0}. Elige a esa persona, o escribe otro nombre.',
   'Nothing was handed in for this.': 'Aquí no se ha entregado nada.',
   'Too much comes at once. Wait a moment.': 'Llega demasiado a la vez. Espera un momento.',
   'Your seat is not known in this class. Ask your instructor for a link to it.':

@@ -99,7 +99,7 @@ test('[WORK-4] a mark belongs to the content that was read', async () => {
   expect(await standing()).toEqual(['unmarked'])
 })
 
-test('[WORK-5] what is no sheet, or another one, is not handed in, and puts no name on the list', async () => {
+test('[WORK-5] what is no sheet, another one, or for a look-alike is not handed in, and puts no name on the list', async () => {
   const { host, ada, page, pieces } = await withAda()
   expect(await page.handIn({ sheet: 'explain' })).toMatchObject({
     ok: false,
@@ -107,6 +107,9 @@ test('[WORK-5] what is no sheet, or another one, is not handed in, and puts no n
   })
   expect((await api.pieceWriter(ada, { ...ITEM, name: 'stamps' }, 0).handIn(aSheet('text'))).ok).toBe(false)
   expect((await api.putIn(host, ITEM, { who: { name: 'Eve' }, content: 7 })).ok).toBe(false)
+  expect(await api.putIn(host, ITEM, { who: { name: 'student 1' }, content: aSheet('text') })).toMatchObject({
+    reason: expect.stringContaining('like this one: Student 1'),
+  })
   expect([await pieces(), (await sure(api.askClassWork(host))).students.length]).toEqual([[], 1])
 })
 
