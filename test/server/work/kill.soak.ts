@@ -35,7 +35,7 @@ async function handInAll(url: () => string, die: (acknowledged: string[]) => Pro
   const { host, students } = await classAtWork(opensAt, STUDENTS),
     acknowledged: string[] = [],
     beganMs = performance.now()
-  let dying: Promise<void> | null = null,
+  let dying = Promise.resolve(),
     longestMs = 0
   await Promise.all(
     students.map(async (student, n) => {
@@ -47,7 +47,7 @@ async function handInAll(url: () => string, die: (acknowledged: string[]) => Pro
     }),
   )
   const allMs = performance.now() - beganMs
-  await Promise.all([dying])
+  await dying
   for (const [n, { id }] of students.entries())
     expect(await sure(askPiece(host, { student: id, item: ITEM }))).toMatchObject({
       content: aSheet(`Sheet ${n}`),

@@ -11,6 +11,7 @@ const EMPTY_BYTES = 300_000
 
 export const muchWork: Attack = {
   tried: 'a student fills the disk with drafts: long ones, deep ones, and for ever new items',
+  long: true,
   async run({ another }) {
     const server = await another(),
       { at, ada, eve } = await adaAndEve(server.url),
