@@ -171,6 +171,8 @@ export class SheetKeeper {
       if (theirs !== null && (!this.isAhead.value || print === fingerprint(this.work.value))) {
         this.rebase(head.revision)
         this.settle(theirs)
+        // A hand-in may have arrived although no answer did.
+        if (this.handIn.value === 'failed' && head.handed !== null && !head.hasDraft) this.handIn.value = 'idle'
       } else if (print === null || head.revision === this.base || this.unanswered.includes(print)) {
         if (head.revision !== this.base) this.rebase(head.revision)
         if (this.isAhead.value) this.change(this.work.value)

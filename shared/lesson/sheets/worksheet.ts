@@ -52,7 +52,7 @@ export interface Worksheet<Given = unknown, Answers = unknown, Words extends She
   answersShape: z.ZodType<Answers>
   /** The left half for whoever has no round that fits. */
   exampleGiven: Given
-  /** Where there is one right answer: the left half in its place, since the example shows the answers to its own. */
+  /** The left half in its place, where the example's answers could be copied. */
   practiceGiven?: Given
   /**
    * The left half from a round of one of the sheet's missions (`ids.ts`); null where the round has too little. Never

@@ -9,13 +9,14 @@ export interface CutClass {
   token: string
 }
 
-/** A class that has played `quorum-store` through its first cut. At L3 the rules play, forty times as fast. */
+/** A class that has played `quorum-store` through its first cut. At L3 the rules play, ten times as fast. */
 export async function cutClass(url: string): Promise<CutClass> {
   const { code, secret } = await openAt(url),
     host = await joinAt(url, code, { role: 'host', secret }),
     ana = await joinAt(url, code, { role: 'student', name: 'Ana' }),
     { token } = await ana.first('welcome')
   await startRound(host, 5, true, { scenario: 'quorum-store', level: 'L3' })
+  await done(host.command({ kind: 'speed', speed: 10 }))
   await until('the end of the cut', () =>
     factsOf(host, 0).some(fact => fact.kind === 'fault-ended' && fact.type === 'partition'),
   )

@@ -13,7 +13,7 @@ export function GivenState({ state, words }: { state: State; words: PartitionWor
   const side = (copies: State['far']) =>
     copies.map(copy => (
       <span key={copy.node} class="pt-copy" role="img" aria-label={words.copy(copy.node, copy.value)}>
-        <NodeGlyph letter={copy.node} own={copy.node === own} sizePx={48} />
+        <NodeGlyph letter={copy.node} own={copy.node === own} sizePx={58} />
         <span class={stressed.includes(copy.value) ? 'mono is-stressed' : 'mono'}>{copy.value ?? '–'}</span>
       </span>
     ))

@@ -63,7 +63,7 @@ export const reflectionView = viewOf(reflection, {
           hint={words.textHint}
           value={answers.text}
           charsMax={TEXT_CHARS_MAX}
-          rows={7}
+          rows={6}
           onInput={text => onChange({ ...answers, text })}
         />
       </Halves>

@@ -19,22 +19,22 @@ const common: SheetWords<Answers, Code> = {
       {
         state: '',
         mark: 'safe',
-        how: 'Every read asks 3 copies, so it meets A, B or D and returns 4. The next write brings C and E up to date.',
-      },
-      {
-        state: '',
-        mark: 'repair',
-        how: 'Somebody may have read 9, so it must not be taken back. When the cut ends, C stores it on two more disks.',
-      },
-      {
-        state: '',
-        mark: 'repair',
-        how: 'When the cut ends, the first reader takes the higher version and writes it back before it answers. The other write is lost.',
+        how: 'Nothing was promised yet. B goes on sending 2 until three disks have it, and only then answers.',
       },
       {
         state: '',
         mark: 'repair',
         how: 'C sends 7 to a third node as soon as it can. Until then a read that asks A, B and D misses it, and returns 4.',
+      },
+      {
+        state: '',
+        mark: 'safe',
+        how: 'Every read meets 2, so the copies need nothing. The customer must read y before they write again.',
+      },
+      {
+        state: '',
+        mark: 'repair',
+        how: 'Reads are right, but one lost disk leaves only two copies of 5. D sends it to C and E now that it can.',
       },
     ],
   },

@@ -48,22 +48,22 @@ export const words: PartitionWords = {
       {
         state: '',
         mark: 'safe',
-        how: 'Toda lectura pide 3 copias, así que da con A, B o D y devuelve 4. La siguiente escritura pone al día a C y E.',
-      },
-      {
-        state: '',
-        mark: 'repair',
-        how: 'Alguien puede haber leído 9, así que no se puede retirar. Al acabar el corte, C lo guarda en dos discos más.',
-      },
-      {
-        state: '',
-        mark: 'repair',
-        how: 'Al acabar el corte, el primero que lee toma la versión más alta y la reescribe antes de responder. La otra escritura se pierde.',
+        how: 'Aún no se prometió nada. B sigue enviando 2 hasta que lo tengan tres discos, y solo entonces responde.',
       },
       {
         state: '',
         mark: 'repair',
         how: 'C envía 7 a un tercer nodo en cuanto puede. Hasta entonces, una lectura que pregunte a A, B y D no lo ve, y devuelve 4.',
+      },
+      {
+        state: '',
+        mark: 'safe',
+        how: 'Toda lectura da con 2, así que las copias no necesitan nada. El cliente debe leer la clave antes de volver a escribir.',
+      },
+      {
+        state: '',
+        mark: 'repair',
+        how: 'Las lecturas aciertan, pero si se pierde un disco solo quedan dos copias de 5. D lo envía a C y E ahora que puede.',
       },
     ],
   },

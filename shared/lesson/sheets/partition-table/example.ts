@@ -7,8 +7,8 @@ function example(state: Pick<State, 'kind' | 'atMs' | 'key' | 'about'> & Partial
   return { read: 3, write: 3, ...sides, other: null, isRefused: false, isExample: true, ...state }
 }
 
-/** Four states of four kinds, from a round that nobody played. */
-export const EXAMPLE_STATES: readonly State[] = [
+/** Four states of four kinds, from a round that nobody played: for whoever has too few of their own. */
+export const PRACTICE_STATES: readonly State[] = [
   example({ kind: 'behind', atMs: 68_000, key: 'x', about: { by: 'A', value: '4' } }, [4, 4, 4, 3, 3]),
   example(
     { kind: 'half-done', atMs: 75_000, key: 'y', about: { by: 'C', value: '9' }, isRefused: true },
@@ -18,5 +18,13 @@ export const EXAMPLE_STATES: readonly State[] = [
     { kind: 'rivals', atMs: 84_000, key: 'y', about: { by: 'A', value: '5' }, other: { by: 'E', value: '8' } },
     [5, 5, 2, 8, 8],
   ),
-  example({ kind: 'too-few', atMs: 91_000, key: 'x', about: { by: 'C', value: '7' } }, [4, 4, 4, 7, 7]),
+  example({ kind: 'too-few', atMs: 91_000, key: 'x', about: { by: 'E', value: '6' } }, [4, 4, 4, 3, 6]),
+]
+
+/** The states of the worked example. They are others, so that it answers nobody's rows. */
+export const EXAMPLE_STATES: readonly State[] = [
+  example({ kind: 'under-way', atMs: 62_000, key: 'y', about: { by: 'B', value: '2' } }, [1, 2, 1, 1, 1]),
+  example({ kind: 'too-few', atMs: 71_000, key: 'x', about: { by: 'C', value: '7' } }, [4, 4, 4, 7, 7]),
+  example({ kind: 'done-untold', atMs: 88_000, key: 'y', about: { by: 'B', value: '2' } }, [2, 2, 2, 1, 1]),
+  example({ kind: 'healed', atMs: 99_000, key: 'y', about: { by: 'D', value: '5' } }, [5, 5, 5, 1, 1]),
 ]

@@ -3,7 +3,7 @@ import { isWritten } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { OwnRound, Worksheet } from '../worksheet.ts'
 import type { PartitionWords } from './en.ts'
-import { EXAMPLE_STATES } from './example.ts'
+import { EXAMPLE_STATES, PRACTICE_STATES } from './example.ts'
 import { answersShape, EMPTY_ROW, givenShape, KINDS, ROWS_GIVEN } from './shape.ts'
 import type { Answers, Given, State } from './shape.ts'
 import { statesOf } from './states.ts'
@@ -29,7 +29,7 @@ function givenOf(round: OwnRound): Given | null {
     if (best !== undefined && own.length < ROWS_GIVEN) own.push(best)
   }
   if (own.length === 0) return null
-  const examples = EXAMPLE_STATES.filter(({ kind }) => !own.some(state => state.kind === kind))
+  const examples = PRACTICE_STATES.filter(({ kind }) => !own.some(state => state.kind === kind))
   return { states: [...own.toSorted((a, b) => a.atMs - b.atMs), ...examples].slice(0, ROWS_GIVEN) }
 }
 
@@ -39,6 +39,7 @@ export const partitionTable: Worksheet<Given, Answers, PartitionWords> = {
   givenShape,
   answersShape,
   exampleGiven: { states: [...EXAMPLE_STATES] },
+  practiceGiven: { states: [...PRACTICE_STATES] },
   given: givenOf,
   blank: ({ states }) => ({ rows: states.map(() => EMPTY_ROW) }),
   count({ states }, answers) {
