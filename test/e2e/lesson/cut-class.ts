@@ -1,5 +1,15 @@
 import type { Page } from 'playwright-core'
+import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
+import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
 import { done, factsOf, joinAt, openAt, startRound, until } from '../../server/harness/classroom.ts'
+
+const plan: ChaosPlan = {
+  format: PLAN_FORMAT,
+  title: 'An early cut',
+  scenario: null,
+  seed: 1,
+  steps: [{ id: 'cut', do: 'fault', atMs: 5_000, type: 'partition', params: { side: ['D', 'E'] }, durationMs: 25_000 }],
+}
 
 export interface CutClass {
   code: string
@@ -9,12 +19,13 @@ export interface CutClass {
   token: string
 }
 
-/** A class that has played `quorum-store` through its first cut. At L3 the rules play, ten times as fast. */
+/** A class that has played `quorum-store` through a cut. At L3 the rules play, ten times as fast. */
 export async function cutClass(url: string): Promise<CutClass> {
   const { code, secret } = await openAt(url),
     host = await joinAt(url, code, { role: 'host', secret }),
     ana = await joinAt(url, code, { role: 'student', name: 'Ana' }),
     { token } = await ana.first('welcome')
+  await done(host.command({ kind: 'plan', plan }))
   await startRound(host, 5, true, { scenario: 'quorum-store', level: 'L3' })
   await done(host.command({ kind: 'speed', speed: 10 }))
   await until('the end of the cut', () =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { words } from '../../../../shared/lesson/sheets/partition-table/en.ts'
-import { EXAMPLE_STATES } from '../../../../shared/lesson/sheets/partition-table/example.ts'
+import { PRACTICE_STATES } from '../../../../shared/lesson/sheets/partition-table/example.ts'
 import { EMPTY_ROW, KINDS } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
 import type { Row, State } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
 import { partitionTable } from '../../../../shared/lesson/sheets/partition-table/sheet.ts'
@@ -150,7 +150,7 @@ describe('the partition table', () => {
 
   test("[PARTITION-2] gives four kinds, the student's own first, no copies twice, and examples marked as such", () => {
     for (const round of rounds) {
-      const states = partitionTable.given(round)?.states ?? EXAMPLE_STATES,
+      const states = partitionTable.given(round)?.states ?? PRACTICE_STATES,
         own = states.filter(({ isExample }) => !isExample)
       expect(new Set(states.map(({ kind }) => kind)).size).toBe(4)
       expect(states.slice(0, own.length)).toEqual(own.toSorted((a, b) => a.atMs - b.atMs))

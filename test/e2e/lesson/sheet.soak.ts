@@ -1,0 +1,64 @@
+import { describe, expect, test } from 'vitest'
+import { SHEET_IDS } from '../../../shared/lesson/sheets/ids.ts'
+import { missionOf } from '../../../shared/recording/replay.ts'
+import { needs } from '../../needs.ts'
+import { sit } from '../../shared/reveal/students.ts'
+import { site } from '../browser.ts'
+import { takeUp } from '../student/played-so-far.ts'
+import { cutClass, holdSeat } from './cut-class.ts'
+
+describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class', () => {
+  const at = site('sheet-days')
+
+  test('[SHEET-PAGE-2] the debrief leads to a sheet; what is typed without a line outlives a reload, and is handed in when it is back', async () => {
+    const played = await cutClass(at.served.url),
+      play = await at.visit('/sheet')
+    await holdSeat(play, played)
+    await play.goto(`${at.served.url}/play?code=${played.code}`)
+    const opening = play.context().waitForEvent('page')
+    await play.getByRole('link', { name: 'Replication or sharding?' }).click()
+    const page = await opening,
+      text = page.getByLabel('Your explanation')
+    expect(page.url()).not.toContain(played.token)
+    let isDown = true
+    await page.route('**/work/own/*', route =>
+      isDown && route.request().method() === 'PUT' ? route.abort() : route.continue(),
+    )
+    await text.fill('Replication copies, sharding splits.')
+    await page.getByText('Saved in this browser only.').waitFor()
+    await page.reload()
+    expect(await text.inputValue()).toBe('Replication copies, sharding splits.')
+    await text.press('Control+Enter')
+    await page.getByText('Handing in.').waitFor()
+    isDown = false
+    await page.getByText(/^Handed in .+\.$/).waitFor()
+    expect(await page.evaluate(() => Object.keys(localStorage).filter(key => key.includes('draft')))).toEqual([])
+    await page.close()
+  })
+
+  test('[SHEET-PAGE-3] a round of practice fills a sheet, and a second tab follows what is typed in the first', async () => {
+    const mission = missionOf({ scenario: 'quorum-store' }),
+      solo = await at.visit('/solo')
+    await takeUp(solo, mission, sit(mission, { seed: 1, seats: [0], durationMs: 120_000 }).recording, 120_000)
+    const opening = solo.context().waitForEvent('page')
+    await solo.getByRole('link', { name: 'Replication or sharding?' }).click()
+    const page = await opening
+    await page.getByText('you were A').first().waitFor()
+    await solo.goto(`${at.served.url}/sheet?sheet=explain`)
+    await solo.getByText('not from your round').first().waitFor()
+    await page.getByLabel('The product').fill('A shop')
+    await expect.poll(() => solo.getByLabel('The product').inputValue()).toBe('A shop')
+    await solo.getByText('you were A').first().waitFor()
+    await page.close()
+  })
+
+  test.each(['en', 'es'])(
+    '[SHEET-PAGE-4] the list prints every sheet blank, on one page of A4 each: %s',
+    async language => {
+      const page = await at.visit(`/sheet?lang=${language}`)
+      await page.getByRole('listitem').first().waitFor()
+      const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
+      expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(SHEET_IDS.length)
+    },
+  )
+})
