@@ -53,7 +53,7 @@ export class SheetKeeper {
   /** Talks with the server go one after the other. */
   private turn: Promise<unknown> = Promise.resolve()
 
-  /** `fresh` stands there where nothing was kept. `server`: with the piece as it was just told; null without a class. */
+  /** `fresh` stands there where nothing was kept. `server`: with the piece as just told; null without a class. */
   constructor(fresh: SheetWork, slot: DraftSlot, server: { remote: Remote; piece: OwnPiece } | null) {
     this.work = signal(fresh)
     this.slot = slot
@@ -196,7 +196,7 @@ export class SheetKeeper {
     if (told.value.outcome === 'newer') {
       const before = this.base
       this.meet(told.value.piece)
-      // Where it was only this student's own earlier write, the same goes again. What came from elsewhere is read first.
+      // After an earlier write from here, the same goes again. What came from elsewhere is read first.
       return this.base !== before && this.work.value === work && this.send(write)
     }
     const { piece } = told.value

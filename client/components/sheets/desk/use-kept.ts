@@ -4,7 +4,7 @@ import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
 /** A sheet that was handed in, and is looked at, asks for its mark so often, in ms. */
 const MARK_EVERY_MS = 30_000
 
-/** Ties a keeper to the life of the page: it saves when the page is left, and looks for news when it is come back to. */
+/** Ties a keeper to the life of the page: it saves when the page is hidden, and asks for news when it shows. */
 export function useKept(keeper: SheetKeeper): void {
   useEffect(() => {
     const listening = new AbortController(),
