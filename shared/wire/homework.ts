@@ -32,3 +32,9 @@ export interface OpenedExercise {
 
 /** For an instructor: the pass of each student for one exercise, by their id. */
 export type Passes = { readonly [student: string]: Pass }
+
+/** What may change of an exercise that is set. All else would make it another one, for which no code was made. */
+export type ExerciseChange = Pick<Exercise, 'dueAtMs'> | Pick<Exercise, 'par'>
+
+/** The address of an exercise, from the top of the site. */
+export const exercisePath = (code: string, { id }: Pick<Exercise, 'id'>): string => `/homework?class=${code}&exercise=${id}`

@@ -49,15 +49,26 @@ export function CopyLink({ label, url, children }: CopyLinkProps) {
   )
 }
 
-/** Some lines of text to be copied. `copy`: what the button says. */
-export function CopyText({ label, text, copy }: { label: string; text: string; copy: string }) {
+export interface CopyTextProps {
+  label: string
+  text: string
+  /** What the button says. */
+  copy: string
+  /** Lines of the box; absent: those of the text. */
+  rows?: number
+  /** What else can be done with it, beside its button. */
+  children?: ComponentChildren
+}
+
+/** Some lines of text to be copied. */
+export function CopyText({ label, text, copy, rows = text.split('\n').length, children }: CopyTextProps) {
   const field = useRef<HTMLTextAreaElement>(null),
     [said, setSaid] = useState('')
   return (
     <div class="copy-text">
       <label>
         <span>{label}</span>
-        <textarea ref={field} class="mono" readOnly rows={text.split('\n').length} value={text} />
+        <textarea ref={field} class="mono" readOnly rows={rows} value={text} />
       </label>
       <div>
         <Button
@@ -67,6 +78,7 @@ export function CopyText({ label, text, copy }: { label: string; text: string; c
         >
           {copy}
         </Button>
+        {children}
         <span role="status">{said}</span>
       </div>
     </div>

@@ -5,7 +5,7 @@ import { encodeRecording } from '../../../shared/recording/format.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
 import { breachSentence } from '../../localized/fact-words.ts'
-import { HANDED_OVER, handOver } from '../../link/storage/hand-over.ts'
+import { openReplay } from '../../link/page/open-replay.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { isAsked } from '../../model/cluster/has-clients.ts'
 import type { Solo, SoloChoice } from '../../solo/solo-game.ts'
@@ -20,9 +20,6 @@ import { MissionFigures } from '../play/round/policy.tsx'
 import { Notice } from '../../components/slips.tsx'
 import { useSteps } from '../../components/hooks/use-steps.ts'
 import { pathTo } from '../../link/page/paths.ts'
-
-/** A server that is there answers sooner, in ms. */
-const answerWithinMs = 4_000
 
 export interface AfterProps {
   solo: Solo
@@ -47,26 +44,8 @@ export function After({ solo, onAgain, ways }: AfterProps) {
     [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
   const [said, setSaid] = useState<string | null>(null)
   const watch = async (hash: string): Promise<void> => {
-    if (!handOver(text())) return setSaid(texts.tooLarge)
-    // A tab of its own, which takes along what was handed over: this one keeps the result. It is opened before anything
-    // is waited for, or the browser takes it for one that nobody asked for.
-    const tab = window.open('about:blank')
-    // The page for it comes from the server.
-    const there = await fetch(pathTo('/replay'), {
-      method: 'HEAD',
-      cache: 'no-store',
-      signal: AbortSignal.timeout(answerWithinMs),
-    }).then(
-      ({ ok }) => ok,
-      () => false,
-    )
-    if (!there) {
-      tab?.close()
-      return setSaid(texts.noNetwork)
-    }
-    const address = pathTo(`/replay${HANDED_OVER}${hash}`)
-    if (tab === null) location.assign(address)
-    else tab.location.replace(address)
+    const failed = await openReplay(text(), hash)
+    if (failed !== null) setSaid(texts[failed])
   }
   const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text()], 'application/jsonl')
   const broke = worstFirst(solo.breaches),

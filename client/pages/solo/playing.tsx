@@ -8,8 +8,8 @@ import { LatestDiaries } from './hunt.tsx'
 import { keepRound } from '../../solo/kept-round.ts'
 import './solo.css'
 
-/** The round itself, and what comes after. */
-export function Playing({ solo, onAgain, ways }: AfterProps) {
+/** The round itself, and what comes after. `keep` is given the round when the page may be about to go. */
+export function Playing({ solo, onAgain, ways, keep = keepRound }: AfterProps & { keep?: (solo: Solo) => void }) {
   const { game, link } = solo,
     lobby = link.lobby.value,
     seat = game.student.seat.value
@@ -19,7 +19,7 @@ export function Playing({ solo, onAgain, ways }: AfterProps) {
     const leave = (): void => {
       if (!link.lobby.peek().paused && !solo.over.peek()) link.pause(true)
       // A class's page comes back to its class.
-      if (solo.choice.again === undefined) keepRound(solo)
+      if (solo.choice.again === undefined) keep(solo)
     }
     const listening = new AbortController()
     document.addEventListener('visibilitychange', () => document.hidden && leave(), listening)

@@ -1,0 +1,107 @@
+import { useState } from 'preact/hooks'
+import { cleanName } from '../../../shared/classroom/names.ts'
+import { durationMsOf } from '../../../shared/lesson/homework/code/solution.ts'
+import { Button } from '../../components/controls.tsx'
+import { momentText, sheetTitles } from '../../components/homework/exercise-words.ts'
+import { Notice } from '../../components/slips.tsx'
+import { texts as common } from '../../texts/common.ts'
+import { texts } from '../../texts/homework.ts'
+import { texts as playTexts } from '../../texts/play.ts'
+import { inOwnWords } from '../../texts/said.ts'
+import type { Homework } from './homework.ts'
+
+/** What is asked, who does it, and the tries so far. */
+export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
+  const { exercise, mission } = homework.task,
+    { name, tries: keptTries } = homework.kept.value,
+    seat = homework.seat.value,
+    tries = homework.tries.value,
+    role = mission.lesson.roles?.[exercise.role ?? ''],
+    titles = sheetTitles(exercise),
+    [refused, setRefused] = useState('')
+  const play = (event: Event): void => {
+    event.preventDefault()
+    const cleaned = cleanName(name)
+    if (seat === null && !cleaned.ok) return setRefused(inOwnWords(cleaned.reason))
+    // Nobody waits for it: without a network the name goes into the code, and handing in asks again.
+    void homework.takeSeat()
+    onPlay()
+  }
+  return (
+    <div class="homework-brief">
+      <section>
+        <h1>{mission.title}</h1>
+        <p>{mission.lesson.brief}</p>
+        <dl>
+          <dt>{texts.due}</dt>
+          <dd>
+            <b>{momentText(exercise.dueAtMs)}</b> {Date.now() > exercise.dueAtMs && texts.overdue}
+          </dd>
+          <dt>{texts.round}</dt>
+          <dd>
+            {texts.roundIs(exercise.minutes, exercise.nodes - 1)} {role?.youAre}
+          </dd>
+          <dt>{common.levels[exercise.level]}</dt>
+          <dd>{playTexts.levels[exercise.level]}</dd>
+          {titles.map((title, at) => (
+            <>
+              <dt>{texts.sheet(at + 1)}</dt>
+              <dd>{title}</dd>
+            </>
+          ))}
+        </dl>
+        <p class="quiet">{texts.offline}</p>
+      </section>
+      <form onSubmit={play}>
+        {seat === null ? (
+          <label class="homework-name">
+            <b>{texts.name}</b>
+            <input
+              class="field"
+              autocomplete="name"
+              value={name}
+              aria-invalid={refused !== ''}
+              onInput={event => homework.keep({ name: event.currentTarget.value })}
+            />
+            <small role={refused === '' ? undefined : 'alert'}>{refused || texts.nameNote}</small>
+          </label>
+        ) : (
+          <p>
+            {texts.youAre} <b><bdi>{seat.name}</bdi></b>. <span class="quiet">{texts.notYou}</span>
+          </p>
+        )}
+        {keptTries.length > tries.length && <Notice kind="info">{texts.outdated}</Notice>}
+        {tries.length > 0 && <Tries homework={homework} />}
+        <div>
+          <Button kind={tries.length === 0 ? 'primary' : 'plain'} type="submit" icon="play">
+            {tries.length === 0 ? texts.start : texts.again}
+          </Button>
+        </div>
+        <p class="quiet">{texts.triesNote}</p>
+      </form>
+    </div>
+  )
+}
+
+function Tries({ homework }: { homework: Homework }) {
+  const { par } = homework.task.exercise
+  return (
+    <fieldset>
+      <legend>{texts.whichTry}</legend>
+      {homework.tries.value.map(({ code, solution }) => (
+        <label key={code}>
+          <input
+            type="radio"
+            name="try"
+            checked={code === homework.chosen.value?.code}
+            onChange={() => homework.keep({ chosen: code })}
+          />
+          <span>
+            <b>{texts.earned(solution.claimed.earned, par?.total ?? null)}</b>{' '}
+            {solution.endMs < durationMsOf(homework.task) && texts.endedEarly}
+          </span>
+        </label>
+      ))}
+    </fieldset>
+  )
+}

@@ -1,0 +1,95 @@
+import { useState } from 'preact/hooks'
+import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
+import { sheetItemOf } from '../../../shared/wire/homework.ts'
+import type { Mark } from '../../../shared/wire/work.ts'
+import { Segmented } from '../../components/controls.tsx'
+import { sheetTitles } from '../../components/homework/exercise-words.ts'
+import { TopBar } from '../../components/panels.tsx'
+import { Counted, Rubric } from '../../components/sheets/rubric.tsx'
+import { SheetForm } from '../../components/sheets/sheet-form.tsx'
+import { Notice } from '../../components/slips.tsx'
+import { sheetWords } from '../../localized/sheets.ts'
+import { texts } from '../../texts/homework.ts'
+import { Brief } from './brief.tsx'
+import { HandIn } from './hand-in.tsx'
+import type { Homework } from './homework.ts'
+import { useOwnPieces } from './sending.ts'
+import { useSheets } from './use-sheets.ts'
+
+interface Props {
+  homework: Homework
+  /** Whether it opens with the first worksheet, if there is one. */
+  atSheets: boolean
+  onPlay: () => void
+}
+
+/** Before and after a round: the exercise, its worksheets, and below them all the key that hands it in. */
+export function Desk({ homework, atSheets, onPlay }: Props) {
+  const { exercise } = homework.task,
+    titles = sheetTitles(exercise),
+    chosen = homework.chosen.value,
+    [step, setStep] = useState(atSheets && titles.length > 0 ? 1 : 0),
+    { sheets, write } = useSheets(homework),
+    own = useOwnPieces(homework),
+    work = sheets?.[step - 1]
+  const steps = [texts.round, ...titles.map((_, at) => texts.sheet(at + 1))]
+  return (
+    <div class="homework">
+      <TopBar
+        left={
+          <b>
+            {texts.title} <span class="quiet">{homework.title}</span>
+          </b>
+        }
+        right={
+          chosen !== null &&
+          titles.length > 0 && (
+            <Segmented
+              label={texts.steps}
+              value={step}
+              onChange={setStep}
+              options={steps.map((label, value) => ({ value, label }))}
+            />
+          )
+        }
+      />
+      <main key={step} aria-busy={step > 0 && work === undefined}>
+        {!homework.isKept.value && <Notice kind="info">{texts.keepsNothing}</Notice>}
+        {step === 0 && <Brief homework={homework} onPlay={onPlay} />}
+        {work !== undefined && (
+          <Worksheet
+            title={titles[step - 1] ?? ''}
+            work={work}
+            mark={own.pieceOf(sheetItemOf(exercise, work.sheet))?.mark ?? null}
+            onChange={write}
+          />
+        )}
+      </main>
+      <HandIn homework={homework} sheets={sheets} own={own} />
+    </div>
+  )
+}
+
+interface WorksheetProps {
+  title: string
+  work: SheetWork
+  mark: Mark | null
+  onChange: (work: SheetWork) => void
+}
+
+function Worksheet({ title, work, mark, onChange }: WorksheetProps) {
+  return (
+    <div class="homework-sheet">
+      <h1>{title}</h1>
+      <p>{sheetWords(work.sheet).task}</p>
+      {mark !== null && (
+        <Notice kind="info">
+          <b>{texts.marks[mark.level]}</b> <bdi>{mark.line}</bdi>
+        </Notice>
+      )}
+      <SheetForm work={work} onChange={onChange} />
+      <Counted work={work} />
+      <Rubric sheet={work.sheet} />
+    </div>
+  )
+}

@@ -1,0 +1,109 @@
+import { useState } from 'preact/hooks'
+import { cleanName } from '../../../shared/classroom/names.ts'
+import { codeOf } from '../../../shared/lesson/homework/code/solution.ts'
+import { resultOf } from '../../../shared/lesson/homework/result.ts'
+import { answersOf } from '../../../shared/lesson/homework/sheets.ts'
+import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
+import { roundItemOf } from '../../../shared/wire/homework.ts'
+import { CopyText } from '../../components/class/copy-link.tsx'
+import { Button } from '../../components/controls.tsx'
+import { momentText } from '../../components/homework/exercise-words.ts'
+import { Sheet } from '../../components/sheet.tsx'
+import { Notice } from '../../components/slips.tsx'
+import { saveFile } from '../../link/storage/save-file.ts'
+import { texts } from '../../texts/homework.ts'
+import type { Homework } from './homework.ts'
+import { send } from './sending.ts'
+import type { OwnPieces } from './sending.ts'
+
+/** Many chats take no longer message, in characters. */
+const CHAT_LENGTH_MAX = 2_000
+
+/** `why`: what kept it from being handed in; null where the code was asked for. */
+interface Made {
+  code: string
+  name: string
+  hasSheets: boolean
+  why: string | null
+}
+
+/** What is handed in so far, the key that hands in, and the code for where that fails. `sheets`: as in `useSheets`. */
+export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: SheetWork[] | null; own: OwnPieces }) {
+  const { task } = homework,
+    chosen = homework.chosen.value,
+    answers = sheets?.map(answersOf) ?? [],
+    content = JSON.stringify([chosen?.code, answers]),
+    handed = own.pieceOf(roundItemOf(task.exercise))?.handed ?? null,
+    [isSending, setSending] = useState(false),
+    [sent, setSent] = useState<string | null>(null),
+    [made, setMade] = useState<Made | null>(null)
+  if (chosen === null && handed === null) return null
+  const typed = cleanName(homework.kept.value.name),
+    name = homework.seat.value?.name ?? (typed.ok ? typed.name : null),
+    refusal = chosen === null || sheets === null ? texts.playFirst : name === null ? texts.nameFirst : null
+  const makeCode = (why: string | null): void => {
+    if (chosen === null || name === null) return
+    const pass = homework.seat.peek()?.pass ?? null,
+      code = codeOf(task, { ...chosen.solution, name, pass, madeAtMs: Date.now(), sheets: answers })
+    setMade({ code, name, why, hasSheets: answers.some(one => one !== '') })
+  }
+  const handIn = async (): Promise<void> => {
+    if (chosen === null || sheets === null || isSending) return
+    setSending(true)
+    const failed = await send(homework, chosen, sheets)
+    if (failed === null) {
+      await own.refresh()
+      setSent(content)
+    } else makeCode(failed)
+    setSending(false)
+  }
+  const result = handed && resultOf(task.exercise, handed),
+    blank = answers.filter(one => one === '').length,
+    said = [
+      handed === null || result === null
+        ? sent === null
+          ? texts.notHandedIn
+          : texts.arrived
+        : texts.handedIn(momentText(handed.atMs), result.earned),
+      result?.lateness.is === 'late' && texts.wasLate,
+      sent !== null && sent !== content && texts.changedSince,
+      result?.lateness.is === 'in-time' && Date.now() > task.exercise.dueAtMs && texts.wouldBeLate,
+      blank > 0 && texts.blankSheets(blank),
+    ]
+  return (
+    <footer class="homework-foot">
+      <p role="status">{isSending ? texts.sending : said.filter(one => one !== false).join(' ')}</p>
+      <Button refusal={refusal} onClick={() => makeCode(null)}>
+        {texts.getCode}
+      </Button>
+      <Button kind={sent === content ? 'plain' : 'primary'} icon="check" refusal={refusal} onClick={() => void handIn()}>
+        {handed === null ? texts.handIn : texts.handInAgain}
+      </Button>
+      {made !== null && <CodeSheet made={made} mission={task.mission.id} onClose={() => setMade(null)} />}
+    </footer>
+  )
+}
+
+function CodeSheet({ made, mission, onClose }: { made: Made; mission: string; onClose: () => void }) {
+  const { code, name, hasSheets, why } = made,
+    words = texts.code
+  const save = (): void => saveFile(`netsplit-homework-${mission}-${name}.txt`, [`${code}\n`], 'text/plain')
+  return (
+    <Sheet title={words.title} closeWords={words.close} onClose={onClose}>
+      {why !== null && (
+        <Notice kind="error">
+          {words.notSent} {why}
+        </Notice>
+      )}
+      <p>{words.send}</p>
+      <CopyText label={words.label(code.length)} text={code} copy={words.copy} rows={5}>
+        <Button icon="save" onClick={save}>
+          {words.save}
+        </Button>
+      </CopyText>
+      <p class="quiet">
+        {hasSheets && words.longer} {code.length > CHAT_LENGTH_MAX && words.tooLongForChats} {words.private}
+      </p>
+    </Sheet>
+  )
+}

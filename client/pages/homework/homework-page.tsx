@@ -1,0 +1,69 @@
+import { useEffect, useState } from 'preact/hooks'
+import { Button } from '../../components/controls.tsx'
+import { Wordmark } from '../../components/stage/brand.tsx'
+import { FogPanel } from '../../components/stage/fog-panel.tsx'
+import { roundInText, textOfRound } from '../../solo/kept-round.ts'
+import { startSolo } from '../../solo/solo-game.ts'
+import type { Solo, SoloChoice } from '../../solo/solo-game.ts'
+import { texts } from '../../texts/homework.ts'
+import { Playing } from '../solo/playing.tsx'
+import { Desk } from './desk.tsx'
+import type { Homework } from './homework.ts'
+
+/** A round is kept so often, in ms: a laptop that loses its power says no goodbye. */
+const KEEP_EVERY_MS = 5_000
+
+/** `/homework`: the desk with the exercise and its worksheets, and the round that is played from there. */
+export function HomeworkPage({ homework }: { homework: Homework }) {
+  const { exercise, mission } = homework.task,
+    choice: SoloChoice = { ...exercise, mission, chaos: true, hidden: false }
+  const [solo, setSolo] = useState(() => roundInText(homework.kept.peek().round ?? '', choice)),
+    [hasPlayed, setPlayed] = useState(false),
+    isOver = solo?.over.value === true
+  const keep = (playing: Solo): void => homework.keep({ round: textOfRound(playing) })
+  useEffect(() => {
+    if (solo === null) return
+    if (isOver) {
+      keep(solo)
+      homework.keepTry(solo)
+      return
+    }
+    const timer = setInterval(() => solo.link.lobby.peek().paused || keep(solo), KEEP_EVERY_MS)
+    return () => clearInterval(timer)
+  }, [solo, isOver])
+
+  if (solo === null) return <Desk homework={homework} atSheets={hasPlayed} onPlay={() => setSolo(startSolo(choice))} />
+  const goOn = (): void => {
+    homework.keep({ chosen: homework.keepTry(solo), round: null })
+    setPlayed(true)
+    setSolo(null)
+  }
+  return (
+    <Playing
+      solo={solo}
+      keep={keep}
+      onAgain={again => setSolo(startSolo(again))}
+      ways={
+        <Button kind="primary" iconAfter="right" onClick={goOn}>
+          {exercise.sheets.length === 0 ? texts.goOn.handIn : texts.goOn.sheets}
+        </Button>
+      }
+    />
+  )
+}
+
+/** In place of the page, where there is no exercise to show. */
+export function Unopened({ reason }: { reason: string }) {
+  return (
+    <FogPanel>
+      <main class="play-refused">
+        <Wordmark sizePx={40} />
+        <h1>{texts.unopened.title}</h1>
+        <p role="alert">{reason}</p>
+        <Button kind="primary" onClick={() => location.reload()}>
+          {texts.unopened.again}
+        </Button>
+      </main>
+    </FogPanel>
+  )
+}

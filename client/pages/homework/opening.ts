@@ -1,0 +1,45 @@
+import { readCode } from '../../../shared/classroom/class-code.ts'
+import type { Task } from '../../../shared/lesson/homework/code/solution.ts'
+import type { OpenedExercise } from '../../../shared/wire/homework.ts'
+import { openExercise } from '../../link/api/homework.ts'
+import { keptSeat } from '../../link/storage/seats.ts'
+import { loadMission } from '../../localized/missions.ts'
+import { texts } from '../../texts/homework.ts'
+
+/** The page shows nothing before it has all that it will ever need: from then on it asks for no file. */
+
+/** A student's place on the list of the class. */
+export type OwnSeat = NonNullable<OpenedExercise['own']> & { token: string }
+
+/** `code`, `title`: of the class. `seat`: the one that this browser holds there. */
+export interface Opened {
+  code: string
+  title: string
+  task: Task
+  seat: OwnSeat | null
+}
+
+/** The exercise that an address names, or a sentence that says why there is none. */
+export async function open(search: string): Promise<{ ok: true; value: Opened } | { ok: false; reason: string }> {
+  const asked = new URLSearchParams(search),
+    code = readCode(asked.get('class') ?? ''),
+    id = asked.get('exercise') ?? ''
+  if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
+  const token = keptSeat(code)?.token ?? '',
+    told = await openExercise({ code, key: token }, id)
+  if (!told.ok) return told
+  const { title, exercise, own } = told.value
+  try {
+    const mission = await loadMission(exercise.mission)
+    if (mission === null) return { ok: false, reason: texts.unopened.mission }
+    await Promise.all([
+      import('../../stage/mount.ts'),
+      mission.counterfactual?.load(),
+      // A browser fetches a face when its first letter is drawn. One that forbids faces draws with its own.
+      Promise.allSettled(Array.from(document.fonts, face => face.load())),
+    ])
+    return { ok: true, value: { code, title, task: { exercise, mission }, seat: own && { ...own, token } } }
+  } catch {
+    return { ok: false, reason: texts.unopened.files }
+  }
+}

@@ -1,0 +1,54 @@
+import { useEffect, useState } from 'preact/hooks'
+import { isBlank } from '../../../shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
+import type { Json } from '../../../shared/sim/model/types.ts'
+import { roundItemOf, sheetItemOf } from '../../../shared/wire/homework.ts'
+import { itemKey } from '../../../shared/wire/work.ts'
+import type { Item, OwnHead } from '../../../shared/wire/work.ts'
+import { askOwnWork, pieceWriter } from '../../link/api/work.ts'
+import { texts } from '../../texts/homework.ts'
+import type { Homework, KeptTry } from './homework.ts'
+
+/** What the server has of this student, as far as it has answered. */
+export interface OwnPieces {
+  pieceOf(item: Item): OwnHead | undefined
+  refresh(): Promise<void>
+}
+
+const among = (pieces: readonly OwnHead[], item: Item): OwnHead | undefined =>
+  pieces.find(one => itemKey(one.item) === itemKey(item))
+
+export function useOwnPieces({ code, seat }: Homework): OwnPieces {
+  const [pieces, setPieces] = useState<readonly OwnHead[]>([])
+  const refresh = async (): Promise<void> => {
+    const key = seat.peek()?.token,
+      told = key === undefined ? null : await askOwnWork({ code, key })
+    if (told?.ok === true) setPieces(told.value.pieces)
+  }
+  useEffect(() => void refresh(), [])
+  return { pieceOf: item => among(pieces, item), refresh }
+}
+
+/**
+ * Hands in a try and the sheets on which something is written. Null once all of it is on the server's disk; else a
+ * sentence that says why not. To do it again does no harm.
+ */
+export async function send(homework: Homework, chosen: KeptTry, sheets: readonly SheetWork[]): Promise<string | null> {
+  const { exercise } = homework.task,
+    seat = await homework.takeSeat()
+  if (!seat.ok) return seat.reason
+  const access = { code: homework.code, key: seat.value.token },
+    own = await askOwnWork(access)
+  if (!own.ok) return own.reason
+  const pieces: [Item, Json][] = [
+    [roundItemOf(exercise), chosen.code],
+    // A sheet is plain JSON, by its shapes.
+    ...sheets.filter(one => !isBlank(one)).map((one): [Item, Json] => [sheetItemOf(exercise, one.sheet), { ...one } as Json]),
+  ]
+  for (const [item, content] of pieces) {
+    const told = await pieceWriter(access, item, among(own.value.pieces, item)?.revision ?? 0).handIn(content)
+    if (!told.ok) return told.reason
+    if (told.value.outcome === 'newer') return texts.otherPage
+  }
+  return null
+}

@@ -1,0 +1,5 @@
+import { texts as english } from './en/homework-tab.ts'
+import { language } from './language.ts'
+import type { Words } from './language.ts'
+
+export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/homework-tab.ts')).texts
