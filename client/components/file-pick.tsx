@@ -8,11 +8,13 @@ export interface FilePickProps {
   icon?: IconName
   /** Kinds of files that the dialogue offers first, e.g. `.json`. */
   accept?: string
-  onFile: (file: File) => void
+  /** Whether several may be chosen. */
+  multiple?: boolean
+  onFile: (file: File, ...more: File[]) => void
 }
 
 /** A button that opens the file dialogue. */
-export function FilePick({ words, kind, icon, accept, onFile }: FilePickProps) {
+export function FilePick({ words, kind, icon, accept, multiple = false, onFile }: FilePickProps) {
   return (
     <label class={`${kind} file-pick`}>
       {icon !== undefined && <Icon name={icon} />}
@@ -21,11 +23,12 @@ export function FilePick({ words, kind, icon, accept, onFile }: FilePickProps) {
         type="file"
         class="sr-only"
         accept={accept}
+        multiple={multiple}
         onChange={event => {
-          const file = event.currentTarget.files?.[0]
+          const [file, ...more] = Array.from(event.currentTarget.files ?? [])
           // Choosing the same file twice is a choice too.
           event.currentTarget.value = ''
-          if (file !== undefined) onFile(file)
+          if (file !== undefined) onFile(file, ...more)
         }}
       />
     </label>

@@ -38,3 +38,6 @@ export type ExerciseChange = Pick<Exercise, 'dueAtMs'> | Pick<Exercise, 'par'>
 
 /** The address of an exercise, from the top of the site. */
 export const exercisePath = (code: string, { id }: Pick<Exercise, 'id'>): string => `/homework?class=${code}&exercise=${id}`
+
+/** Whether an item is the round of an exercise, or one of its worksheets. */
+export const isPieceOf = ({ id }: Pick<Exercise, 'id'>, { occasion }: Item): boolean => occasion === occasionOf({ homework: id })

@@ -1,6 +1,6 @@
 import type { WantedExercise } from '../../../shared/classroom/exercises.ts'
 import { isSheetId, sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
-import { stopOf } from '../../localized/course.ts'
+import { stopOf, wordsOf } from '../../localized/course.ts'
 import { language } from '../../texts/language.ts'
 
 /** What all pages say alike of an exercise. None of it needs its mission loaded. */
@@ -16,7 +16,10 @@ const moment = new Intl.DateTimeFormat(language, {
 /** A time in ms since 1970, where the reader is: a last day ends at another hour for a student abroad. */
 export const momentText = (atMs: number): string => moment.format(atMs)
 
-export const exerciseTitle = ({ mission }: WantedExercise): string => stopOf(mission)?.title ?? mission
+export function exerciseTitle({ mission }: WantedExercise): string {
+  const stop = stopOf(mission)
+  return stop === undefined ? mission : wordsOf(stop).title
+}
 
 export const sheetTitles = ({ sheets }: WantedExercise): string[] =>
   sheets.filter(isSheetId).map(id => sheetTitle(id, language))

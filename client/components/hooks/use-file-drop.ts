@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 
-/** A file that is dropped anywhere on the page is taken, instead of the browser leaving for it. */
-export function useFileDrop(onFile: (file: File) => void): void {
+/** Files that are dropped anywhere on the page are taken, instead of the browser leaving for them. */
+export function useFileDrop(onFile: (file: File, ...more: File[]) => void): void {
   const latest = useRef(onFile)
   latest.current = onFile
   useEffect(() => {
@@ -9,10 +9,10 @@ export function useFileDrop(onFile: (file: File) => void): void {
       if (event.dataTransfer?.types.includes('Files')) event.preventDefault()
     }
     const drop = (event: DragEvent): void => {
-      const file = event.dataTransfer?.files[0]
+      const [file, ...more] = Array.from(event.dataTransfer?.files ?? [])
       if (file === undefined) return
       event.preventDefault()
-      latest.current(file)
+      latest.current(file, ...more)
     }
     addEventListener('dragover', over)
     addEventListener('drop', drop)

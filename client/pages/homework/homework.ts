@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { claimOf, codeOf, readSolution } from '../../../shared/lesson/homework/code/solution.ts'
+import { claimOf, readSolution, roundCodeOf } from '../../../shared/lesson/homework/code/solution.ts'
 import type { Solution } from '../../../shared/lesson/homework/code/solution.ts'
 import { tryIn } from '../../../shared/lesson/homework/play.ts'
 import { openExercise } from '../../link/api/homework.ts'
@@ -63,7 +63,7 @@ export function makeHomework(opened: Opened): Homework {
 
   function keepTry(solo: Solo): string {
     const claimed = claimOf({ earned: solo.score().earned, digest: solo.link.sim.digest() }),
-      made = codeOf(task, { ...tryIn(task.mission, solo.soFar()), claimed, name: '', pass: null, madeAtMs: 0, sheets: [] }),
+      made = roundCodeOf(task, { ...tryIn(task.mission, solo.soFar()), claimed }),
       others = tries.peek().filter(one => one.code !== made),
       [poorest] = others
         .filter(one => others.length >= TRIES_MAX && one.code !== kept.peek().chosen)

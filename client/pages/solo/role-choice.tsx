@@ -2,14 +2,16 @@ import { Segmented } from '../../components/controls.tsx'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 
+type Chosen = Pick<SoloChoice, 'mission' | 'role'>
+
 /** The role that is chosen, or else the mission's most common one; undefined where all nodes are alike. */
-export function roleIn({ mission, role }: SoloChoice): string | undefined {
+export function roleIn({ mission, role }: Chosen): string | undefined {
   const roles = Object.keys(mission.lesson.roles ?? {})
   return roles.find(one => one === role) ?? roles[0]
 }
 
 /** Which role is practised, and what it does. */
-export function RoleChoice({ choice, onChange }: { choice: SoloChoice; onChange: (role: string) => void }) {
+export function RoleChoice({ choice, onChange }: { choice: Chosen; onChange: (role: string) => void }) {
   const { roles = {} } = choice.mission.lesson,
     role = roleIn(choice)
   if (role === undefined) return null

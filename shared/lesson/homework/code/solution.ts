@@ -78,6 +78,10 @@ export function codeOf(task: Task, { name, pass, madeAtMs, claimed, moves, endMs
   return wrap(out.bits)
 }
 
+/** The code of a try alone, as it is kept: it names nobody and has no worksheets. Equal tries have equal codes. */
+export const roundCodeOf = (task: Task, tried: Try & Pick<Solution, 'claimed'>, madeAtMs = 0): string =>
+  codeOf(task, { ...tried, name: '', pass: null, madeAtMs, sheets: [] })
+
 function solutionIn(from: BitReader, tasks: readonly Task[]): ReadSolution {
   if (from.natural() !== FORMAT) return { ok: false, refusal: { code: 'other-version' } }
   const print = from.fixed(PRINT_BITS),

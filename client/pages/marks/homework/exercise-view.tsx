@@ -1,0 +1,83 @@
+import { useState } from 'preact/hooks'
+import type { Task } from '../../../../shared/lesson/homework/code/solution.ts'
+import { exercisePath, isPieceOf } from '../../../../shared/wire/homework.ts'
+import { CopyLink } from '../../../components/class/copy-link.tsx'
+import { QrCode } from '../../../components/class/qr-code.tsx'
+import { Button } from '../../../components/controls.tsx'
+import { sheetTitles } from '../../../components/homework/exercise-words.ts'
+import { Sheet } from '../../../components/sheet.tsx'
+import { Notice } from '../../../components/slips.tsx'
+import { changeExercise, withdrawExercise } from '../../../link/api/homework.ts'
+import type { Asked } from '../../../link/api/http.ts'
+import { ownAddress } from '../../../link/api/origins.ts'
+import { texts as common } from '../../../texts/common.ts'
+import { texts } from '../../../texts/homework-tab.ts'
+import { texts as soloTexts } from '../../../texts/solo.ts'
+import type { TabProps } from '../tab.ts'
+import { dayOf, endOfDay, LastDay } from './last-day.tsx'
+import { Results } from './results.tsx'
+
+/** One exercise: what it is, its address, and who handed in what. */
+export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
+  const { access, work, refresh } = props,
+    { exercise, mission } = task,
+    url = ownAddress() + exercisePath(access.code, exercise),
+    [day, setDay] = useState(dayOf(exercise.dueAtMs)),
+    [isWithdrawing, setWithdrawing] = useState(false),
+    [refused, setRefused] = useState<string | null>(null)
+  const hear = async (told: Asked<unknown>): Promise<void> => {
+    setRefused(told.ok ? null : told.reason)
+    setWithdrawing(false)
+    await refresh()
+  }
+  const facts = [
+    common.levels[exercise.level],
+    soloTexts.minutesOf(exercise.minutes),
+    mission.lesson.roles?.[exercise.role ?? '']?.name,
+    `${soloTexts.seed} ${exercise.seed}`,
+    ...sheetTitles(exercise),
+  ]
+  return (
+    <section class="homework-exercise">
+      <header>
+        <div>
+          <h2>{mission.title}</h2>
+          <p class="quiet">{facts.filter(one => one !== undefined).join(' · ')}</p>
+          <CopyLink label={texts.address} url={url} />
+          <form
+            class="homework-row"
+            onSubmit={event => {
+              event.preventDefault()
+              void changeExercise(access, exercise.id, { dueAtMs: endOfDay(day) }).then(hear)
+            }}
+          >
+            <LastDay day={day} onInput={setDay} />
+            {day !== dayOf(exercise.dueAtMs) && (
+              <Button kind="primary" type="submit">
+                {texts.moveDay}
+              </Button>
+            )}
+            {!work.pieces.some(({ item }) => isPieceOf(exercise, item)) && (
+              <Button kind="quiet" icon="cross" onClick={() => setWithdrawing(true)}>
+                {texts.withdraw.ask}
+              </Button>
+            )}
+          </form>
+        </div>
+        <QrCode text={url} sizePx={184} label={texts.qr} />
+      </header>
+      {refused !== null && <Notice kind="error">{refused}</Notice>}
+      <Results {...props} task={task} />
+      {isWithdrawing && (
+        <Sheet title={texts.withdraw.ask} closeWords={texts.withdraw.keep} onClose={() => setWithdrawing(false)}>
+          <p>{texts.withdraw.sure}</p>
+          <div>
+            <Button kind="halt" onClick={() => void withdrawExercise(access, exercise.id).then(hear)}>
+              {texts.withdraw.yes}
+            </Button>
+          </div>
+        </Sheet>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,30 @@
+import { clockText } from '../../../../shared/i18n/format.ts'
+import type { CodeRefusal } from '../../../../shared/lesson/homework/check.ts'
+import { unreachable } from '../../../../shared/sim/model/assert.ts'
+import { texts } from '../../../texts/homework-tab.ts'
+
+const say = texts.refusals
+
+/** Why a code is refused, as a sentence for the lecturer. */
+export function refusalText(refusal: CodeRefusal): string {
+  switch (refusal.code) {
+    case 'cut-off':
+      return say.cutOff[refusal.at]
+    case 'impossible': {
+      const why = refusal.why?.code ?? 'over',
+        reason = why === 'over' || why === 'crashed' || why === 'letter-gone' || why === 'request-gone' ? why : 'value'
+      return `${say.impossible(refusal.move, clockText(refusal.atMs, 'm:ss'))} ${say.why[reason]}`
+    }
+    case 'does-not-follow':
+      return refusal.claimed === refusal.earned ? say.otherRound : say.otherResult(refusal.claimed, refusal.earned)
+    case 'changed':
+    case 'too-long':
+    case 'other-exercise':
+    case 'other-version':
+    case 'unreadable':
+    case 'runaway':
+      return say[refusal.code]
+    default:
+      return unreachable(refusal)
+  }
+}

@@ -1,0 +1,158 @@
+import { useMemo, useState } from 'preact/hooks'
+import { qualityShare } from '../../../../shared/analysis/decisions/decision-quality.ts'
+import type { Accepted, Checked } from '../../../../shared/lesson/homework/check.ts'
+import type { Task } from '../../../../shared/lesson/homework/code/solution.ts'
+import { copiesAmong } from '../../../../shared/lesson/homework/copies.ts'
+import { resultOf } from '../../../../shared/lesson/homework/result.ts'
+import type { HomeworkResult } from '../../../../shared/lesson/homework/result.ts'
+import { encodeRecording, inputsOf } from '../../../../shared/recording/format.ts'
+import { recordInputs } from '../../../../shared/recording/play-headless.ts'
+import { isPieceOf } from '../../../../shared/wire/homework.ts'
+import type { Handed } from '../../../../shared/wire/work.ts'
+import { momentText } from '../../../components/homework/exercise-words.ts'
+import { Icon } from '../../../components/icon.tsx'
+import { Notice } from '../../../components/slips.tsx'
+import { openReplay } from '../../../link/page/open-replay.ts'
+import { texts as tabTexts } from '../../../texts/homework-tab.ts'
+import { language } from '../../../texts/language.ts'
+import type { TabProps } from '../tab.ts'
+import { refusalText } from './refusal-text.ts'
+import { useReplayed } from './use-replayed.ts'
+
+const texts = tabTexts.results
+const HOUR_MS = 3_600_000
+
+function textOf({ task, outcome: { recording } }: Accepted): string {
+  const { seed, settings, cluster } = recording.header
+  return encodeRecording(recordInputs(task.mission, seed, settings, inputsOf(recording), cluster))
+}
+
+/** Who handed in, by name, with what came of playing their round again; and who has not. */
+export function Results({ access, work, task }: TabProps & { task: Task }) {
+  const { exercise } = task,
+    { par } = exercise,
+    pieces = work.pieces.filter(({ item }) => isPieceOf(exercise, item)),
+    rounds = pieces.filter(({ item }) => item.kind === 'round'),
+    replayed = useReplayed(access, task, rounds),
+    [trouble, setTrouble] = useState<string | null>(null)
+  const students = work.students.toSorted((a, b) => a.name.localeCompare(b.name, language)),
+    rows = students.flatMap(student => {
+      const piece = rounds.find(one => one.student === student.id)
+      return piece === undefined ? [] : [{ student, handed: piece.handed, checked: replayed(piece) }]
+    }),
+    missing = students.filter(student => !rows.some(row => row.student === student)),
+    tries = rows.flatMap(({ student, checked }) => (checked?.ok === true ? [[student.name, checked.solution.moves] as const] : [])),
+    copies = useMemo(() => copiesAmong(new Map(tries)), [work, tries.length])
+  const watch = async (accepted: Accepted): Promise<void> => {
+    const failed = await openReplay(textOf(accepted), '#above')
+    setTrouble(failed === null ? null : texts[failed])
+  }
+  return (
+    <>
+      <p aria-live="polite">{par === null ? texts.reckoning : texts.par(par.total, par.low, par.high)}</p>
+      {trouble !== null && <Notice kind="error">{trouble}</Notice>}
+      {rows.length > 0 && (
+        <table class="homework-table">
+          <thead>
+            <tr>
+              {[texts.name, texts.earned, texts.quality, texts.came, texts.sheets, texts.replay].map(head => (
+                <th scope="col">{head}</th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(({ student, handed, checked }) => {
+              const result = resultOf(exercise, handed),
+                same = copies.get(student.name) ?? [],
+                sheets = pieces.filter(one => one.student === student.id && one.item.kind === 'sheet'),
+                lateSheets = sheets.filter(one => result.lateness.is === 'in-time' && one.handed.atMs > exercise.dueAtMs)
+              return (
+                <tr key={student.id}>
+                  <th scope="row">
+                    <bdi>{student.name}</bdi>
+                    {same.length > 0 && <Flag words={texts.sameAs(same.join(', '))} />}
+                  </th>
+                  <Figures result={result} />
+                  <Came result={result} handed={handed} />
+                  <td>
+                    {exercise.sheets.length === 0 ? '–' : texts.countOf(sheets.length, exercise.sheets.length)}
+                    {lateSheets.length > 0 && <Flag words={texts.lateSheets(lateSheets.length)} />}
+                  </td>
+                  <Replay name={student.name} checked={checked} onWatch={accepted => void watch(accepted)} />
+                </tr>
+              )
+            })}
+          </tbody>
+        </table>
+      )}
+      <p class="quiet">
+        {rows.length === 0 ? texts.nobody : missing.length > 0 && texts.missing(missing.map(({ name }) => name).join(', '))}
+      </p>
+    </>
+  )
+}
+
+const Flag = ({ words }: { words: string }) => (
+  <small class="homework-flag">
+    <Icon name="flag" /> {words}
+  </small>
+)
+
+function Figures({ result }: { result: HomeworkResult }) {
+  const { earned, par, played, agreed, offered } = result,
+    share = qualityShare(result)
+  return (
+    <>
+      <td>
+        <b>{earned}</b>{' '}
+        {par !== null &&
+          (earned < par.low ? texts.below(par.total - earned) : earned > par.high ? texts.above(earned - par.total) : texts.level)}
+        {played < 100 && <Flag words={texts.endedEarly(played)} />}
+      </td>
+      <td>
+        {share === null ? texts.noDecision : <b>{share} %</b>}
+        {share !== null && <small>{texts.countOf(agreed, offered)}</small>}
+      </td>
+    </>
+  )
+}
+
+function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResult; handed: Handed }) {
+  return (
+    <td>
+      {(handed.by === 'student' ? texts.online : texts.putIn)(momentText(handed.atMs))}
+      {lateness.is === 'in-time' ? (
+        <small>{texts.inTime}</small>
+      ) : (
+        <Flag
+          words={
+            lateness.is === 'late' ? texts.late(Math.ceil(lateness.byMs / HOUR_MS)) : texts.saidInTime(momentText(madeAtMs))
+          }
+        />
+      )}
+    </td>
+  )
+}
+
+interface ReplayProps {
+  name: string
+  checked: Checked | undefined
+  onWatch: (accepted: Accepted) => void
+}
+
+function Replay({ name, checked, onWatch }: ReplayProps) {
+  if (checked === undefined) return <td class="quiet">{texts.playing}</td>
+  if (!checked.ok)
+    return (
+      <td>
+        <small>{checked.refusal.code === 'other-version' ? texts.olderVersion : refusalText(checked.refusal)}</small>
+      </td>
+    )
+  return (
+    <td>
+      <button type="button" class="link" aria-label={`${texts.watch}: ${name}`} onClick={() => onWatch(checked)}>
+        {texts.watch}
+      </button>
+    </td>
+  )
+}

@@ -1,0 +1,141 @@
+import { useState } from 'preact/hooks'
+import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '../../../../shared/classroom/exercises.ts'
+import type { WantedExercise } from '../../../../shared/classroom/exercises.ts'
+import { sheetsAfter, sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
+import { fail } from '../../../../shared/sim/model/assert.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { LEVELS } from '../../../../shared/sim/model/types.ts'
+import { Button, Segmented } from '../../../components/controls.tsx'
+import { Notice } from '../../../components/slips.tsx'
+import { setExercise } from '../../../link/api/homework.ts'
+import { scenarios } from '../../../localized/all-missions.ts'
+import { stops, wordsOf } from '../../../localized/course.ts'
+import { freshSeed, isSeed } from '../../../solo/choice-address.ts'
+import { texts as common } from '../../../texts/common.ts'
+import { texts as tabTexts } from '../../../texts/homework-tab.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as playTexts } from '../../../texts/play.ts'
+import { texts as soloTexts } from '../../../texts/solo.ts'
+import { RoleChoice, roleIn } from '../../solo/role-choice.tsx'
+import type { TabProps } from '../tab.ts'
+import { dayOf, endOfDay, LastDay } from './last-day.tsx'
+
+const texts = tabTexts.form
+const WEEK_MS = 7 * 86_400_000
+
+type Choice = Pick<WantedExercise, 'level' | 'sheets' | 'role'> & { mission: Scenario }
+
+function usualChoice(id: string): Choice {
+  const mission = scenarios[id] ?? fail(`there is no mission ${id}`)
+  return { mission, level: mission.usualLevel ?? 'L2', sheets: sheetsAfter(id).slice(0, 1) }
+}
+
+/** Sets an exercise. `onSet` is given its id, once the class's work has it. */
+export function SetForm({ access, refresh, onSet }: TabProps & { onSet: (id: string) => void }) {
+  const [choice, setChoice] = useState(() => usualChoice(stops[0]?.id ?? '')),
+    [minutes, setMinutes] = useState(3),
+    [seedText, setSeedText] = useState(() => String(freshSeed())),
+    [day, setDay] = useState(() => dayOf(Date.now() + WEEK_MS)),
+    [isBusy, setBusy] = useState(false),
+    [refused, setRefused] = useState<string | null>(null)
+  const { mission, level, sheets } = choice,
+    seed = Number(seedText),
+    offered = sheetsAfter(mission.id)
+  const toggle = (id: string): void =>
+    setChoice({ ...choice, sheets: offered.filter(one => sheets.includes(one) !== (one === id)) })
+  const set = async (): Promise<void> => {
+    if (isBusy || !isSeed(seed)) return
+    setBusy(true)
+    const told = await setExercise(access, {
+      mission: mission.id,
+      level,
+      nodes: mission.nodes.usual,
+      minutes,
+      seed,
+      role: roleIn(choice),
+      sheets,
+      dueAtMs: endOfDay(day),
+    })
+    if (told.ok) await refresh()
+    setBusy(false)
+    if (told.ok) onSet(told.value.id)
+    else setRefused(told.reason)
+  }
+  return (
+    <form
+      class="homework-form"
+      onSubmit={event => {
+        event.preventDefault()
+        void set()
+      }}
+    >
+      <h2>{texts.title}</h2>
+      <p class="quiet">{texts.lead}</p>
+      <div class="homework-row">
+        <label class="homework-field">
+          <span>{soloTexts.mission}</span>
+          <select class="field" value={mission.id} onChange={event => setChoice(usualChoice(event.currentTarget.value))}>
+            {stops.map(stop => (
+              <option value={stop.id}>{wordsOf(stop).title}</option>
+            ))}
+          </select>
+        </label>
+        <div class="homework-field">
+          <span>{soloTexts.minutes}</span>
+          <Segmented
+            label={soloTexts.minutes}
+            value={minutes}
+            onChange={setMinutes}
+            options={EXERCISE_MINUTES.map(value => ({ value, label: soloTexts.minutesOf(value) }))}
+          />
+        </div>
+        <LastDay day={day} min={dayOf(Date.now())} onInput={setDay} />
+      </div>
+      <div class="homework-row">
+        <div class="homework-field">
+          <span>{texts.level}</span>
+          <Segmented
+            label={texts.level}
+            value={level}
+            onChange={next => setChoice({ ...choice, level: next })}
+            options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
+          />
+          <small>{playTexts.levels[level]}</small>
+        </div>
+        <RoleChoice choice={choice} onChange={role => setChoice({ ...choice, role })} />
+      </div>
+      <fieldset>
+        <legend>{texts.sheets(EXERCISE_SHEETS_MAX)}</legend>
+        {offered.map(id => (
+          <label key={id}>
+            <input
+              type="checkbox"
+              checked={sheets.includes(id)}
+              disabled={!sheets.includes(id) && sheets.length >= EXERCISE_SHEETS_MAX}
+              onChange={() => toggle(id)}
+            />
+            {sheetTitle(id, language)}
+          </label>
+        ))}
+      </fieldset>
+      <label class="homework-field">
+        <span>{soloTexts.seed}</span>
+        <input
+          class="field mono"
+          inputMode="numeric"
+          size={8}
+          value={seedText}
+          aria-invalid={!isSeed(seed)}
+          onInput={event => setSeedText(event.currentTarget.value.replaceAll(/\D/g, '').slice(0, 6))}
+        />
+        <small role={isSeed(seed) ? undefined : 'alert'}>{isSeed(seed) ? texts.seedNote : soloTexts.seedWrong}</small>
+      </label>
+      {refused !== null && <Notice kind="error">{refused}</Notice>}
+      <div>
+        <Button kind="primary" type="submit">
+          {texts.set}
+        </Button>
+      </div>
+    </form>
+  )
+}

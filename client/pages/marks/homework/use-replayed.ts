@@ -1,0 +1,37 @@
+import { useEffect, useState } from 'preact/hooks'
+import { checkSteps } from '../../../../shared/lesson/homework/check.ts'
+import type { Checked } from '../../../../shared/lesson/homework/check.ts'
+import type { Task } from '../../../../shared/lesson/homework/code/solution.ts'
+import type { HandedPiece } from '../../../../shared/wire/work.ts'
+import { askPiece } from '../../../link/api/work.ts'
+import type { Access } from '../../../link/api/work.ts'
+import { inSlices } from '../../../model/what-if/in-slices.ts'
+
+/** After so long a piece that did not come is asked for again, in ms. */
+const ASK_AGAIN_MS = 3_000
+
+const keyOf = ({ student, handed }: HandedPiece): string => `${student} ${handed.n}`
+
+/** Fetches the rounds that were handed in and plays them in this page, one after the other. Undefined until then. */
+export function useReplayed(access: Access, task: Task, pieces: readonly HandedPiece[]): (piece: HandedPiece) => Checked | undefined {
+  const [done, setDone] = useState<ReadonlyMap<string, Checked>>(new Map()),
+    next = pieces.find(piece => !done.has(keyOf(piece)))
+  useEffect(() => {
+    if (next === undefined) return
+    const mine = new AbortController()
+    const play = async (): Promise<void> => {
+      const told = await askPiece(access, next)
+      if (mine.signal.aborted) return
+      if (!told.ok) return void setTimeout(begin, ASK_AGAIN_MS)
+      const { content } = told.value,
+        checked = await inSlices(checkSteps(typeof content === 'string' ? content : '', [task]), mine.signal, () => undefined)
+      setDone(before => new Map([...before, [keyOf(next), checked]]))
+    }
+    const begin = (): void => {
+      if (!mine.signal.aborted) play().catch((error: unknown) => mine.signal.aborted || console.error(error))
+    }
+    begin()
+    return () => mine.abort()
+  }, [next && keyOf(next)])
+  return piece => done.get(keyOf(piece))
+}
