@@ -1,9 +1,11 @@
 import type { ChaosPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
-import type { Seating } from './seatings.ts'
+import type { EarlierSeatings, Seating } from './seatings.ts'
 import { FIRST_MISSION, scenarios } from '../scenarios/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
+import type { RunningSession } from './session/plan.ts'
+import type { Shown } from './session/shown.ts'
 import type { Phase } from './phase.ts'
 import type { Question } from './asking/question.ts'
 import type { Sittings } from './asking/sittings.ts'
@@ -37,6 +39,8 @@ export interface ClassRecord {
   keys?: { coHash: string; wallHash: string }
   /** Who sat where in the latest rounds, the oldest first; absent: from before this was noted. */
   seatings?: readonly Seating[]
+  /** Who sat where in the rounds before those; absent: there were none. */
+  earlierSeatings?: EarlierSeatings
   /** The homework that was set, the oldest first; absent: none. */
   exercises?: readonly Exercise[]
   /** How many votes were called so far; absent: none. */
@@ -51,6 +55,10 @@ export interface ClassRecord {
    * After so many seconds of letting things wait a student's node plays by its rules; 0: never, absent: the usual time.
    */
   standInAfterS?: number
+  /** What the class is shown between rounds; absent: its phase. A briefing and a round take it away. */
+  shown?: Shown
+  /** The session plan that the class follows; absent: none. */
+  session?: RunningSession
   /** Whether one browser may take several seats. */
   sharedLaptops?: boolean
 }
@@ -130,6 +138,8 @@ export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord
     },
   }
 }
+
+export const hasHomework = (record: ClassRecord | null): boolean => (record?.exercises?.length ?? 0) > 0
 
 /** Who asked for a change, and with which of their numbers. */
 export interface Commanded {
