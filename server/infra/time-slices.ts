@@ -6,16 +6,21 @@ const SLICE_MS = 5
 const slices = new SerialQueue()
 
 /**
- * Takes the steps of long work a few ms at a time, so that classes go on meanwhile. Rejects with what a step throws,
- * and with the signal's reason once it is aborted.
+ * Takes the steps of long work a few ms at a time, so that classes go on meanwhile, and gives its result. Rejects with
+ * what a step throws, and with the signal's reason once it is aborted.
  */
-export async function runInSlices(steps: Iterator<unknown>, signal?: AbortSignal): Promise<void> {
-  const slice = async (): Promise<boolean> => {
+export async function runInSlices<R>(steps: Iterator<unknown, R>, signal?: AbortSignal): Promise<R> {
+  const slice = async (): Promise<IteratorResult<unknown, R>> => {
     await nextTurn()
     signal?.throwIfAborted()
     const endMs = performance.now() + SLICE_MS
-    while (steps.next().done !== true) if (performance.now() >= endMs) return false
-    return true
+    for (;;) {
+      const step = steps.next()
+      if (step.done === true || performance.now() >= endMs) return step
+    }
   }
-  for (let isDone = false; !isDone;) isDone = await slices.run(slice)
+  for (;;) {
+    const step = await slices.run(slice)
+    if (step.done === true) return step.value
+  }
 }

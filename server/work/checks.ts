@@ -2,6 +2,7 @@ import type { ClassRecord } from '../../shared/classroom/class-record.ts'
 import { readWork } from '../../shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '../../shared/sim/model/types.ts'
 import type { Handed, Item, ItemKind } from '../../shared/wire/work.ts'
+import { checkRound } from './homework.ts'
 
 /** What is about to be handed in. Its size and depth are within the bounds; what it says nobody has looked at yet. */
 export interface Offer {
@@ -32,6 +33,4 @@ function checkSheet({ item, content }: Offer): Checked {
 }
 
 /** What a hand-in has to pass, by the kind of its item. A kind without a check is taken as it comes. */
-export const checks: { readonly [K in ItemKind]?: Check } = {
-  sheet: checkSheet,
-}
+export const checks: { readonly [K in ItemKind]?: Check } = { round: checkRound, sheet: checkSheet }

@@ -61,7 +61,7 @@ export class Roll {
     const session = await this.owner(visit)
     if (session === null) {
       const { id, token } = newSeatToken(),
-        record = await this.#change(visit, now => listStudent(now, id, name, hashOf(token)))
+        record = await this.change(visit, now => listStudent(now, id, name, hashOf(token)))
       return { student: studentIn(record, id), token }
     }
     const listed = await session.newcomers.enrol(name, visit.network)
@@ -74,7 +74,7 @@ export class Roll {
   /** Gives a student another token. A page that plays with the old one is sent away. */
   async renew(visit: Visit, id: string): Promise<GivenSeat> {
     const { token } = newSeatToken(id),
-      record = await this.#change(visit, now => renewToken(now, id, hashOf(token)))
+      record = await this.change(visit, now => renewToken(now, id, hashOf(token)))
     this.#classes
       .find(visit.code)
       ?.connections.students.get(id)
@@ -82,7 +82,8 @@ export class Roll {
     return { student: studentIn(record, id), token }
   }
 
-  async #change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
+  /** Changes the record of a class, open or ended, and gives it once it is on disk. */
+  async change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
     const session = await this.owner(visit),
       kept = await (session?.recordStore.change(reckon) ?? this.#ended.run(() => this.#changeEnded(visit.code, reckon)))
     if (!kept.ok) throw refusalOf(kept.reason)

@@ -23,11 +23,16 @@ export const sheetItemOf = ({ id }: Exercise, sheet: string): Item => ({
  */
 export type Pass = number
 
-/** For whoever has its address. `title`: of the class. `own`: null unless the token of a seat was shown. */
+/** For whoever has its address. `title`: of the class. */
 export interface OpenedExercise {
   title: string
   exercise: Exercise
-  own: { name: string; pass: Pass } | null
+}
+
+/** For a student: their name on the list, and their pass. */
+export interface OwnPass {
+  name: string
+  pass: Pass
 }
 
 /** For an instructor: the pass of each student for one exercise, by their id. */
@@ -37,7 +42,9 @@ export type Passes = { readonly [student: string]: Pass }
 export type ExerciseChange = Pick<Exercise, 'dueAtMs'> | Pick<Exercise, 'par'>
 
 /** The address of an exercise, from the top of the site. */
-export const exercisePath = (code: string, { id }: Pick<Exercise, 'id'>): string => `/homework?class=${code}&exercise=${id}`
+export const exercisePath = (code: string, { id }: Pick<Exercise, 'id'>): string =>
+  `/homework?class=${code}&exercise=${id}`
 
 /** Whether an item is the round of an exercise, or one of its worksheets. */
-export const isPieceOf = ({ id }: Pick<Exercise, 'id'>, { occasion }: Item): boolean => occasion === occasionOf({ homework: id })
+export const isPieceOf = ({ id }: Pick<Exercise, 'id'>, { occasion }: Item): boolean =>
+  occasion === occasionOf({ homework: id })

@@ -1,6 +1,10 @@
 import { z } from 'zod'
+import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '../classroom/exercises.ts'
+import type { WantedExercise } from '../classroom/exercises.ts'
 import { NAME_LENGTH_MAX } from '../classroom/names.ts'
+import { LEVELS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
+import type { ExerciseChange } from './homework.ts'
 import { line } from './line.ts'
 import type { Parsed } from './parse.ts'
 import { CONTENT_DEPTH_MAX, ITEM_WORD, LINE_LENGTH_MAX, MARK_LEVELS } from './work.ts'
@@ -49,3 +53,28 @@ export const parsePutIn = parser<PutIn>(
 )
 
 export const parseEnrolment = parser(z.strictObject({ name }), 'A place on the list needs a "name".')
+
+/** In ms since 1970, and before the year 2100. */
+const dueAtMs = z.int().min(0).max(Date.UTC(2100, 0))
+
+export const parseExercise = parser<WantedExercise>(
+  z.strictObject({
+    mission: word,
+    level: z.enum(LEVELS),
+    nodes: count,
+    minutes: z.literal(EXERCISE_MINUTES),
+    seed: count,
+    role: word.optional(),
+    sheets: z.array(word).max(EXERCISE_SHEETS_MAX),
+    dueAtMs,
+  }),
+  `Homework needs "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}) and at most ${EXERCISE_SHEETS_MAX} "sheets".`,
+)
+
+export const parseExerciseChange = parser<ExerciseChange>(
+  z.union([
+    z.strictObject({ dueAtMs }),
+    z.strictObject({ par: z.strictObject({ total: z.number(), low: z.number(), high: z.number() }) }),
+  ]),
+  'Of homework that is set only "dueAtMs" or "par" can be changed.',
+)

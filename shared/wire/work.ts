@@ -1,3 +1,4 @@
+import type { Exercise } from '../classroom/exercises.ts'
 import type { Json } from '../sim/model/types.ts'
 
 /**
@@ -99,6 +100,8 @@ export interface ClassWork {
   /** False once the class has ended. Work is taken and marked all the same. */
   open: boolean
   students: readonly { id: string; name: string }[]
+  /** The homework that was set, the oldest first. */
+  exercises: readonly Exercise[]
   pieces: readonly HandedPiece[]
 }
 
@@ -130,6 +133,7 @@ export interface OwnWork {
   student: { id: string; name: string }
   /** Rounds that the class has begun. */
   round: number
+  exercises: readonly Exercise[]
   pieces: readonly OwnHead[]
 }
 

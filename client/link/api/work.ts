@@ -33,7 +33,12 @@ const TRYING_MS = 60_000
 const WAIT_MS_MIN = 250
 const WAIT_MS_MAX = 4_000
 
-function ask<T>({ code, key }: Access, path: string, sent: Pick<Question, 'method' | 'body'> = {}): Promise<Asked<T>> {
+/** Asks below `/work` of a class, once. */
+export function askWork<T>(
+  { code, key }: Access,
+  path: string,
+  sent: Pick<Question, 'method' | 'body'> = {},
+): Promise<Asked<T>> {
   const headers = key === '' ? {} : { [KEYS_HEADER]: `Bearer ${key}` }
   return askServer(`/api/classes/${encodeURIComponent(code)}/work${path}`, { answerMsMax, headers, ...sent })
 }
@@ -55,13 +60,13 @@ async function insist<T>(asking: () => Promise<Asked<T>>, forMs = TRYING_MS): Pr
 
 /** Puts a name on the list of a class, for somebody who has no seat in it. Keep the token: `keepSeat`. */
 export const enrol = (code: string, name: string): Promise<Asked<GivenSeat>> =>
-  ask({ code, key: '' }, '/students', { method: 'POST', body: { name } })
+  askWork({ code, key: '' }, '/students', { method: 'POST', body: { name } })
 
-export const askOwnWork = (access: Access): Promise<Asked<OwnWork>> => ask(access, '/own')
+export const askOwnWork = (access: Access): Promise<Asked<OwnWork>> => askWork(access, '/own')
 
 /** Of an item for which nothing was written yet: revision 0, and no content. */
 export const askOwnPiece = (access: Access, item: Item): Promise<Asked<OwnPiece>> =>
-  ask(access, `/own/${itemKey(item)}`)
+  askWork(access, `/own/${itemKey(item)}`)
 
 export interface PieceWriter {
   /** Keeps a draft. Tried once: the next one takes its place. */
@@ -84,7 +89,7 @@ export function pieceWriter(access: Access, item: Item, revision: number): Piece
   function write(what: Pick<Write, 'content' | 'handIn'>, forMs: number): Promise<Asked<Written>> {
     const done = last.then(async () => {
       const body: Write = { ...what, base, writer, count: ++count }
-      const told = await insist(() => ask<Written>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }), forMs)
+      const told = await insist(() => askWork<Written>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }), forMs)
       if (told.ok && told.value.outcome === 'kept') base = told.value.piece.revision
       return told
     })
@@ -103,22 +108,22 @@ export function pieceWriter(access: Access, item: Item, revision: number): Piece
 const pathOf = ({ student, item }: Pick<HandedPiece, 'student' | 'item'>): string =>
   `/handed/${itemKey(item)}/${encodeURIComponent(student)}`
 
-export const askClassWork = (access: Access): Promise<Asked<ClassWork>> => ask(access, '')
+export const askClassWork = (access: Access): Promise<Asked<ClassWork>> => askWork(access, '')
 
 export const askPiece = (access: Access, piece: Pick<HandedPiece, 'student' | 'item'>): Promise<Asked<ReadPiece>> =>
-  ask(access, pathOf(piece))
+  askWork(access, pathOf(piece))
 
 /** Tries again for a minute while the server is away. */
 export const markPiece = (
   access: Access,
   piece: Pick<HandedPiece, 'student' | 'item'>,
   body: WantedMark,
-): Promise<Asked<Marked>> => insist(() => ask(access, `${pathOf(piece)}/mark`, { method: 'PUT', body }))
+): Promise<Asked<Marked>> => insist(() => askWork(access, `${pathOf(piece)}/mark`, { method: 'PUT', body }))
 
 /** Hands in for a student what came as a file or a code. It is checked as their own would be. */
 export const putIn = (access: Access, item: Item, body: PutIn): Promise<Asked<HandedPiece>> =>
-  insist(() => ask(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
+  insist(() => askWork(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
 
 /** A new token for a student who has lost theirs. The old one opens nothing any more. */
 export const renewSeat = (access: Access, student: string): Promise<Asked<GivenSeat>> =>
-  ask(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
+  askWork(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })

@@ -67,7 +67,11 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
           </label>
         ) : (
           <p>
-            {texts.youAre} <b><bdi>{seat.name}</bdi></b>. <span class="quiet">{texts.notYou}</span>
+            {texts.youAre}{' '}
+            <b>
+              <bdi>{seat.name}</bdi>
+            </b>
+            . <span class="quiet">{texts.notYou}</span>
           </p>
         )}
         {keptTries.length > tries.length && <Notice kind="info">{texts.outdated}</Notice>}

@@ -76,7 +76,12 @@ export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: 
       <Button refusal={refusal} onClick={() => makeCode(null)}>
         {texts.getCode}
       </Button>
-      <Button kind={sent === content ? 'plain' : 'primary'} icon="check" refusal={refusal} onClick={() => void handIn()}>
+      <Button
+        kind={sent === content ? 'plain' : 'primary'}
+        icon="check"
+        refusal={refusal}
+        onClick={() => void handIn()}
+      >
         {handed === null ? texts.handIn : texts.handInAgain}
       </Button>
       {made !== null && <CodeSheet made={made} mission={task.mission.id} onClose={() => setMade(null)} />}

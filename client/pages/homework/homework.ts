@@ -3,7 +3,7 @@ import type { ReadonlySignal } from '@preact/signals'
 import { claimOf, readSolution, roundCodeOf } from '../../../shared/lesson/homework/code/solution.ts'
 import type { Solution } from '../../../shared/lesson/homework/code/solution.ts'
 import { tryIn } from '../../../shared/lesson/homework/play.ts'
-import { openExercise } from '../../link/api/homework.ts'
+import { askOwnPass } from '../../link/api/homework.ts'
 import type { Asked } from '../../link/api/http.ts'
 import { enrol } from '../../link/api/work.ts'
 import { keepsNothing } from '../../link/storage/attempt.ts'
@@ -81,14 +81,9 @@ export function makeHomework(opened: Opened): Homework {
       token = given.value.token
       keepSeat(code, { name: given.value.student.name, token })
     }
-    const told = await openExercise({ code, key: token }, task.exercise.id)
+    const told = await askOwnPass({ code, key: token }, task.exercise.id)
     if (!told.ok) return told
-    if (told.value.own === null) {
-      // It was taken off the list at once.
-      token = null
-      return newSeat()
-    }
-    seat.value = { ...told.value.own, token }
+    seat.value = { ...told.value, token }
     return { ok: true, value: seat.value }
   }
 

@@ -43,7 +43,9 @@ export async function send(homework: Homework, chosen: KeptTry, sheets: readonly
   const pieces: [Item, Json][] = [
     [roundItemOf(exercise), chosen.code],
     // A sheet is plain JSON, by its shapes.
-    ...sheets.filter(one => !isBlank(one)).map((one): [Item, Json] => [sheetItemOf(exercise, one.sheet), { ...one } as Json]),
+    ...sheets
+      .filter(one => !isBlank(one))
+      .map((one): [Item, Json] => [sheetItemOf(exercise, one.sheet), { ...one } as Json]),
   ]
   for (const [item, content] of pieces) {
     const told = await pieceWriter(access, item, among(own.value.pieces, item)?.revision ?? 0).handIn(content)

@@ -11,7 +11,8 @@ import type { Homework, KeptTry } from './homework.ts'
  * Names the fields of a sheet. Tries whose sheet has the same fields share what is written in them; where another try
  * gives other rows, each keeps its own. So trying again loses nothing.
  */
-const formOf = ({ sheet, given }: SheetWork): string => `${sheet} ${hexOfText(JSON.stringify(sheetOf(sheet).blank(given)))}`
+const formOf = ({ sheet, given }: SheetWork): string =>
+  `${sheet} ${hexOfText(JSON.stringify(sheetOf(sheet).blank(given)))}`
 
 function* blankSteps({ task }: Homework, { solution }: KeptTry): Generator<unknown, SheetWork[], void> {
   const played = yield* playSteps(task.mission, task.exercise, solution)

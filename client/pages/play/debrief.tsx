@@ -12,7 +12,7 @@ import { Explained, Glossed, Meanings } from './round/glossed.tsx'
 import { Mates } from './mates.tsx'
 import { MissionFigures } from './round/policy.tsx'
 import { QuestionAfter } from './round/question.tsx'
-import { OwnRounds } from './own-rounds.tsx'
+import { OwnHomework, OwnRounds } from './own-rounds.tsx'
 import { Scores } from './round/scores.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked } from '../../model/cluster/has-clients.ts'
@@ -114,6 +114,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                 selfAt={() => seat.self}
               />
             )}
+            <OwnHomework game={game} />
             {lobby.round > 1 && (
               <div class="debrief-earlier">
                 <OwnRounds game={game} before={lobby.round} />

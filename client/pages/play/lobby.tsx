@@ -12,7 +12,7 @@ import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 import { Mates } from './mates.tsx'
-import { OwnRounds } from './own-rounds.tsx'
+import { OwnHomework, OwnRounds } from './own-rounds.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import type { Tutorial } from './tutorial.tsx'
 
@@ -186,6 +186,7 @@ export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
           </FogPanel>
         </section>
         <section class="three">
+          <OwnHomework game={game} />
           <Practise onPart={Part => setPractice({ Part })} />
           {lobby.round === 0 ? (
             <ThreeThings />

@@ -1,4 +1,7 @@
 import type { ComponentChildren } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { OpenHomework } from '../../components/homework/open-homework.tsx'
+import { loadAhead } from '../../link/page/updates.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
@@ -8,6 +11,17 @@ import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 import { pathTo } from '../../link/page/paths.ts'
+
+/** The seat that the page plays stands in its address, in a browser that keeps nothing too. */
+const tokenIn = (code: string): string | null => seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
+
+/** The homework that this student can do. It is no part of the first load, and nothing is shown if it does not come. */
+export function OwnHomework({ game: { code } }: { game: Game }) {
+  const [part, setPart] = useState<{ OpenHomework: typeof OpenHomework } | null>(null),
+    token = tokenIn(code)
+  useEffect(() => void loadAhead(async () => setPart(await import('../../components/homework/open-homework.tsx'))), [])
+  return part === null || token === null ? null : <part.OpenHomework code={code} token={token} />
+}
 
 /**
  * The rounds in which this student had a seat. `before`: rounds from this one on are left out; `children`: stands there
@@ -22,8 +36,7 @@ export function OwnRounds({
   before?: number
   children?: ComponentChildren
 }) {
-  // The seat that the page plays stands in its address, in a browser that keeps nothing too.
-  const token = seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
+  const token = tokenIn(code)
   return token === null ? (
     <>{children}</>
   ) : (
@@ -45,6 +58,7 @@ export function Over({ game }: { game: Game }) {
       <main class="play-refused">
         <Wordmark sizePx={40} />
         <h1>{texts.ended}</h1>
+        <OwnHomework game={game} />
         <OwnRounds game={game} />
         <Button kind="primary" onClick={() => location.assign(pathTo('/'))}>
           {texts.toStart}

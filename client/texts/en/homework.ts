@@ -27,7 +27,8 @@ export const texts = {
   again: 'Play it again',
   triesNote: 'Try as often as you like: the network is the same each time. You choose which try you hand in.',
   whichTry: 'The try that you hand in',
-  earned: (earned: number, par: number | null) => (par === null ? `Earned ${earned}.` : `Earned ${earned}, par is ${par}.`),
+  earned: (earned: number, par: number | null) =>
+    par === null ? `Earned ${earned}.` : `Earned ${earned}, par is ${par}.`,
   endedEarly: 'You ended it early. Your instructor sees that.',
   goOn: { sheets: 'Go on to the worksheets', handIn: 'Go on to hand in' },
   marks: {

@@ -9,6 +9,7 @@ export const texts = {
   },
   tabs: {
     label: 'What is shown',
+    homework: 'Homework',
     students: 'Students',
   },
   students: {

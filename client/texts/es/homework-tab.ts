@@ -23,7 +23,8 @@ export const texts: Words<typeof english> = {
     set: 'Ponerla y ver su dirección',
   },
   results: {
-    reckoning: 'Se está calculando el par: los bots juegan la ronda 100 veces. Deja esta pestaña abierta hasta que llegue.',
+    reckoning:
+      'Se está calculando el par: los bots juegan la ronda 100 veces. Deja esta pestaña abierta hasta que llegue.',
     par: (total, low, high) =>
       `El par es ${total}: lo que ganan bots que juegan bien. De ${low} a ${high} es suerte. Cada resultado sale de volver a jugar la ronda.`,
     name: 'Estudiante',
@@ -74,7 +75,7 @@ export const texts: Words<typeof english> = {
     again: 'Intentarlo de nuevo',
     refused: 'Rechazado.',
     refusedOf: name => `Rechazado, a nombre de ${name}.`,
-    namesake: name => `${name} está en tu lista, pero este código no se hizo en su asiento. Mira quién lo envió.`,
+    namesake: name => `${name} está en tu lista, pero este código no se hizo en su puesto. Mira quién lo envió.`,
     hasOther: name => `${name} ya entregó otra cosa para esta tarea.`,
     fileFor: name => `Es de ${name}`,
     replace: name => `Sustituir el trabajo de ${name}`,
@@ -99,7 +100,8 @@ export const texts: Words<typeof english> = {
       'request-gone': 'el cliente al que responde no estaba.',
       value: 'tiene un valor que nadie puede elegir.',
     },
-    otherResult: (claimed, earned) => `Su resultado no se sigue de sus decisiones: afirma ${claimed}, y ganan ${earned}.`,
+    otherResult: (claimed, earned) =>
+      `Su resultado no se sigue de sus decisiones: afirma ${claimed}, y ganan ${earned}.`,
     otherRound: 'La ronda que afirma no se sigue de sus decisiones: al volver a jugarlas sale otra.',
   },
 }

@@ -10,6 +10,7 @@ export const texts: Words<typeof english> = {
   },
   tabs: {
     label: 'Qué se muestra',
+    homework: 'Tareas',
     students: 'Estudiantes',
   },
   students: {

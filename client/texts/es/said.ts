@@ -178,6 +178,23 @@ export const sentences: Sayings = {
     'Quien dirige ha creado un enlace nuevo a este puesto. Pídeselo.',
   'The names of this class were removed, and all its work with them.':
     'Se quitaron los nombres de esta clase, y con ellos todos sus trabajos.',
+  // About homework
+  'This class has no such homework. It may have been withdrawn.':
+    'Esta clase no tiene esa tarea. Puede que la hayan retirado.',
+  'A class has at most {0} pieces of homework.': 'Una clase tiene como mucho {0} tareas.',
+  'This server has no such mission.': 'Este servidor no tiene esa misión.',
+  'This mission is for {0} to {1} nodes.': 'Esta misión es para entre {0} y {1} nodos.',
+  'This mission has no such role.': 'Esta misión no tiene ese papel.',
+  'Each worksheet must be one that a round of this mission fills, and stand there once.':
+    'Cada hoja debe ser una que se llene con una ronda de esta misión, y figurar una sola vez.',
+  'The game was updated since this round was played. Load the page anew, and play it again.':
+    'El juego se actualizó después de jugar esta ronda. Vuelve a cargar la página y juégala otra vez.',
+  'This round does not pass when it is played again ({0}).': 'Esta ronda no pasa la prueba de volver a jugarla ({0}).',
+  'Somebody has handed in this homework, so it stays.': 'Alguien ya entregó esta tarea, así que se queda.',
+  'Homework needs "mission", "level", "nodes", "seed", "dueAtMs", "minutes" ({0}) and at most {1} "sheets".':
+    'Una tarea necesita "mission", "level", "nodes", "seed", "dueAtMs", "minutes" ({0}) y como mucho {1} "sheets".',
+  'Of homework that is set only "dueAtMs" or "par" can be changed.':
+    'De una tarea ya puesta solo se puede cambiar "dueAtMs" o "par".',
   // About a recording
   'There is no such recording.': 'No existe esa grabación.',
   'No facts are kept of this recording.': 'De esta grabación no se guardan hechos.',

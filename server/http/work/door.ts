@@ -27,8 +27,9 @@ const readJson = express.json({ limit: BODY_BYTES_MAX, type: 'application/json',
 export interface Admitted<A extends Asker> {
   visit: Visit
   asker: A
-  /** Of the path's `:student`. */
+  /** Of the path's `:student` and `:exercise`. */
   student: string
+  exercise: string
   item: () => Item
   body: <T>(parse: (body: unknown) => Parsed<T>) => Promise<T>
 }
@@ -36,7 +37,7 @@ export interface Admitted<A extends Asker> {
 /** Makes the handler of a route that is for one role alone; `anyone`: for all. It sends what `answer` gives. */
 export type Door = <R extends Asker['role']>(
   role: R,
-  answer: (admitted: Admitted<Extract<Asker, { role: R }>>) => Promise<object>,
+  answer: (admitted: Admitted<Extract<Asker, { role: R }>>) => object | Promise<object>,
 ) => RequestHandler
 
 const ONLY = {
@@ -87,6 +88,7 @@ export function workDoor(ports: RecordingPorts): Door {
         // Nobody of another role is admitted.
         asker: admitted.asker as Extract<Asker, { role: typeof role }>,
         student: String(request.params['student']),
+        exercise: String(request.params['exercise']),
         item: () => itemOf(request),
         body: parse => bodyOf(request, response, parse),
       })

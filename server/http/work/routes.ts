@@ -8,6 +8,7 @@ import { contentOf, listedForInstructor, listedForOwner, ownPiece } from '../../
 import { WorkRefused } from '../../work/refusal.ts'
 import type { RecordingPorts } from '../recording-access.ts'
 import { workDoor } from './door.ts'
+import { homeworkRoutes } from './homework-routes.ts'
 
 const WORK = '/api/classes/:code/work'
 
@@ -19,6 +20,7 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store } = ports,
     desk = new Desk(classes, store),
     only = workDoor(ports)
+  homeworkRoutes(web, only, desk.roll, store)
 
   web.post(
     `${WORK}/students`,
@@ -35,7 +37,7 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
     only('student', async ({ visit: { code, open, record }, asker: { id } }): Promise<OwnWork> => {
       const student = { id, name: record.students.find(one => one.id === id)?.name ?? '' },
         pieces = (await store.listWork(code, id)).map(listedForOwner)
-      return { title: record.title, open, student, round: record.round, pieces }
+      return { title: record.title, open, student, round: record.round, exercises: record.exercises ?? [], pieces }
     }),
   )
 
@@ -57,7 +59,13 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
       const students = record.students.map(({ id, name }) => ({ id, name })),
         listed = new Set(students.map(({ id }) => id)),
         rows = (await store.listWork(code, null)).filter(({ student }) => listed.has(student))
-      return { title: record.title, open, students, pieces: rows.flatMap(row => listedForInstructor(row) ?? []) }
+      return {
+        title: record.title,
+        open,
+        students,
+        exercises: record.exercises ?? [],
+        pieces: rows.flatMap(row => listedForInstructor(row) ?? []),
+      }
     }),
   )
 

@@ -19,10 +19,17 @@ export type Owner =
   | { is: 'new'; free: string }
 
 /** `name`: as `cleanName` gives it. */
-export function ownerOf({ name, pass }: Pick<Solution, 'name' | 'pass'>, students: readonly Listed[], passes: Passes): Owner {
+export function ownerOf(
+  { name, pass }: Pick<Solution, 'name' | 'pass'>,
+  students: readonly Listed[],
+  passes: Passes,
+): Owner {
   const seated = students.find(({ id }) => passes[id] === pass)
   if (seated !== undefined) return { is: 'seat', student: seated }
   const namesake = students.find(one => distinctName(name, [one.name]) !== name),
-    free = distinctName(name, students.map(one => one.name))
+    free = distinctName(
+      name,
+      students.map(one => one.name),
+    )
   return namesake === undefined ? { is: 'new', free } : { is: 'namesake', student: namesake, free }
 }

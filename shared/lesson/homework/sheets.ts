@@ -9,7 +9,10 @@ import type { Outcome } from './play.ts'
 /** The worksheets of an exercise. A code carries only their answers: what is given follows from the round. */
 
 /** Its worksheets in their order, filled from the round of a try, with nothing written on them. */
-export function* blankSheetSteps({ exercise, mission }: Task, { recording }: Outcome): Generator<unknown, SheetWork[], void> {
+export function* blankSheetSteps(
+  { exercise, mission }: Task,
+  { recording }: Outcome,
+): Generator<unknown, SheetWork[], void> {
   if (exercise.sheets.length === 0) return []
   const { header } = recording,
     { facts } = yield* replaySteps(recording),

@@ -13,31 +13,52 @@ import type { Entry, Tray } from './use-tray.ts'
 
 const texts = tabTexts.codes
 
-const icons: Record<Filed['is'], IconName> = { filed: 'check', known: 'check', asks: 'help', refused: 'cross', failed: 'plug' }
+const icons: Record<Filed['is'], IconName> = {
+  filed: 'check',
+  known: 'check',
+  asks: 'help',
+  refused: 'cross',
+  failed: 'plug',
+}
 
 /** Where codes are pasted or dropped, and what became of each. */
 export function Codes({ tray }: { tray: Tray }) {
   const [text, setText] = useState(''),
-    count = (...kinds: (Filed['is'] | undefined)[]): number => tray.entries.filter(({ filed }) => kinds.includes(filed?.is)).length
+    count = (...kinds: (Filed['is'] | undefined)[]): number =>
+      tray.entries.filter(({ filed }) => kinds.includes(filed?.is)).length
   return (
     <section class="homework-codes">
       <h2>{texts.title}</h2>
       <label class="homework-field">
         <span>{texts.label}</span>
-        <textarea class="field mono" rows={4} spellcheck={false} value={text} onInput={event => setText(event.currentTarget.value)} />
+        <textarea
+          class="field mono"
+          rows={4}
+          spellcheck={false}
+          value={text}
+          onInput={event => setText(event.currentTarget.value)}
+        />
         <small>{texts.note}</small>
       </label>
       <div class="homework-row">
         <Button kind="primary" onClick={() => tray.takeText(text) && setText('')}>
           {texts.check}
         </Button>
-        <FilePick words={texts.files} kind="button button-plain" icon="open" multiple onFile={(...files) => void tray.takeFiles(files)} />
+        <FilePick
+          words={texts.files}
+          kind="button button-plain"
+          icon="open"
+          multiple
+          onFile={(...files) => void tray.takeFiles(files)}
+        />
       </div>
       {tray.troubles.map(trouble => (
         <Notice kind="error">{trouble}</Notice>
       ))}
       <p role="status">
-        {tray.entries.length > 0 && <b>{texts.sum(count('filed', 'known'), count('refused'), count('asks', 'failed'), count(undefined))}</b>}
+        {tray.entries.length > 0 && (
+          <b>{texts.sum(count('filed', 'known'), count('refused'), count('asks', 'failed'), count(undefined))}</b>
+        )}
       </p>
       <ol>
         {tray.entries.map(entry => (
@@ -90,8 +111,11 @@ function Told({ entry, filed, tray }: { entry: Entry; filed: Filed; tray: Tray }
       return (
         <>
           <About name={parcel.name} parcel={parcel} words={why.filter(one => one !== false).join(' ')} />
-          {choice((replaces ? texts.replace : texts.fileFor)(student.name), access => put(access, parcel, student, pieces))}
-          {owner.is === 'namesake' && choice(texts.somebodyElse, access => file(access, { ...parcel, name: owner.free }))}
+          {choice((replaces ? texts.replace : texts.fileFor)(student.name), access =>
+            put(access, parcel, student, pieces),
+          )}
+          {owner.is === 'namesake' &&
+            choice(texts.somebodyElse, access => file(access, { ...parcel, name: owner.free }))}
         </>
       )
     }

@@ -68,11 +68,19 @@ function essenceOf(task: Task, content: Json): string {
 }
 
 /** The pieces that a student does not have as they are. One that cannot be fetched counts as another. */
-async function newFor(access: Access, { task, pieces }: Parcel, student: Listed, held: ReadonlySet<string>): Promise<Piece[]> {
+async function newFor(
+  access: Access,
+  { task, pieces }: Parcel,
+  student: Listed,
+  held: ReadonlySet<string>,
+): Promise<Piece[]> {
   const differing: Piece[] = []
   for (const piece of pieces) {
-    const told = held.has(itemKey(piece.item)) ? await askPiece(access, { student: student.id, item: piece.item }) : null
-    if (told?.ok !== true || essenceOf(task, told.value.content) !== essenceOf(task, piece.content)) differing.push(piece)
+    const told = held.has(itemKey(piece.item))
+      ? await askPiece(access, { student: student.id, item: piece.item })
+      : null
+    if (told?.ok !== true || essenceOf(task, told.value.content) !== essenceOf(task, piece.content))
+      differing.push(piece)
   }
   return differing
 }

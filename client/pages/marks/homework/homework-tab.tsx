@@ -23,7 +23,10 @@ type Shown = 'form' | 'codes' | { exercise: string }
 /** Reckons par of the first exercise that has none, and has it kept with the class; then of the next one. */
 function useMissingPar({ access, refresh }: TabProps, tasks: readonly Task[]): void {
   const task = tasks.find(({ exercise }) => exercise.par === null),
-    par = useSteps(() => (task === undefined ? null : exerciseParSteps(task.mission, task.exercise)), [task?.exercise.id])
+    par = useSteps(
+      () => (task === undefined ? null : exerciseParSteps(task.mission, task.exercise)),
+      [task?.exercise.id],
+    )
   useEffect(() => {
     if (task !== undefined && par !== null) void changeExercise(access, task.exercise.id, { par }).then(refresh)
   }, [par])

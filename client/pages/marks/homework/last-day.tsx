@@ -16,7 +16,15 @@ export function LastDay({ day, min, onInput }: { day: string; min?: string; onIn
   return (
     <label class="homework-field">
       <span>{texts.lastDay}</span>
-      <input type="date" class="field" required min={min} max="2090-12-31" value={day} onInput={event => onInput(event.currentTarget.value)} />
+      <input
+        type="date"
+        class="field"
+        required
+        min={min}
+        max="2090-12-31"
+        value={day}
+        onInput={event => onInput(event.currentTarget.value)}
+      />
     </label>
   )
 }

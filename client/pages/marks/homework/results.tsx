@@ -41,7 +41,9 @@ export function Results({ access, work, task }: TabProps & { task: Task }) {
       return piece === undefined ? [] : [{ student, handed: piece.handed, checked: replayed(piece) }]
     }),
     missing = students.filter(student => !rows.some(row => row.student === student)),
-    tries = rows.flatMap(({ student, checked }) => (checked?.ok === true ? [[student.name, checked.solution.moves] as const] : [])),
+    tries = rows.flatMap(({ student, checked }) =>
+      checked?.ok === true ? [[student.name, checked.solution.moves] as const] : [],
+    ),
     copies = useMemo(() => copiesAmong(new Map(tries)), [work, tries.length])
   const watch = async (accepted: Accepted): Promise<void> => {
     const failed = await openReplay(textOf(accepted), '#above')
@@ -65,7 +67,9 @@ export function Results({ access, work, task }: TabProps & { task: Task }) {
               const result = resultOf(exercise, handed),
                 same = copies.get(student.name) ?? [],
                 sheets = pieces.filter(one => one.student === student.id && one.item.kind === 'sheet'),
-                lateSheets = sheets.filter(one => result.lateness.is === 'in-time' && one.handed.atMs > exercise.dueAtMs)
+                lateSheets = sheets.filter(
+                  one => result.lateness.is === 'in-time' && one.handed.atMs > exercise.dueAtMs,
+                )
               return (
                 <tr key={student.id}>
                   <th scope="row">
@@ -86,7 +90,9 @@ export function Results({ access, work, task }: TabProps & { task: Task }) {
         </table>
       )}
       <p class="quiet">
-        {rows.length === 0 ? texts.nobody : missing.length > 0 && texts.missing(missing.map(({ name }) => name).join(', '))}
+        {rows.length === 0
+          ? texts.nobody
+          : missing.length > 0 && texts.missing(missing.map(({ name }) => name).join(', '))}
       </p>
     </>
   )
@@ -106,7 +112,11 @@ function Figures({ result }: { result: HomeworkResult }) {
       <td>
         <b>{earned}</b>{' '}
         {par !== null &&
-          (earned < par.low ? texts.below(par.total - earned) : earned > par.high ? texts.above(earned - par.total) : texts.level)}
+          (earned < par.low
+            ? texts.below(par.total - earned)
+            : earned > par.high
+              ? texts.above(earned - par.total)
+              : texts.level)}
         {played < 100 && <Flag words={texts.endedEarly(played)} />}
       </td>
       <td>
@@ -126,7 +136,9 @@ function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResu
       ) : (
         <Flag
           words={
-            lateness.is === 'late' ? texts.late(Math.ceil(lateness.byMs / HOUR_MS)) : texts.saidInTime(momentText(madeAtMs))
+            lateness.is === 'late'
+              ? texts.late(Math.ceil(lateness.byMs / HOUR_MS))
+              : texts.saidInTime(momentText(madeAtMs))
           }
         />
       )}

@@ -74,7 +74,11 @@ export function SetForm({ access, refresh, onSet }: TabProps & { onSet: (id: str
       <div class="homework-row">
         <label class="homework-field">
           <span>{soloTexts.mission}</span>
-          <select class="field" value={mission.id} onChange={event => setChoice(usualChoice(event.currentTarget.value))}>
+          <select
+            class="field"
+            value={mission.id}
+            onChange={event => setChoice(usualChoice(event.currentTarget.value))}
+          >
             {stops.map(stop => (
               <option value={stop.id}>{wordsOf(stop).title}</option>
             ))}

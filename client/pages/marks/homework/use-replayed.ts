@@ -13,7 +13,11 @@ const ASK_AGAIN_MS = 3_000
 const keyOf = ({ student, handed }: HandedPiece): string => `${student} ${handed.n}`
 
 /** Fetches the rounds that were handed in and plays them in this page, one after the other. Undefined until then. */
-export function useReplayed(access: Access, task: Task, pieces: readonly HandedPiece[]): (piece: HandedPiece) => Checked | undefined {
+export function useReplayed(
+  access: Access,
+  task: Task,
+  pieces: readonly HandedPiece[],
+): (piece: HandedPiece) => Checked | undefined {
   const [done, setDone] = useState<ReadonlyMap<string, Checked>>(new Map()),
     next = pieces.find(piece => !done.has(keyOf(piece)))
   useEffect(() => {
@@ -24,7 +28,11 @@ export function useReplayed(access: Access, task: Task, pieces: readonly HandedP
       if (mine.signal.aborted) return
       if (!told.ok) return void setTimeout(begin, ASK_AGAIN_MS)
       const { content } = told.value,
-        checked = await inSlices(checkSteps(typeof content === 'string' ? content : '', [task]), mine.signal, () => undefined)
+        checked = await inSlices(
+          checkSteps(typeof content === 'string' ? content : '', [task]),
+          mine.signal,
+          () => undefined,
+        )
       setDone(before => new Map([...before, [keyOf(next), checked]]))
     }
     const begin = (): void => {

@@ -45,12 +45,14 @@ export function useTray({ access, refresh }: TabProps, tasks: readonly Task[]): 
     if (next === undefined) return
     const mine = new AbortController()
     settle(next, async () => {
-      const made = await inSlices(parcelSteps(next.code, tasks), mine.signal, () => undefined).catch((error: unknown): Filed => {
-        // Whatever one code does to a mission, those behind it have their turn.
-        if (mine.signal.aborted) throw error
-        console.error(error)
-        return { is: 'refused', refusal: { code: 'runaway' }, name: null }
-      })
+      const made = await inSlices(parcelSteps(next.code, tasks), mine.signal, () => undefined).catch(
+        (error: unknown): Filed => {
+          // Whatever one code does to a mission, those behind it have their turn.
+          if (mine.signal.aborted) throw error
+          console.error(error)
+          return { is: 'refused', refusal: { code: 'runaway' }, name: null }
+        },
+      )
       return 'is' in made ? made : file(access, made)
     }).catch(() => undefined)
     return () => mine.abort()

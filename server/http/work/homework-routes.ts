@@ -1,0 +1,78 @@
+import type { Express } from 'express'
+import type { ClassRecord } from '../../../shared/classroom/class-record.ts'
+import type { Exercise } from '../../../shared/classroom/exercises.ts'
+import { isPieceOf } from '../../../shared/wire/homework.ts'
+import type { OpenedExercise, OwnPass, Passes } from '../../../shared/wire/homework.ts'
+import { REFUSED } from '../../../shared/wire/messages.ts'
+import { parseExercise, parseExerciseChange } from '../../../shared/wire/parse-work.ts'
+import type { Store } from '../../store/types.ts'
+import { newExerciseId, NO_HOMEWORK, passOf, withChanged, withExercise } from '../../work/homework.ts'
+import { listedForInstructor } from '../../work/piece.ts'
+import { notInClass, UNFIT, WorkRefused } from '../../work/refusal.ts'
+import type { Roll } from '../../work/roll.ts'
+import type { Door } from './door.ts'
+
+const HOMEWORK = '/api/classes/:code/work/homework'
+
+function exerciseIn({ exercises }: ClassRecord, id: string): Exercise {
+  const exercise = exercises?.find(one => one.id === id)
+  if (exercise === undefined) throw new WorkRefused(REFUSED.noClass, NO_HOMEWORK)
+  return exercise
+}
+
+/** The homework that a class is set, open or ended; `client/link/api/homework.ts` is the other end. */
+export function homeworkRoutes(web: Express, only: Door, roll: Roll, store: Store): void {
+  web.get(
+    `${HOMEWORK}/:exercise`,
+    only('anyone', ({ visit: { record }, exercise }): OpenedExercise => ({
+      title: record.title,
+      exercise: exerciseIn(record, exercise),
+    })),
+  )
+
+  web.get(
+    `${HOMEWORK}/:exercise/pass`,
+    only('student', ({ visit: { record }, asker, exercise }): OwnPass => {
+      const student = record.students.find(({ id }) => id === asker.id)
+      if (student === undefined) throw notInClass()
+      return { name: student.name, pass: passOf(student, exerciseIn(record, exercise)) }
+    }),
+  )
+
+  web.get(
+    `${HOMEWORK}/:exercise/passes`,
+    only('instructor', ({ visit: { record }, exercise: id }): Passes => {
+      const exercise = exerciseIn(record, id)
+      return Object.fromEntries(record.students.map(student => [student.id, passOf(student, exercise)]))
+    }),
+  )
+
+  web.post(
+    HOMEWORK,
+    only('instructor', async ({ visit, body }) => {
+      const wanted = await body(parseExercise),
+        id = newExerciseId()
+      return exerciseIn(await roll.change(visit, record => withExercise(record, id, wanted)), id)
+    }),
+  )
+
+  web.put(
+    `${HOMEWORK}/:exercise`,
+    only('instructor', async ({ visit, exercise, body }) => {
+      const change = await body(parseExerciseChange)
+      return exerciseIn(await roll.change(visit, record => withChanged(record, exercise, change)), exercise)
+    }),
+  )
+
+  web.delete(
+    `${HOMEWORK}/:exercise`,
+    only('instructor', async ({ visit, exercise: id }) => {
+      const exercise = exerciseIn(visit.record, id),
+        handed = (await store.listWork(visit.code, null)).flatMap(row => listedForInstructor(row) ?? [])
+      if (handed.some(({ item }) => isPieceOf(exercise, item)))
+        throw new WorkRefused(UNFIT, 'Somebody has handed in this homework, so it stays.')
+      await roll.change(visit, record => withChanged(record, id, null))
+      return exercise
+    }),
+  )
+}

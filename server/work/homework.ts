@@ -1,0 +1,76 @@
+import { createHmac, randomBytes } from 'node:crypto'
+import { no, yes } from '../../shared/classroom/class-record.ts'
+import type { Change, ClassRecord, Student } from '../../shared/classroom/class-record.ts'
+import { EXERCISES_MAX } from '../../shared/classroom/exercises.ts'
+import type { Exercise, WantedExercise } from '../../shared/classroom/exercises.ts'
+import { checkSteps, foundIn } from '../../shared/lesson/homework/check.ts'
+import type { Found } from '../../shared/lesson/homework/result.ts'
+import { isFilledBy, isSheetId } from '../../shared/lesson/sheets/ids.ts'
+import { scenarios } from '../../shared/scenarios/index.ts'
+import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import type { Json } from '../../shared/sim/model/types.ts'
+import { roundItemOf } from '../../shared/wire/homework.ts'
+import type { ExerciseChange, Pass } from '../../shared/wire/homework.ts'
+import { itemKey } from '../../shared/wire/work.ts'
+import type { Item } from '../../shared/wire/work.ts'
+import { runInSlices } from '../infra/time-slices.ts'
+
+/** The exercises in a class's record, and what a round has to pass that is handed in for one. */
+
+export const NO_HOMEWORK = 'This class has no such homework. It may have been withdrawn.'
+
+/** 40 bits. It is no secret: it keeps a code from fitting the same exercise of another class. */
+export const newExerciseId = (): string => randomBytes(5).toString('hex')
+
+/** Made from the hash of the seat's token, which only the server has. A new token makes a new one. */
+export const passOf = ({ tokenHash }: Student, { id }: Exercise): Pass =>
+  createHmac('sha256', tokenHash).update(`netsplit homework ${id}`).digest().readUInt32BE()
+
+const missionNamed = (id: string): Scenario | undefined => (Object.hasOwn(scenarios, id) ? scenarios[id] : undefined)
+
+/** Sets an exercise, if its mission can be played so. */
+export function withExercise(record: ClassRecord, id: string, wanted: WantedExercise): Change {
+  const { exercises = [] } = record,
+    { nodes, role, sheets } = wanted,
+    mission = missionNamed(wanted.mission)
+  if (exercises.length >= EXERCISES_MAX) return no(`A class has at most ${EXERCISES_MAX} pieces of homework.`)
+  if (mission === undefined) return no('This server has no such mission.')
+  if (nodes < mission.nodes.min || nodes > mission.nodes.max)
+    return no(`This mission is for ${mission.nodes.min} to ${mission.nodes.max} nodes.`)
+  if (role !== undefined && !Object.hasOwn(mission.lesson.roles ?? {}, role))
+    return no('This mission has no such role.')
+  if (new Set(sheets).size < sheets.length || !sheets.every(one => isSheetId(one) && isFilledBy(one, mission.id)))
+    return no('Each worksheet must be one that a round of this mission fills, and stand there once.')
+  return yes({ ...record, exercises: [...exercises, { ...wanted, id, par: null }] })
+}
+
+/** Changes an exercise; null withdraws it. */
+export function withChanged(record: ClassRecord, id: string, change: ExerciseChange | null): Change {
+  const { exercises = [] } = record
+  if (!exercises.some(one => one.id === id)) return no(NO_HOMEWORK)
+  return yes({
+    ...record,
+    exercises: exercises.flatMap(one => (one.id !== id ? one : change === null ? [] : { ...one, ...change })),
+  })
+}
+
+/** Plays a code again, a few ms at a time, as the exercise that the class was set. */
+export async function checkRound(offer: {
+  record: ClassRecord
+  item: Item
+  content: Json
+}): Promise<{ ok: true; found: Found } | { ok: false; reason: string }> {
+  const { record, item, content } = offer,
+    exercise = record.exercises?.find(one => itemKey(roundItemOf(one)) === itemKey(item)),
+    mission = missionNamed(item.name)
+  if (exercise === undefined || mission === undefined) return { ok: false, reason: NO_HOMEWORK }
+  const checked = await runInSlices(checkSteps(typeof content === 'string' ? content : '', [{ exercise, mission }]))
+  if (checked.ok) return { ok: true, found: foundIn(checked) }
+  return {
+    ok: false,
+    reason:
+      checked.refusal.code === 'other-version'
+        ? 'The game was updated since this round was played. Load the page anew, and play it again.'
+        : `This round does not pass when it is played again (${checked.refusal.code}).`,
+  }
+}
