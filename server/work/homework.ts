@@ -36,7 +36,7 @@ export function withExercise(record: ClassRecord, id: string, wanted: WantedExer
   if (exercises.length >= EXERCISES_MAX) return no(`A class has at most ${EXERCISES_MAX} pieces of homework.`)
   if (mission === undefined) return no('This server has no such mission.')
   if (nodes < mission.nodes.min || nodes > mission.nodes.max)
-    return no(`This mission is for ${mission.nodes.min} to ${mission.nodes.max} nodes.`)
+    return no(`A cluster of this mission has ${mission.nodes.min} to ${mission.nodes.max} nodes.`)
   if (role !== undefined && !Object.hasOwn(mission.lesson.roles ?? {}, role))
     return no('This mission has no such role.')
   if (new Set(sheets).size < sheets.length || !sheets.every(one => isSheetId(one) && isFilledBy(one, mission.id)))

@@ -7,6 +7,8 @@ import { texts as englishCockpit } from '../../client/texts/en/cockpit.ts'
 import { texts as englishCommon } from '../../client/texts/en/common.ts'
 import { texts as englishCourse } from '../../client/texts/en/course.ts'
 import { texts as englishDirect } from '../../client/texts/en/direct.ts'
+import { texts as englishHomework } from '../../client/texts/en/homework.ts'
+import { texts as englishHomeworkTab } from '../../client/texts/en/homework-tab.ts'
 import { texts as englishHost } from '../../client/texts/en/host.ts'
 import { texts as englishJoin } from '../../client/texts/en/join.ts'
 import { texts as englishLab } from '../../client/texts/en/lab.ts'
@@ -21,6 +23,8 @@ import { texts as spanishCockpit } from '../../client/texts/es/cockpit.ts'
 import { texts as spanishCommon } from '../../client/texts/es/common.ts'
 import { texts as spanishCourse } from '../../client/texts/es/course.ts'
 import { texts as spanishDirect } from '../../client/texts/es/direct.ts'
+import { texts as spanishHomework } from '../../client/texts/es/homework.ts'
+import { texts as spanishHomeworkTab } from '../../client/texts/es/homework-tab.ts'
 import { texts as spanishHost } from '../../client/texts/es/host.ts'
 import { texts as spanishJoin } from '../../client/texts/es/join.ts'
 import { texts as spanishLab } from '../../client/texts/es/lab.ts'
@@ -148,6 +152,8 @@ describe.each([
   ['course', englishCourse, spanishCourse],
   ['solo', englishSolo, spanishSolo],
   ['join', englishJoin, spanishJoin],
+  ['homework', englishHomework, spanishHomework],
+  ['the tab of homework', englishHomeworkTab, spanishHomeworkTab],
   ['lab', englishLab, spanishLab],
   ['report', englishReport, spanishReport],
   ['preflight', englishPreflight, spanishPreflight],

@@ -5,6 +5,7 @@ import type { TestPage } from '../server/harness/classroom.ts'
 import { aside } from './tour-aside.ts'
 import { cards } from './tour-cards.ts'
 import { course } from './tour-course.ts'
+import { homework } from '../e2e/homework/tour.ts'
 import { hostRound, hostSheets } from './tour-host.ts'
 import { missions } from './tour-missions.ts'
 import { others } from './tour-other.ts'
@@ -29,7 +30,7 @@ export type Look = (stop: Stop) => Promise<void>
  * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
  * other colours, the end of a round of each mission, the middle of one, and the map of the course.
  */
-const PARTS = { aside, solo, lesson, others, reveal, missions, course, cards }
+const PARTS = { aside, solo, lesson, others, reveal, missions, course, cards, homework }
 export type Part = keyof typeof PARTS
 export const ALL = Object.keys(PARTS) as Part[]
 

@@ -18,7 +18,7 @@ export const momentText = (atMs: number): string => moment.format(atMs)
 
 export function exerciseTitle({ mission }: WantedExercise): string {
   const stop = stopOf(mission)
-  return stop === undefined ? mission : wordsOf(stop).title
+  return stop === undefined ? mission : wordsOf(stop).name
 }
 
 export const sheetTitles = ({ sheets }: WantedExercise): string[] =>

@@ -6,6 +6,7 @@ import type { AfterProps } from './after.tsx'
 import { Button } from '../../components/controls.tsx'
 import { LatestDiaries } from './hunt.tsx'
 import { keepRound } from '../../solo/kept-round.ts'
+import type { Solo } from '../../solo/solo-game.ts'
 import './solo.css'
 
 /** The round itself, and what comes after. `keep` is given the round when the page may be about to go. */

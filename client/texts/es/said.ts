@@ -183,7 +183,6 @@ export const sentences: Sayings = {
     'Esta clase no tiene esa tarea. Puede que la hayan retirado.',
   'A class has at most {0} pieces of homework.': 'Una clase tiene como mucho {0} tareas.',
   'This server has no such mission.': 'Este servidor no tiene esa misión.',
-  'This mission is for {0} to {1} nodes.': 'Esta misión es para entre {0} y {1} nodos.',
   'This mission has no such role.': 'Esta misión no tiene ese papel.',
   'Each worksheet must be one that a round of this mission fills, and stand there once.':
     'Cada hoja debe ser una que se llene con una ronda de esta misión, y figurar una sola vez.',

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks'
 import { unreachable } from '../../../../shared/sim/model/assert.ts'
 import { Button } from '../../../components/controls.tsx'
 import { FilePick } from '../../../components/file-pick.tsx'
+import { exerciseTitle } from '../../../components/homework/exercise-words.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/slips.tsx'
@@ -78,7 +79,7 @@ const About = ({ name, parcel, words }: { name: string; parcel: Parcel; words: s
     <b>
       <bdi>{name}</bdi>
     </b>{' '}
-    {texts.holds(parcel.task.mission.title, parcel.earned, parcel.pieces.length - 1)} {words}
+    {texts.holds(exerciseTitle(parcel.task.exercise), parcel.earned, parcel.pieces.length - 1)} {words}
   </p>
 )
 

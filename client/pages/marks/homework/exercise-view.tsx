@@ -4,7 +4,7 @@ import { exercisePath, isPieceOf } from '../../../../shared/wire/homework.ts'
 import { CopyLink } from '../../../components/class/copy-link.tsx'
 import { QrCode } from '../../../components/class/qr-code.tsx'
 import { Button } from '../../../components/controls.tsx'
-import { sheetTitles } from '../../../components/homework/exercise-words.ts'
+import { exerciseTitle, sheetTitles } from '../../../components/homework/exercise-words.ts'
 import { Sheet } from '../../../components/sheet.tsx'
 import { Notice } from '../../../components/slips.tsx'
 import { changeExercise, withdrawExercise } from '../../../link/api/homework.ts'
@@ -41,7 +41,9 @@ export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
     <section class="homework-exercise">
       <header>
         <div>
-          <h2>{mission.title}</h2>
+          <h2>
+            {exerciseTitle(exercise)}: {mission.title}
+          </h2>
           <p class="quiet">{facts.filter(one => one !== undefined).join(' · ')}</p>
           <CopyLink label={texts.address} url={url} />
           <form

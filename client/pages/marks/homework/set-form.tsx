@@ -80,7 +80,9 @@ export function SetForm({ access, refresh, onSet }: TabProps & { onSet: (id: str
             onChange={event => setChoice(usualChoice(event.currentTarget.value))}
           >
             {stops.map(stop => (
-              <option value={stop.id}>{wordsOf(stop).title}</option>
+              <option value={stop.id}>
+                {wordsOf(stop).name}: {wordsOf(stop).question}
+              </option>
             ))}
           </select>
         </label>

@@ -9,6 +9,7 @@ import type { Recording } from '../../../../shared/recording/format.ts'
 import { missionOf, replay } from '../../../../shared/recording/replay.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
 import { sit } from '../../reveal/students.ts'
+import type { Sitting } from '../../reveal/students.ts'
 
 /** Homework as a student solves it. The round is played, and its result reckoned, by nothing of the homework's own. */
 
@@ -34,7 +35,10 @@ export function taskOf(id: string, differs: Partial<Exercise> = {}): Task {
 }
 
 /** `slips`: as in `Sitting`. */
-export function solve(task: Task, slips = 10): { solution: Solution; recording: Recording; digest: string } {
+export function solve(
+  task: Task,
+  slips: Sitting['slips'] = 10,
+): { solution: Solution; recording: Recording; digest: string } {
   const { mission, exercise } = task,
     durationMs = durationMsOf(task),
     { recording } = sit(mission, { ...exercise, seats: [seatIn(mission)], durationMs, slips }),

@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { codeOf } from '../../../shared/lesson/homework/code/solution.ts'
+import { needs } from '../../needs.ts'
+import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
+import { site } from '../browser.ts'
+import { beginAndSuspect, classWithHomework, endAndWrite, paste, press } from './steps.ts'
+
+describe.skipIf(needs('chromium'))('homework', () => {
+  const at = site('homework-soak')
+
+  test('[HOMEWORK-5] round and worksheet outlive reloads; a later code replaces what came online only when asked', async () => {
+    const { path, tab } = await classWithHomework(at.served.url),
+      [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)])
+    await beginAndSuspect(ana, 'Ana')
+    await ana.reload()
+    await ana.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
+    await endAndWrite(ana, 'First thoughts.')
+    await ana.reload()
+    await ana.getByText('You hand in as Ana').waitFor()
+    await ana.getByRole('radio', { name: 'Worksheet 1' }).click()
+    const field = ana.locator('.ws-form textarea').first()
+    expect(await field.inputValue()).toBe('First thoughts.')
+    await press(ana, 'Hand in')
+    await ana.getByText('Handed in:').waitFor()
+    await lecturer.getByText('Online,').waitFor()
+    const opened = lecturer.context().waitForEvent('page')
+    await press(lecturer, 'Watch: Ana')
+    await (await opened).getByText('Homework, round 1').waitFor()
+
+    await field.fill('Second thoughts.')
+    await ana.getByText('You have changed something since.').waitFor()
+    await press(ana, 'No network? Get a code')
+    const saving = ana.waitForEvent('download')
+    await press(ana, 'Save as a file')
+    const saved = await (await saving).path()
+    await press(lecturer, 'Put codes in')
+    await lecturer.locator('input[type=file]').setInputFiles(saved)
+    await press(lecturer, 'Replace the work of Ana')
+    await lecturer.getByText('Put in: 1.').waitFor()
+    await paste(lecturer, readFileSync(saved, 'utf8'))
+    await lecturer.getByText('You have this already.').waitFor()
+  })
+
+  test('[HOMEWORK-6] of forty codes pasted at once a copy is shown, and a second Ana takes nothing from the first', async () => {
+    const { exercise, tab } = await classWithHomework(at.served.url),
+      task = taskOf('heartbeat', exercise),
+      lecturer = await at.visit(tab),
+      { solution } = solve(task),
+      idle = solve(task, 'idle').solution
+    const codeAs = (name: string, tried = solution): string => codeOf(task, { ...tried, name, pass: null }),
+      others = Array.from({ length: 37 }, (_, n) => codeAs(`Student ${n}`, idle))
+    await paste(lecturer, [codeAs('Ana'), codeAs('Ben'), codeAs('Ana', idle), ...others].join('\n'))
+    await lecturer.getByText('Put in: 39. Refused: 0. For you to decide: 1.', { exact: true }).waitFor()
+    await press(lecturer, 'It is somebody else')
+    await lecturer.getByText('Put in: 40.').waitFor()
+    await lecturer.locator('.homework-entry').click()
+    await expect.poll(() => lecturer.getByRole('button', { name: /^Watch/ }).count()).toBe(40)
+    expect(await lecturer.locator('tbody th .homework-flag').allInnerTexts()).toEqual([
+      expect.stringContaining('The same round as Ben'),
+      expect.stringContaining('The same round as Ana'),
+    ])
+  })
+})

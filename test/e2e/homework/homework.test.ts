@@ -1,0 +1,39 @@
+import { describe, expect, test } from 'vitest'
+import { readSolution } from '../../../shared/lesson/homework/code/solution.ts'
+import { needs } from '../../needs.ts'
+import { taskOf } from '../../shared/lesson/homework/solved.ts'
+import { site } from '../browser.ts'
+import { beginAndSuspect, classWithHomework, endAndWrite, paste, press, withTypo } from './steps.ts'
+
+describe.skipIf(needs('chromium'))('homework', () => {
+  const at = site('homework')
+
+  test('[HOMEWORK-4] it is solved with the network off and handed in by code; a changed code is refused, with the reason', async () => {
+    const { exercise, path, tab } = await classWithHomework(at.served.url),
+      [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)]),
+      files: string[] = []
+    await ana.getByLabel('Your name').waitFor()
+    await ana.context().setOffline(true)
+    ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
+    await beginAndSuspect(ana, 'Ana')
+    await endAndWrite(ana, 'Silence is not death.')
+    await press(ana, 'Hand in')
+    await ana.getByText('It is not handed in yet.').waitFor()
+    const code = await ana.getByLabel('Your code').inputValue(),
+      read = readSolution(code, [taskOf('heartbeat', exercise)])
+    expect(files).toEqual([])
+    expect(read).toMatchObject({ solution: { name: 'Ana', moves: [{ action: { kind: 'suspect' } }] } })
+
+    await paste(lecturer, `Ben wrote:\n> ${withTypo(code)}\n\nAna wrote:\n> ${code.replaceAll(' ', '\n> ')}\nRegards`)
+    await lecturer.getByText('Put in: 1. Refused: 1.').waitFor()
+    expect(await lecturer.locator('.homework-codes li p').allInnerTexts()).toEqual([
+      expect.stringContaining('Refused. A letter of it was changed'),
+      expect.stringContaining(`earned ${read.ok && read.solution.claimed.earned}, 1 worksheet. Put in.`),
+    ])
+    await lecturer.locator('.homework-entry').click()
+    await lecturer.getByRole('button', { name: 'Watch: Ana' }).waitFor()
+    expect(await lecturer.locator('.homework-table tbody tr').innerText()).toMatch(
+      /Ended after \d+ % of the round.*By code.*In time.*1 of 1/s,
+    )
+  })
+})

@@ -1,0 +1,57 @@
+import type { Page } from 'playwright-core'
+import { WARNED_MS_LEAST } from '../../../client/model/student/selection.ts'
+import type { Exercise, WantedExercise } from '../../../shared/classroom/exercises.ts'
+import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
+import { exercisePath } from '../../../shared/wire/homework.ts'
+import { openAt } from '../../server/harness/classroom.ts'
+
+/** What people do on the pages of homework. */
+
+export const press = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).click()
+
+/** A class that is set a round of `heartbeat`, with its par known. `path`: for students; `tab`: for the lecturer. */
+export async function classWithHomework(url: string, differs: Partial<WantedExercise> = {}) {
+  const { code, secret } = await openAt(url, 'Distributed systems, day 1')
+  const send = async (method: string, path: string, body: object): Promise<Exercise> => {
+    const answer = await fetch(`${url}/api/classes/${code}/work/homework${path}`, {
+      method,
+      headers: { [KEYS_HEADER]: `Bearer ${secret}`, 'content-type': 'application/json' },
+      body: JSON.stringify(body),
+    })
+    if (!answer.ok) throw new Error(await answer.text())
+    return (await answer.json()) as Exercise
+  }
+  const wanted = { mission: 'heartbeat', level: 'L1', nodes: 5, minutes: 2, seed: 4711, sheets: ['reflection'] },
+    { id } = await send('POST', '', { ...wanted, dueAtMs: Date.now() + 86_400_000, ...differs }),
+    exercise = await send('PUT', `/${id}`, { par: { total: 20, low: 18, high: 22 } })
+  return { code, exercise, path: exercisePath(code, exercise), tab: `/marks?class=${code}&tab=homework#${secret}` }
+}
+
+/** Begins a round of `heartbeat` under a typed name, and makes one move in it. */
+export async function beginAndSuspect(page: Page, name: string): Promise<void> {
+  await page.getByLabel('Your name').fill(name)
+  await press(page, 'Start the round')
+  await page.locator('[data-node="B"]').press('Enter')
+  await press(page, /^Suspect/)
+  await page.waitForTimeout(WARNED_MS_LEAST)
+  await press(page, /^Suspect/)
+  await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
+}
+
+/** Ends the round, waits for the reveal, and writes on the worksheet. */
+export async function endAndWrite(page: Page, text: string): Promise<void> {
+  await press(page, 'End')
+  await page.locator('.reveal .result').waitFor()
+  await press(page, 'Go on to the worksheets')
+  await page.locator('.ws-form textarea').first().fill(text)
+}
+
+export async function paste(lecturer: Page, text: string): Promise<void> {
+  await press(lecturer, 'Put codes in')
+  await lecturer.getByLabel('Codes from students').fill(text)
+  await press(lecturer, 'Check and put in')
+}
+
+/** A code with one letter in its middle changed. */
+export const withTypo = (code: string): string => code.slice(0, 20) + (code[20] === '7' ? '8' : '7') + code.slice(21)

@@ -1,0 +1,98 @@
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import * as api from '../../../client/link/api/homework.ts'
+import { askClassWork, askOwnWork, enrol, pieceWriter, putIn } from '../../../client/link/api/work.ts'
+import type { Access } from '../../../client/link/api/work.ts'
+import { memoryStore } from '../../../server/store/memory.ts'
+import type { WantedExercise } from '../../../shared/classroom/exercises.ts'
+import { roundCodeOf } from '../../../shared/lesson/homework/code/solution.ts'
+import { ownerOf } from '../../../shared/lesson/homework/owner.ts'
+import { resultOf } from '../../../shared/lesson/homework/result.ts'
+import { roundItemOf } from '../../../shared/wire/homework.ts'
+import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
+import { done, joinAt, serve } from '../harness/classroom.ts'
+import type { Served } from '../harness/classroom.ts'
+import { classAtWork, pagesAsk, sure } from './class-at-work.ts'
+
+let served: Served
+beforeAll(async () => {
+  served = await serve({ store: memoryStore() })
+})
+afterAll(() => served.stop())
+beforeEach(() => pagesAsk(() => served.url))
+
+const wanted: WantedExercise = {
+  mission: 'election',
+  level: 'L2',
+  nodes: 5,
+  minutes: 2,
+  seed: 7,
+  sheets: [],
+  dueAtMs: 1,
+}
+
+async function withHomework() {
+  const { host, students } = await classAtWork(served.url, 2),
+    exercise = await sure(api.setExercise(host, wanted)),
+    task = taskOf('election', exercise),
+    handIn = (who: Access, content: string) => pieceWriter(who, roundItemOf(exercise), 0).handIn(content)
+  return { host, ada: students[0]!, ben: students[1]!, exercise, task, handIn }
+}
+
+test('[HOMEWORK-1] the server plays what is handed in: no claimed result, easier network or early clock is believed', async () => {
+  const { host, ada, exercise, task, handIn } = await withHomework(),
+    { solution } = solve(task),
+    { claimed } = solution,
+    easier = taskOf('election', { ...exercise, seed: 8 })
+  for (const [content, why] of [
+    [roundCodeOf(task, { ...solution, claimed: { ...claimed, earned: 999 } }), 'does-not-follow'],
+    [roundCodeOf(easier, solve(easier).solution), 'other-exercise'],
+    ['{"earned":999}', 'cut-off'],
+  ] as const) {
+    const refused = { ok: false, reason: expect.stringContaining(why) }
+    expect(await handIn(ada, content)).toMatchObject(refused)
+    expect(await putIn(host, roundItemOf(exercise), { who: { name: 'Eve' }, content })).toMatchObject(refused)
+  }
+  await sure(handIn(ada, roundCodeOf(task, solution)))
+  const { pieces } = await sure(askClassWork(host))
+  expect(pieces.map(({ handed }) => resultOf(exercise, handed))).toMatchObject([
+    { earned: claimed.earned, played: 100, lateness: { is: 'late' } },
+  ])
+})
+
+test('[HOMEWORK-2] only an instructor sets, moves and withdraws it, and only what can be played', async () => {
+  const { host, ada, exercise, task, handIn } = await withHomework(),
+    { id } = exercise
+  const refused = [
+    api.setExercise(ada, wanted),
+    api.changeExercise(ada, id, { dueAtMs: 2 }),
+    api.withdrawExercise(ada, id),
+    api.askPasses(ada, id),
+    api.changeExercise(host, id, { dueAtMs: 2, seed: 8 } as { dueAtMs: number }),
+    ...[{ mission: 'constructor' }, { nodes: 99 }, { minutes: 600 }, { role: 'king' }, { sheets: ['stamps'] }].map(
+      odd => api.setExercise(host, { ...wanted, ...odd }),
+    ),
+  ]
+  expect((await Promise.all(refused)).filter(({ ok }) => ok)).toEqual([])
+  await sure(api.withdrawExercise(host, (await sure(api.setExercise(host, wanted))).id))
+  await sure(api.changeExercise(host, id, { dueAtMs: 2 }))
+  await sure(handIn(ada, roundCodeOf(task, solve(task).solution)))
+  expect(await api.withdrawExercise(host, id)).toMatchObject({ ok: false, reason: expect.stringContaining('it stays') })
+  expect((await sure(askOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
+})
+
+test("[HOMEWORK-3] a typed name leads to nobody's work, online or in a code, also after the class has ended", async () => {
+  const { host, ada, ben, exercise } = await withHomework(),
+    cockpit = await joinAt(served.url, host.code, { role: 'host', secret: host.key })
+  await done(cockpit.command({ kind: 'close' }))
+  const other = await sure(api.setExercise(host, wanted)),
+    { students } = await sure(askClassWork(host)),
+    passes = await sure(api.askPasses(host, exercise.id)),
+    passOf = async (who: Access, id = exercise.id) => (await sure(api.askOwnPass(who, id))).pass
+  const ownerAs = (name: string, pass: number | null) => ownerOf({ name, pass }, students, passes)
+  expect(ownerAs('Student 1', await passOf(ada))).toMatchObject({ is: 'seat', student: { id: ada.id } })
+  expect(ownerAs('Student 1', await passOf(ben))).toMatchObject({ is: 'seat', student: { id: ben.id } })
+  expect(ownerAs('Student 1', await passOf(ada, other.id)).is).toBe('namesake')
+  expect(ownerAs('student 1', null).is).toBe('namesake')
+  expect(ownerAs('Cleo', null)).toEqual({ is: 'new', free: 'Cleo' })
+  expect((await sure(enrol(host.code, 'Student 1'))).student.id).not.toBe(ada.id)
+})
