@@ -36,7 +36,8 @@ export class SheetKeeper {
   readonly handIn = signal<'idle' | 'on-its-way' | 'failed'>('idle')
   /** Whether there is something that the server has not. */
   readonly isAhead = signal(false)
-  private readonly isInBrowser = signal(false)
+  /** Whether the browser has that. */
+  readonly isInBrowser = signal(false)
   readonly kept = computed((): Kept => {
     if (!this.isAhead.value) return (this.head.value?.revision ?? 0) > 0 ? 'server' : 'untouched'
     if (this.remote !== null && this.trouble.value === null && this.rival.value === null) return 'saving'
@@ -95,10 +96,7 @@ export class SheetKeeper {
     if (this.handIn.value === 'on-its-way') return Promise.resolve()
     this.handIn.value = 'on-its-way'
     return this.inTurn(async () => {
-      const isKept = await this.send((writer, work) => {
-        const { recording = null, node = '' } = work.from ?? {}
-        return writer.handIn(work as unknown as Json, recording === null ? null : { recording, node })
-      })
+      const isKept = await this.send((writer, work) => writer.handIn(work as unknown as Json))
       this.handIn.value = isKept ? 'idle' : 'failed'
     })
   }

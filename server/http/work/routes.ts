@@ -1,7 +1,7 @@
 import type { Express } from 'express'
 import { hasHomework } from '../../../shared/classroom/class-record.ts'
 import { REFUSED } from '../../../shared/wire/messages.ts'
-import { parseEnrolment, parseMark, parsePutIn, parseWrite } from '../../../shared/wire/parse-work.ts'
+import { parseEnrolment, parseMark, parsePutIn, parseWrite } from '../../work/parse.ts'
 import type { ClassWork, OwnWork, ReadPiece } from '../../../shared/wire/work.ts'
 import { Desk, handedPiece } from '../../work/desk.ts'
 import { contentOf, listedForInstructor, listedForOwner, ownPiece } from '../../work/piece.ts'
@@ -59,13 +59,8 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
       const students = record.students.map(({ id, name }) => ({ id, name })),
         listed = new Set(students.map(({ id }) => id)),
         rows = (await store.listWork(code, null)).filter(({ student }) => listed.has(student))
-      return {
-        title: record.title,
-        open,
-        students,
-        exercises: record.exercises ?? [],
-        pieces: rows.flatMap(row => listedForInstructor(row) ?? []),
-      }
+      const pieces = rows.flatMap(row => listedForInstructor(row) ?? [])
+      return { title: record.title, open, students, pieces, exercises: record.exercises ?? [] }
     }),
   )
 

@@ -1,0 +1,104 @@
+import { termWords } from '../../../shared/lesson/term/words-es.ts'
+import type { texts as english } from '../en/term.ts'
+import type { Words } from '../language.ts'
+
+export const texts: Words<typeof english> = {
+  words: termWords,
+  title: 'Tabla del curso',
+  empty: 'Aún no hay nada. Aquí estarán las rondas terminadas y todo lo que se entregue.',
+  noStudents: 'Esta clase no tiene nombres, así que no tiene tabla.',
+  columns: { label: 'Columnas', all: 'Todo', work: 'Fichas y tareas', rounds: 'Rondas' },
+  measures: { label: 'Las rondas muestran', quality: 'Calidad', par: 'Grupo frente al par', played: 'Tiempo jugado' },
+  explained: {
+    quality:
+      'Calidad de las decisiones: cuántas fueron tan buenas como las de un nodo que juega bien y sabe lo mismo. Solo cuentan las decisiones propias.',
+    par: 'Lo que ganó todo el grupo, por encima o por debajo de unos buenos bots con los mismos fallos. No es el resultado de una persona. ≈: la diferencia puede ser suerte.',
+    played: 'Qué parte de la ronda jugó cada estudiante. El resto lo jugó un bot.',
+  },
+  absentIsNoZero: 'Ausente no es cero: no entra en ninguna media.',
+  keys: 'Las flechas mueven por la tabla. Intro ordena una columna o abre una celda.',
+  of: (count, all) => `${count} de ${all}`,
+  noDecisions: 'sin decisiones',
+  notJudged: 'sin juzgar',
+  noPar: 'sin par',
+  toMark: 'por calificar',
+  changed: 'cambiado',
+  againstPar: (earned, par) => `${earned}, par ${par}`,
+  seat: (cluster, node) => `${cluster}, nodo ${node}`,
+  decisions: (agreed, offered) => `${agreed} de ${offered} decisiones fueron buenas`,
+  watch: 'Ver la repetición',
+  progress: {
+    figures: (done, all) => `Repitiendo las rondas: ${done} de ${all} grabaciones.`,
+    pars: (done, all) => `Calculando el par: ${done} de ${all} grabaciones.`,
+  },
+  unreadable: count =>
+    `${count === 1 ? 'No se pudo leer una grabación' : `No se pudieron leer ${count} grabaciones`}. Quien jugó allí no cuenta como ausente.`,
+  print: 'Imprimir',
+  csv: 'Tablas CSV',
+  tables: {
+    students: {
+      title: 'Estudiantes',
+      note: 'Una fila por estudiante: puntos y calidad de las decisiones en cada ronda.',
+    },
+    rounds: { title: 'Rondas', note: 'Una fila por estudiante y ronda, con el grupo y el par.' },
+    work: { title: 'Fichas y tareas', note: 'Una fila por estudiante y trabajo, con tu comentario.' },
+    withoutPar: 'El par aún no está completo: algunas de sus celdas quedan vacías.',
+  },
+  close: 'Cerrar',
+  points: {
+    title: 'Puntos',
+    words: 'Cada nota se convierte en puntos, igual en todas las fichas y tareas. Las rondas en clase no dan puntos.',
+    rule: 'Lo que no se entregó, o no está calificado, no tiene puntos. No es un 0.',
+    kept: 'Este navegador recuerda tus números para esta clase.',
+    wrong: most => `Escribe un número de 0 a ${most}, con dos decimales como mucho.`,
+    usual: 'Volver a los puntos habituales',
+  },
+  gradebook: {
+    title: 'Calificaciones',
+    why: 'Tu plataforma conoce a cada estudiante por su propio identificador. Exporta su lista como CSV y suelta aquí el archivo.',
+    private: 'La lista se queda en esta página. No se envía al servidor ni se guarda.',
+    platforms: { moodle: 'Moodle', canvas: 'Canvas', brightspace: 'Brightspace' },
+    exportAt: {
+      moodle: 'Calificaciones, Exportar, Archivo en texto plano.',
+      canvas: 'Calificaciones, Exportar, todo el libro de calificaciones.',
+      brightspace: 'Calificaciones, Ingresar calificaciones, Exportar, con nombre y apellido.',
+    },
+    importAt: {
+      moodle:
+        'En Moodle: Calificaciones, Importar, Archivo CSV. Identifica a los usuarios por su correo. Asigna cada columna de puntos a un ítem de calificación, o a uno nuevo.',
+      canvas: 'En Canvas: Calificaciones, Importar. La primera vez, elige una tarea nueva para cada columna.',
+      brightspace:
+        'En Brightspace: Calificaciones, Ingresar calificaciones, Importar. La primera vez, deja que cree elementos nuevos y pon sus puntos máximos.',
+    },
+    choose: 'Elegir la lista',
+    another: 'Otra lista',
+    refused: {
+      'too-large': 'Este archivo es demasiado grande para la lista de un curso: como mucho 5 MB y 2000 personas.',
+      'not-text': 'Esto es un libro de hoja de cálculo. Exporta la lista como CSV, o guárdala como CSV.',
+      unknown:
+        'Ninguna columna de este archivo dice quién es cada estudiante. Hacen falta nombres, y correos o identificadores.',
+      empty: 'Este archivo no tiene estudiantes. Hace falta una fila de títulos y una fila por estudiante.',
+      unreadable: 'No se pudo leer este archivo. Elígelo otra vez.',
+    },
+    found: (platform, people) => `Una lista para ${platform}. Personas en ella: ${people}.`,
+    matched: (count, all) => `Emparejados: ${count} de ${all}. Los demás quedan fuera del archivo.`,
+    allMatched: 'Todos los estudiantes están emparejados.',
+    takeGuesses: count => (count === 1 ? 'La sugerencia es correcta' : `Las ${count} sugerencias son correctas`),
+    here: 'Nombre en esta clase',
+    there: 'Persona de la lista',
+    how: 'Coincidencia',
+    personFor: name => `¿Quién es ${name}?`,
+    pick: 'Elige …',
+    nobody: 'Nadie: dejar fuera',
+    fitting: 'El nombre encaja',
+    others: 'Todos los demás',
+    matches: { same: 'mismo nombre', chosen: 'tu elección', guess: 'una sugerencia', open: 'pendiente' },
+    right: 'Correcto',
+    twice: 'entró dos veces: cuenta la mejor nota',
+    without: names => `En la lista, sin pareja aquí: ${names}.`,
+    withRounds: 'Añadir una columna con un punto por cada ronda jugada',
+    nothingMarked: 'Aún no hay nada calificado.',
+    nobodyMatched: 'Aún no hay nadie emparejado.',
+    save: platform => `Guardar el archivo para ${platform}`,
+  },
+}
