@@ -100,8 +100,6 @@ export interface ClassWork {
   /** False once the class has ended. Work is taken and marked all the same. */
   open: boolean
   students: readonly { id: string; name: string }[]
-  /** The homework that was set, the oldest first. */
-  exercises: readonly Exercise[]
   pieces: readonly HandedPiece[]
   /** The homework that was set, the oldest first. */
   exercises: readonly Exercise[]

@@ -1,10 +1,14 @@
 import { useState } from 'preact/hooks'
 import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
 import { sheetItemOf } from '../../../shared/wire/homework.ts'
-import type { Mark } from '../../../shared/wire/work.ts'
+import type { OwnHead } from '../../../shared/wire/work.ts'
 import { Segmented } from '../../components/controls.tsx'
 import { sheetTitles } from '../../components/homework/exercise-words.ts'
 import { TopBar } from '../../components/panels.tsx'
+import { Example } from '../../components/sheets/desk/example.tsx'
+import { OwnMark } from '../../components/sheets/desk/notes.tsx'
+import '../../components/sheets/desk/sheet-desk.css'
+import { NotYours } from '../../components/sheets/parts/origin.tsx'
 import { Counted, Rubric } from '../../components/sheets/rubric.tsx'
 import { SheetForm } from '../../components/sheets/sheet-form.tsx'
 import { Notice } from '../../components/slips.tsx'
@@ -60,7 +64,7 @@ export function Desk({ homework, atSheets, onPlay }: Props) {
           <Worksheet
             title={titles[step - 1] ?? ''}
             work={work}
-            mark={own.pieceOf(sheetItemOf(exercise, work.sheet))?.mark ?? null}
+            head={own.pieceOf(sheetItemOf(exercise, work.sheet))}
             onChange={write}
           />
         )}
@@ -73,20 +77,20 @@ export function Desk({ homework, atSheets, onPlay }: Props) {
 interface WorksheetProps {
   title: string
   work: SheetWork
-  mark: Mark | null
+  head: OwnHead | undefined
   onChange: (work: SheetWork) => void
 }
 
-function Worksheet({ title, work, mark, onChange }: WorksheetProps) {
+function Worksheet({ title, work, head, onChange }: WorksheetProps) {
   return (
     <div class="homework-sheet">
-      <h1>{title}</h1>
+      <header>
+        <h1>{title}</h1>
+        <Example sheet={work.sheet} />
+      </header>
       <p>{sheetWords(work.sheet).task}</p>
-      {mark !== null && (
-        <Notice kind="info">
-          <b>{texts.marks[mark.level]}</b> <bdi>{mark.line}</bdi>
-        </Notice>
-      )}
+      {work.from === null && <NotYours />}
+      {head !== undefined && <OwnMark head={head} />}
       <SheetForm work={work} onChange={onChange} />
       <Counted work={work} />
       <Rubric sheet={work.sheet} />

@@ -31,12 +31,6 @@ export const texts = {
     par === null ? `Earned ${earned}.` : `Earned ${earned}, par is ${par}.`,
   endedEarly: 'You ended it early. Your instructor sees that.',
   goOn: { sheets: 'Go on to the worksheets', handIn: 'Go on to hand in' },
-  marks: {
-    'not-yet': 'Your mark: not yet.',
-    minimum: 'Your mark: minimum.',
-    target: 'Your mark: target.',
-    excellent: 'Your mark: excellent.',
-  },
   handIn: 'Hand in',
   handInAgain: 'Hand in again',
   getCode: 'No network? Get a code',

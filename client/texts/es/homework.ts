@@ -32,12 +32,6 @@ export const texts: Words<typeof english> = {
   earned: (earned, par) => (par === null ? `Ganaste ${earned}.` : `Ganaste ${earned}; el par es ${par}.`),
   endedEarly: 'Lo terminaste antes de tiempo. Tu docente lo verá.',
   goOn: { sheets: 'Seguir con las hojas', handIn: 'Seguir con la entrega' },
-  marks: {
-    'not-yet': 'Tu nota: todavía no.',
-    minimum: 'Tu nota: mínimo.',
-    target: 'Tu nota: objetivo.',
-    excellent: 'Tu nota: excelente.',
-  },
   handIn: 'Entregar',
   handInAgain: 'Entregar de nuevo',
   getCode: '¿Sin red? Obtén un código',

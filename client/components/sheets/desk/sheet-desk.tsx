@@ -2,8 +2,6 @@ import './sheet-desk.css'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
-import type { SheetId } from '../../../../shared/lesson/sheets/ids.ts'
-import { sheetOf } from '../../../../shared/lesson/sheets/registry.ts'
 import { isBlank } from '../../../../shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
 import { sheetWords } from '../../../localized/sheets.ts'
@@ -12,20 +10,13 @@ import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
 import { Sheet as Dialog } from '../../sheet.tsx'
-import { FilledSheet } from '../filled-sheet.tsx'
 import { NotYours } from '../parts/origin.tsx'
 import { Counted, Rubric } from '../rubric.tsx'
 import { SheetForm } from '../sheet-form.tsx'
+import { Example } from './example.tsx'
 import { handedWords, HandIn } from './hand-in.tsx'
 import { OwnMark, Rival } from './notes.tsx'
 import { useKept } from './use-kept.ts'
-
-const exampleOf = (sheet: SheetId): SheetWork => ({
-  sheet,
-  from: null,
-  given: sheetOf(sheet).exampleGiven,
-  answers: sheetWords(sheet).example,
-})
 
 /** Where what was typed is, and whether it was handed in. Only what needs the student is spoken. */
 function Standing({ keeper }: { keeper: SheetKeeper }) {
@@ -51,11 +42,11 @@ export interface SheetDeskProps {
 /** A worksheet to work on: task, form, rubric, counts, an example on request, saving, handing in, and the mark. */
 export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
   useKept(keeper)
-  const [open, setOpen] = useState<'example' | 'anew' | null>(null),
+  const [isAsking, setAsking] = useState(false),
     /** A form that begins again forgets where it was. */
     [begun, setBegun] = useState(0),
     [work, head, rival] = [keeper.work.value, keeper.head.value, keeper.rival.value],
-    close = (): void => setOpen(null)
+    close = (): void => setAsking(false)
   const beginAgain = (): void => {
     keeper.change(fresh)
     setBegun(begun + 1)
@@ -83,21 +74,14 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
           <Standing keeper={keeper} />
         </div>
         {(!isBlank(work) || JSON.stringify(work.given) !== JSON.stringify(fresh.given)) && (
-          <button type="button" class="link" onClick={() => setOpen('anew')}>
+          <button type="button" class="link" onClick={() => setAsking(true)}>
             {texts.anew.ask}
           </button>
         )}
-        <Button icon="book" onClick={() => setOpen('example')}>
-          {texts.example}
-        </Button>
+        <Example sheet={work.sheet} />
         {head !== null && <HandIn keeper={keeper} head={head} />}
       </div>
-      {open === 'example' && (
-        <Dialog title={texts.exampleTitle} closeWords={texts.close} onClose={close}>
-          <FilledSheet work={exampleOf(work.sheet)} />
-        </Dialog>
-      )}
-      {open === 'anew' && (
+      {isAsking && (
         <Dialog title={texts.anew.ask} closeWords={texts.close} onClose={close}>
           <p>{texts.anew.what}</p>
           <Button onClick={beginAgain}>{texts.anew.do}</Button>

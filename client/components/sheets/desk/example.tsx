@@ -1,0 +1,33 @@
+import { useState } from 'preact/hooks'
+import type { SheetId } from '../../../../shared/lesson/sheets/ids.ts'
+import { sheetOf } from '../../../../shared/lesson/sheets/registry.ts'
+import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import { sheetWords } from '../../../localized/sheets.ts'
+import { texts } from '../../../texts/sheet.ts'
+import { Button } from '../../controls.tsx'
+import { Sheet as Dialog } from '../../sheet.tsx'
+import { FilledSheet } from '../filled-sheet.tsx'
+
+const exampleOf = (sheet: SheetId): SheetWork => ({
+  sheet,
+  from: null,
+  given: sheetOf(sheet).exampleGiven,
+  answers: sheetWords(sheet).example,
+})
+
+/** A button that shows a worksheet with good answers. */
+export function Example({ sheet }: { sheet: SheetId }) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <>
+      <Button icon="book" onClick={() => setOpen(true)}>
+        {texts.example}
+      </Button>
+      {isOpen && (
+        <Dialog title={texts.exampleTitle} closeWords={texts.close} onClose={() => setOpen(false)}>
+          <FilledSheet work={exampleOf(sheet)} />
+        </Dialog>
+      )}
+    </>
+  )
+}
