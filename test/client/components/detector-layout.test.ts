@@ -17,19 +17,26 @@ test('whatever is typed, each arrow is drawn with all its words, which cover no 
       })),
       whole = typed.filter(({ from, to }) => states[from] !== '' && states[to] !== ''),
       { arrows, height } = layOut({ states, arrows: typed })
-    expect(arrows.map(({ from, to, lines }) => `${from}${to}${lines.join('')}`.replaceAll(' ', '')).toSorted()).toEqual(
-      whole.map(({ from, to, when }) => `${from}${to}${when}`.replaceAll(' ', '')).toSorted(),
-    )
+    expect(
+      arrows.map(({ from, to, lines }) => `${from}${to}${lines.join('')}`.replaceAll(/\s/g, '')).toSorted(),
+    ).toEqual(whole.map(({ from, to, when }) => `${from}${to}${when}`.replaceAll(/\s/g, '')).toSorted())
     for (const side of [-1, 1]) {
       let bottom = 0
-      for (const { turnY, lines } of arrows.filter(one => one.side === side).toSorted((a, b) => a.turnY - b.turnY)) {
+      for (const { wordsY, lines } of arrows.filter(one => one.side === side).toSorted((a, b) => a.wordsY - b.wordsY)) {
         const half = (Math.max(1, lines.length) * LINE_HEIGHT) / 2
-        expect(turnY - half, `seed ${seed}`).toBeGreaterThan(bottom)
-        bottom = turnY + half
+        expect(wordsY - half, `seed ${seed}`).toBeGreaterThan(bottom)
+        bottom = wordsY + half
       }
       expect(bottom).toBeLessThanOrEqual(height)
     }
-    for (const { from, to, fromY, turnY, toY } of arrows)
-      if (from !== to) expect((turnY - fromY) * (toY - turnY), `seed ${seed}`).toBeGreaterThan(0)
+    for (const [place, one] of arrows.entries())
+      for (const other of arrows.slice(place + 1).filter(({ side, laneX }) => side === one.side && laneX === one.laneX))
+        expect(
+          Math.max(one.fromY, one.toY) < Math.min(other.fromY, other.toY) ||
+            Math.max(other.fromY, other.toY) < Math.min(one.fromY, one.toY),
+          `seed ${seed}: two arrows share a lane`,
+        ).toBe(true)
+    for (const { from, to, fromY, wordsY, toY } of arrows)
+      if (from !== to) expect((wordsY - fromY) * (toY - wordsY), `seed ${seed}`).toBeGreaterThan(0)
   }
 })

@@ -8,9 +8,8 @@ import { ROWS } from './shape.ts'
 import type { Moment, Reign } from './shape.ts'
 
 /**
- * The first moment of each kind in a round of the election, and of each claim that broke: at most five, in the order of
- * time. If there are more, breaches come before the rest. A node leads from its first heartbeat until it lays the role
- * down or crashes.
+ * The first moment of each kind in a round of the election, and while rows are left, of each further claim that broke:
+ * at most five, in the order of time. A node leads from its first heartbeat until it lays the role down or crashes.
  */
 export function leaderMoments({ facts, header }: OwnRound): Moment[] {
   const ids = header.nodes,
@@ -49,8 +48,9 @@ export function leaderMoments({ facts, header }: OwnRound): Moment[] {
       note({ kind: 'two-leaders', atMs, old, next, isCut: links.effects(next.node, old.node).some(closes) })
     }
   }
-  return [...first.values()]
-    .toSorted((a, b) => Number(b.kind === 'breached') - Number(a.kind === 'breached'))
+  const moments = [...first.values()],
+    further = moments.filter(({ kind }) => kind === 'breached').slice(1)
+  return [...moments.filter(moment => !further.includes(moment)), ...further]
     .slice(0, ROWS)
     .toSorted((a, b) => a.atMs - b.atMs)
 }

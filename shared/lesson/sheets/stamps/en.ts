@@ -43,8 +43,8 @@ export const words = {
   pair: (first: string, second: string) => `${first} and ${second}`,
   note: 'Note',
   noteHint: 'Two requests conflict, and neither knew of the other. What should the shop do?',
-  wrong: (right: string) => `wrong: it is ${right}`,
-  carried: (right: string) => `follows from a slip: it is ${right}`,
+  wrong: 'Wrong. Right is',
+  carried: 'Follows from an earlier slip, and has its point. Right is',
   relations: { concurrent: 'concurrent', ordered: 'ordered' },
 }
 export type StampsWords = typeof words

@@ -38,7 +38,7 @@ export const words: StampsWords = {
   pair: (first, second) => `${first} y ${second}`,
   note: 'Nota',
   noteHint: 'Dos peticiones chocan, y ninguna sabía de la otra. ¿Qué debe hacer la tienda?',
-  wrong: right => `mal: es ${right}`,
-  carried: right => `arrastra un error: es ${right}`,
-  relations: { concurrent: 'concurrente', ordered: 'un par ordenado' },
+  wrong: 'Mal. Lo correcto es',
+  carried: 'Arrastra un error anterior, y tiene su punto. Lo correcto es',
+  relations: { concurrent: 'concurrente', ordered: 'ordenado' },
 }

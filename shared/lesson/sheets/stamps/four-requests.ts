@@ -66,11 +66,21 @@ function historyOf(four: readonly Made[]): History {
   }
 }
 
+/** What counts most: the student's node is there; few stamps are a plain 1; verbs differ; there are few events. */
+function worthOf(history: History, own: NodeId): number {
+  const built = stampsOf(history).filter(({ clock }) => clock > 1).length
+  return (
+    1_000 * Number(history.nodes.includes(own)) +
+    150 * built +
+    100 * new Set(history.verbs).size -
+    history.events.length
+  )
+}
+
 /**
  * Four requests on one order, made at three nodes, with one to three concurrent pairs; null if the round has none. The
  * diagram leaves the rest of the round out, so four are taken only where that changes nothing: a pair is concurrent in
- * the diagram exactly if it is so among all facts, acknowledgements and customers included. Of those, the best have the
- * student's node, different verbs, and few events.
+ * the diagram exactly if it is so among all facts, acknowledgements and customers included. Of those the best is taken.
  */
 export function fourRequests({ facts, node, header }: OwnRound): Given | null {
   const made = madeIn(facts),
@@ -89,7 +99,7 @@ export function fourRequests({ facts, node, header }: OwnRound): Given | null {
     const history = historyOf(four)
     if (history.nodes.length !== LANES) continue
     if (concurrencyOf(stampsOf(history)).some((is, pair) => is === isOrdered[pair])) continue
-    const worth = (history.nodes.includes(node) ? 1_000 : 0) + 100 * new Set(history.verbs).size - history.events.length
+    const worth = worthOf(history, node)
     if (best !== null && worth <= best.worth) continue
     const stampedAtMs = four.map(({ stamped }) => stamped.atMs)
     best = { found: { ...history, order: four[0]?.order ?? 0, stampedAtMs }, worth }

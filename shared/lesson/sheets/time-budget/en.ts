@@ -14,8 +14,7 @@ const common: SheetWords<Answers, Code> = {
     change: ({ isMet }) => (isMet ? 'one change' : 'no change yet'),
     limits: ({ have, want }) =>
       want === 0 ? 'no objective yet' : have === 0 ? 'a limit is missing' : `limits: ${have} of ${want} ms`,
-    late: ({ have, want }) =>
-      have === 0 ? '"late once in" is missing' : `late: up to ${have} in 1,000, and ${want} may be`,
+    late: ({ have, want }) => (have === 0 ? '"late once in" is missing' : `late: ${have} in 1,000 (${want} allowed)`),
     worst: ({ isMet }) => (isMet ? 'the worst step is found' : 'the worst step is not found yet'),
   },
   example: {
@@ -35,7 +34,7 @@ const common: SheetWords<Answers, Code> = {
 export const words = {
   ...common,
   slowest: (node: string, ms: number) => `The slowest answer of ${node} took ${secondsText(ms)}.`,
-  gameTime: 'These are seconds of the game. A real request has the same steps, in ms.',
+  gameTime: 'These are seconds of the game. A real request has such steps too, in ms.',
   stepKinds: {
     way: (node: string) => `gets to ${node}`,
     wait: (node: string) => `waits at ${node}`,

@@ -14,9 +14,7 @@ export const words: TimeBudgetWords = {
     limits: ({ have, want }) =>
       want === 0 ? 'falta el objetivo' : have === 0 ? 'falta un límite' : `límites: ${have} de ${want} ms`,
     late: ({ have, want }) =>
-      have === 0
-        ? 'falta «tarde 1 de cada»'
-        : `tarde: hasta ${String(have).replace('.', ',')} de 1000, y se permiten ${want}`,
+      have === 0 ? 'falta «tarde 1 de cada»' : `tarde: ${String(have).replace('.', ',')} de 1000 (se permiten ${want})`,
     worst: ({ isMet }) => (isMet ? 'peor paso encontrado' : 'falta encontrar el peor paso'),
   },
   example: {
@@ -32,7 +30,7 @@ export const words: TimeBudgetWords = {
       'Las cachés causan 3 de cada 7 retrasos. Vaciarlas después de responder. Alguien puede ver el precio antiguo durante un segundo.',
   },
   slowest: (node, ms) => `La respuesta más lenta de ${node} tardó ${secondsText(ms, 'short', ',')}.`,
-  gameTime: 'Son segundos del juego. Una petición real tiene los mismos pasos, en ms.',
+  gameTime: 'Son segundos del juego. Una petición real tiene pasos así, en ms.',
   stepKinds: {
     way: node => `llega hasta ${node}`,
     wait: node => `espera en ${node}`,

@@ -45,12 +45,14 @@ describe('moments of an election', () => {
     },
   )
 
-  test('each claim that broke has its moment, before the rest, and there are never more than five', () => {
-    const { facts, rounds } = playedRound('election', { seats: [0, 1, 2, 3, 4], slips: 60 }),
+  test('many broken claims fill the rows that are left, and crowd out no other kind', () => {
+    const { facts, rounds } = playedRound('election', { seats: [0, 1, 2, 3, 4], slips: 60, durationMs: 200_000 }),
       broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : []))),
       { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
-    expect(broken.size).toBeGreaterThan(1)
-    expect(moments.flatMap(moment => ('claim' in moment ? [moment.claim] : []))).toEqual([...broken].slice(0, 5))
+    const claims = moments.flatMap(moment => ('claim' in moment ? [moment.claim] : []))
+    expect(claims).toEqual([...broken].slice(0, claims.length))
+    expect([claims.length > 0, claims.length < broken.size, moments.length]).toEqual([true, true, 5])
+    expect(moments.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['two-leaders', 'expired']))
   })
 
   test('a round that ends before its first fault has none', () =>

@@ -4,28 +4,32 @@ import type { Answers } from '../../../../../shared/lesson/sheets/detector/shape
 
 /**
  * Where a student's states and arrows are drawn, in px, with x = 0 in the middle. States stand in one column, in the
- * order in which they were written, so that nothing jumps while one types. Arrows that go down bow out to the right and
- * those that go up to the left. Each touches its own words, which stand in an outer column where no line passes.
+ * order in which they were written, so that nothing jumps while one types. Arrows that go down pass on the right and
+ * those that go up on the left, each in a lane of its own. Their words stand beyond the lanes, where no arrow passes.
  */
 
 export const STATE_WIDTH = 150
 export const STATE_HEIGHT = 32
 export const LINE_HEIGHT = 16
-/** How far from the middle an arrow turns, and its words begin. */
-export const TURN_X = STATE_WIDTH / 2 + 44
-export const HALF_WIDTH = TURN_X + 166
-/** Letters of a usual width that fit between the turn and the edge. */
-const LINE_CHARS_MAX = 23
+/** How far from the middle the lanes lie, and words begin. */
+const LANES_X = { least: STATE_WIDTH / 2 + 22, most: STATE_WIDTH / 2 + 64 } as const
+const LANES_APART_MAX = 16
+export const WORDS_X = LANES_X.most + 12
+export const HALF_WIDTH = WORDS_X + 150
+/** Letters of a usual width that fit between there and the edge. */
+const LINE_CHARS_MAX = 22
 const WORDS_APART = 10
 const GAP_LEAST = 26
 
 export interface PlacedArrow extends WholeArrow {
   side: -1 | 1
   lines: string[]
-  /** Where it leaves, where it turns beside the middle of its words, and where it ends. */
   fromY: number
-  turnY: number
   toY: number
+  /** How far from the middle it passes. */
+  laneX: number
+  /** The middle of its words. */
+  wordsY: number
 }
 
 export interface Layout {
@@ -34,10 +38,26 @@ export interface Layout {
   arrows: PlacedArrow[]
 }
 
-/** Words in lines; one that is longer than a line is broken. */
-function linesOf(words: string): string[] {
-  const line = new RegExp(`\\S.{0,${LINE_CHARS_MAX - 1}}(?=\\s|$)|\\S{${LINE_CHARS_MAX}}`, 'gu')
-  return words.trim().match(line) ?? []
+const LINE = new RegExp(`[^ ].{0,${LINE_CHARS_MAX - 1}}(?= |$)|[^ ]{${LINE_CHARS_MAX}}`, 'gu')
+
+/** Words in lines. A number stays with what follows it; a word that is longer than a line is broken. */
+const linesOf = (words: string): string[] =>
+  words.trim().replaceAll(/\s+/g, ' ').replaceAll(/(\d) /g, '$1\u00a0').match(LINE) ?? []
+
+/** Gives each arrow of one side the innermost lane that is free all its way. Short arrows choose first. */
+function chooseLanes(arrows: readonly PlacedArrow[]): void {
+  const lanes: PlacedArrow[][] = [],
+    ends = ({ fromY, toY }: PlacedArrow) => ({ top: Math.min(fromY, toY), bottom: Math.max(fromY, toY) }),
+    lengthOf = ({ fromY, toY }: PlacedArrow): number => Math.abs(toY - fromY)
+  for (const arrow of arrows.toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
+    const { top, bottom } = ends(arrow),
+      free = lanes.find(lane => lane.map(ends).every(other => other.bottom < top || other.top > bottom))
+    if (free === undefined) lanes.push([arrow])
+    else free.push(arrow)
+  }
+  const apart = Math.min(LANES_APART_MAX, (LANES_X.most - LANES_X.least) / Math.max(1, lanes.length - 1))
+  for (const [place, lane] of lanes.entries())
+    for (const arrow of lane) arrow.laneX = LANES_X.most - (lanes.length - 1 - place) * apart
 }
 
 const heightOf = (arrows: readonly PlacedArrow[]): number =>
@@ -61,7 +81,7 @@ export function layOut(machine: Answers): Layout {
       [band = top] = Array.from({ length: lengthOf(arrow) / 2 }, (_, gap) => top + 1 + 2 * gap).toSorted(
         (a, b) => onSide(a, side).length - onSide(b, side).length || Math.abs(a - middle) - Math.abs(b - middle),
       )
-    bands[band]?.push({ ...arrow, side, lines: linesOf(arrow.when), fromY: 0, turnY: 0, toY: 0 })
+    bands[band]?.push({ ...arrow, side, lines: linesOf(arrow.when), fromY: 0, toY: 0, laneX: 0, wordsY: 0 })
   }
   const middles: number[] = []
   let height = 0
@@ -71,7 +91,7 @@ export function layOut(machine: Answers): Layout {
       middle = height + bandHeight / 2
     for (const pile of sides)
       for (const [place, arrow] of pile.entries())
-        arrow.turnY = middle - heightOf(pile) / 2 + heightOf(pile.slice(0, place)) + heightOf([arrow]) / 2
+        arrow.wordsY = middle - heightOf(pile) / 2 + heightOf(pile.slice(0, place)) + heightOf([arrow]) / 2
     middles.push(middle)
     height += bandHeight
   }
@@ -82,5 +102,6 @@ export function layOut(machine: Answers): Layout {
     arrow.fromY = yOf(arrow.from) + (arrow.side * STATE_HEIGHT) / 4
     arrow.toY = yOf(arrow.to) - (arrow.side * STATE_HEIGHT) / 4
   }
+  for (const side of [-1, 1]) chooseLanes(arrows.filter(one => one.side === side))
   return { height, states: named.map(state => ({ state, y: yOf(state) })), arrows }
 }

@@ -1,28 +1,37 @@
 import type { DetectorWords } from '../../../../../shared/lesson/sheets/detector/en.ts'
 import type { Answers } from '../../../../../shared/lesson/sheets/detector/shape.ts'
-import { HALF_WIDTH, LINE_HEIGHT, STATE_HEIGHT, STATE_WIDTH, TURN_X, layOut } from './layout.ts'
+import { HALF_WIDTH, LINE_HEIGHT, STATE_HEIGHT, STATE_WIDTH, WORDS_X, layOut } from './layout.ts'
 import type { PlacedArrow } from './layout.ts'
 
 const EDGE_X = STATE_WIDTH / 2
 const TIP_LENGTH = 10
+const CORNER = 8
 /** A longer name is set narrower, to stay in its box. */
 const NAME_CHARS_WIDE = 17
 
-function ArrowDrawn({ arrow: { side, lines, fromY, turnY, toY } }: { arrow: PlacedArrow }) {
-  const [edgeX, tipX, turnX] = [side * EDGE_X, side * (EDGE_X + TIP_LENGTH), side * TURN_X]
+function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, wordsY } }: { arrow: PlacedArrow }) {
+  const [edgeX, tipX, x, cornerX] = [EDGE_X, EDGE_X + TIP_LENGTH, laneX, laneX - CORNER].map(far => side * far),
+    cornerY = Math.sign(toY - fromY) * CORNER,
+    // The words of several loops at one state reach beyond them.
+    knotY = Math.max(Math.min(fromY, toY) + CORNER, Math.min(Math.max(fromY, toY) - CORNER, wordsY))
   return (
     <g>
       <path
         class="detector-way"
-        d={`M${edgeX} ${fromY}Q${turnX} ${fromY} ${turnX} ${turnY}Q${turnX} ${toY} ${tipX} ${toY}`}
+        d={`M${edgeX} ${fromY}H${cornerX}Q${x} ${fromY} ${x} ${fromY + cornerY}V${toY - cornerY}Q${x} ${toY} ${cornerX} ${toY}H${tipX}`}
       />
       <path d={`M${edgeX} ${toY}L${tipX} ${toY - 5}v10z`} />
-      <circle cx={turnX} cy={turnY} r="3.5" />
+      {lines.length > 0 && (
+        <>
+          <path class="detector-way is-tie" d={`M${x} ${knotY}L${side * (WORDS_X - 3)} ${wordsY}`} />
+          <circle cx={x} cy={knotY} r="4" />
+        </>
+      )}
       {lines.map((line, at) => (
         <text
           key={at}
-          x={turnX + side * 9}
-          y={turnY + (at - (lines.length - 1) / 2) * LINE_HEIGHT + 4}
+          x={side * WORDS_X}
+          y={wordsY + (at - (lines.length - 1) / 2) * LINE_HEIGHT + 4}
           text-anchor={side < 0 ? 'end' : 'start'}
         >
           {line}

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 import type { StampsWords } from '../../../../../shared/lesson/sheets/stamps/en.ts'
 import { PAIRS, concurrencyOf, stampsOf } from '../../../../../shared/lesson/sheets/stamps/history.ts'
 import type { WrittenStamp } from '../../../../../shared/lesson/sheets/stamps/history.ts'
-import { judge } from '../../../../../shared/lesson/sheets/stamps/judge.ts'
+import { judge, pointsOf } from '../../../../../shared/lesson/sheets/stamps/judge.ts'
 import { COUNTER_MAX, NOTE_CHARS_MAX } from '../../../../../shared/lesson/sheets/stamps/shape.ts'
 import type { Answers, Given } from '../../../../../shared/lesson/sheets/stamps/shape.ts'
 import { stamps } from '../../../../../shared/lesson/sheets/stamps/sheet.ts'
@@ -120,8 +120,9 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
 function Correction({ hasPoint, right, words }: { hasPoint: boolean; right: string | number; words: StampsWords }) {
   return (
     <small class={hasPoint ? 'stamps-correction' : 'stamps-correction is-wrong'}>
-      <Icon name={hasPoint ? 'check' : 'cross'} />
-      {words[hasPoint ? 'carried' : 'wrong'](String(right))}
+      <Icon name={hasPoint ? 'right' : 'cross'} />
+      <span class="sr-only">{hasPoint ? words.carried : words.wrong} </span>
+      {right}
     </small>
   )
 }
@@ -130,7 +131,8 @@ function Paper(props: Props & { isMarking: boolean }) {
   const { given, answers, words, isMarking } = props,
     right = stampsOf(given),
     truly = concurrencyOf(right),
-    judged = judge(given, answers.stamps, answers.concurrent)
+    judged = judge(given, answers.stamps, answers.concurrent),
+    { earned, of } = pointsOf(judged)
   const cell = (written: number | null, expected: number | undefined, hasPoint: boolean | undefined) => (
     <td>
       <span class="mono">{written}</span>
@@ -162,6 +164,16 @@ function Paper(props: Props & { isMarking: boolean }) {
       <Halves given={<Diagram given={given} words={words} />}>
         <Table {...props} cells={cells} />
         <Pairs {...props} box={box} />
+        {isMarking && earned < of && (
+          <p>
+            <small class="stamps-correction is-wrong">
+              <Icon name="cross" /> {words.wrong} ...
+            </small>{' '}
+            <small class="stamps-correction">
+              <Icon name="right" /> {words.carried} ...
+            </small>
+          </p>
+        )}
         <Lines label={words.noteHint} text={answers.note} lines={3} />
       </Halves>
     </div>

@@ -22,7 +22,7 @@ import { BudgetBar, RequestBar } from './bars.tsx'
 
 const NUMBERS = ['limitMs', 'lateOneIn', 'calls'] as const
 /** Rows of a table that is filled in by hand. */
-const BLANK_ROWS = 6
+const BLANK_ROWS = 5
 
 function Steps({ words: { columns }, children }: { words: TimeBudgetWords; children: ComponentChildren }) {
   return (
@@ -158,7 +158,7 @@ function Paper({ given, answers, words }: PaperProps<Given, Answers, TimeBudgetW
       </Steps>
       <small>{words.why}</small>
       <BudgetBar answers={answers} words={words} />
-      <Lines label={`${words.change}:`} text={answers.change} lines={3} />
+      <Lines label={`${words.change}:`} text={answers.change} lines={2} />
     </Halves>
   )
 }
