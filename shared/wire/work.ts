@@ -76,7 +76,7 @@ export interface Handed {
   firstAtMs: number
   /** `instructor`: it came as a file or a code. */
   by: 'student' | 'instructor'
-  /** What the server's check of this kind of item found (`server/work/checks.ts`): small, and not the student's word. */
+  /** What the server's check of this kind of item found (`server/work/checks.ts`): not the student's word. */
   found: Json
 }
 

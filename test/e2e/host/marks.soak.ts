@@ -1,0 +1,56 @@
+import { describe, expect, test } from 'vitest'
+import { askClassWork, markPiece, pieceWriter } from '../../../client/link/api/work.ts'
+import { needs } from '../../needs.ts'
+import { joinAt } from '../../server/harness/classroom.ts'
+import { aSheet } from '../../server/harness/sheet.ts'
+import { classAtWork, ITEM, pagesAsk, sure } from '../../server/work/class-at-work.ts'
+import { site } from '../browser.ts'
+
+const STUDENTS = 40
+
+describe.skipIf(needs('chromium'))('marking a whole class', () => {
+  const at = site('marks-class')
+
+  test('[MARKS-2] forty sheets take forty keys, and each mark is on the sheet that was shown', async () => {
+    pagesAsk(() => at.served.url)
+    const { host, students } = await classAtWork(at.served.url, STUDENTS)
+    for (const [n, student] of students.entries())
+      await sure(pieceWriter(student, ITEM, 0).handIn(aSheet(`Sheet ${n}.`)))
+    const page = await at.visit(`/marks?class=${host.code}#${host.key}`)
+    await page.getByText('Sheet 0.').waitFor()
+    const beganMs = performance.now()
+    for (const n of students.keys()) {
+      await page.getByText(`Sheet ${n}.`).waitFor()
+      await page.keyboard.press(n % 3 === 0 ? '4' : '2')
+    }
+    await page.getByText('All are marked.').waitFor()
+    await page.getByText('All marks are saved.').waitFor()
+    console.log(`${STUDENTS} sheets were shown, marked and saved in ${Math.round(performance.now() - beganMs)} ms`)
+    const { pieces } = await sure(askClassWork(host))
+    expect(students.map(({ id }) => pieces.find(({ student }) => student === id)?.mark?.level)).toEqual(
+      students.map((_, n) => (n % 3 === 0 ? 'excellent' : 'minimum')),
+    )
+  })
+
+  test('[MARKS-3] after the end of a class a seat is given back, and its new laptop finds the sheet and its mark', async () => {
+    pagesAsk(() => at.served.url)
+    const { host, students } = await classAtWork(at.served.url, 1),
+      { code } = host
+    await sure(pieceWriter(students[0]!, ITEM, 0).handIn(aSheet('My text')))
+    await (await joinAt(at.served.url, code, { role: 'host', secret: host.key })).command({ kind: 'close' })
+    await sure(markPiece(host, { student: students[0]!.id, item: ITEM }, { of: 1, level: 'target', line: 'Well put' }))
+    const page = await at.visit(`/host#${code}.${host.key}`)
+    await page.getByText('The class is over').waitFor()
+    await page.goto(at.served.url + (await page.getByRole('link', { name: 'Marks' }).getAttribute('href')))
+    await page.getByRole('radio', { name: 'Students' }).click()
+    await page.getByRole('button', { name: 'Give the seat back' }).click()
+    await page.getByRole('button', { name: 'Make the link' }).click()
+    const link = await page.getByRole('textbox', { name: 'Link to the seat' }).inputValue(),
+      laptop = await at.visit(link.slice(link.indexOf('/play')))
+    await laptop.getByRole('button', { name: /Student 1/ }).click()
+    await laptop.getByRole('link', { name: 'Worksheets' }).waitFor()
+    await expect.poll(() => laptop.evaluate(key => localStorage.getItem(key), `netsplit-seat-${code}`)).not.toBeNull()
+    await laptop.goto(`${at.served.url}/sheet?class=${code}&sheet=explain`)
+    await laptop.getByText('Well put').waitFor()
+  })
+})
