@@ -2,8 +2,9 @@ import { cutClass, holdSeat } from '../e2e/lesson/cut-class.ts'
 import type { Walk } from './tour-class.ts'
 
 /** The worksheets: one about a round, half done and in two versions; the list; and those that are a text. */
-export async function sheets({ url, look, visit }: Walk): Promise<void> {
-  const played = await cutClass(url),
+export async function sheets(walk: Walk): Promise<void> {
+  const { url, look, visit } = walk,
+    played = await cutClass(url),
     path = `/sheet?class=${played.code}`,
     page = await visit('/sheet')
   await holdSeat(page, played)
@@ -34,4 +35,25 @@ export async function sheets({ url, look, visit }: Walk): Promise<void> {
   await page.goto(url + path)
   await page.getByRole('link', { name: 'After round 1' }).waitFor()
   await look('sheet-list', page)
+  await drawnSheets(walk)
+}
+
+/** The sheets with a picture, each filled by keyboard from its first field on, until its counts say so. */
+async function drawnSheets({ look, visit }: Walk): Promise<void> {
+  const filled = [
+    ['time-budget', '250\tNetwork\t80\t1,000\t\t\tDatabase\t20x0\t200', 'limits: 280 of 250 ms'],
+    ['leader-map', 't\tHeartbeats of two terms.\ta p\to', '1 of 5 say who sees it'],
+    ['stamps', '1\t0\t1\t0\t3\t2\t1\t0', '2 of 4 vectors filled in'],
+    ['detector', 'trusted\tsuspected\t\t\t\t\tt\ts\tsilent for 18 s\t\ts\tt\ta heartbeat', 'into suspicion and back'],
+  ] as const
+  for (const [sheet, keys, count] of filled) {
+    const page = await visit(`/sheet?sheet=${sheet}`)
+    await page.locator('.ws-form .ws-input').first().focus()
+    for (const field of keys.split('\t')) {
+      await page.keyboard.type(field)
+      await page.keyboard.press('Tab')
+    }
+    await page.getByText(count).waitFor()
+    await look(`sheet-${sheet}`, page)
+  }
 }
