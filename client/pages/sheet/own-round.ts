@@ -2,7 +2,7 @@ import { isFilledBy } from '../../../shared/lesson/sheets/ids.ts'
 import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
 import { beginWork } from '../../../shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
-import type { Replayed } from '../../../shared/recording/replay.ts'
+import type { OwnRound } from '../../../shared/lesson/sheets/worksheet.ts'
 import type { RecordingAbout } from '../../../shared/wire/about.ts'
 import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 import type { PlayedRound } from '../../../shared/wire/rounds.ts'
@@ -14,6 +14,8 @@ import type { Loading } from '../replay/load.ts'
 const ROUNDS_TRIED_MAX = 3
 const answerMsMax = 8_000
 
+type Replayed = Omit<OwnRound, 'node'>
+
 /** Plays a recording again; null where that fails. Missions and simulation are loaded only now. */
 async function replayOf(source: { id: string } | { text: string }): Promise<Replayed | null> {
   const loading = import('../replay/load.ts'),
@@ -21,7 +23,9 @@ async function replayOf(source: { id: string } | { text: string }): Promise<Repl
     { signal } = new AbortController()
   let replayed: Replayed | null = null
   const hear = (now: Loading): void => {
-    if (now.state === 'ready') replayed = now.round.replayed
+    if (now.state !== 'ready') return
+    const { recording, facts } = now.round.replayed
+    replayed = { header: recording.header, scenario: now.round.scenario, facts }
   }
   await ('id' in source ? loader?.loadId(source.id, hear, signal) : loader?.loadText(source.text, '', hear, signal))
   return replayed
@@ -48,7 +52,7 @@ export async function beginInClass(
       if (node === undefined) continue
       const replayed = await replayOf({ id })
       if (replayed === null) return null
-      const work = beginWork(sheet, { header: replayed.recording.header, facts: replayed.facts, node }, id)
+      const work = beginWork(sheet, { ...replayed, node }, id)
       if (work.from !== null) return work
     }
   }
@@ -59,7 +63,7 @@ export async function beginInClass(
 export async function beginAlone(sheet: SheetId, text: string): Promise<SheetWork | null> {
   const replayed = await replayOf({ text })
   if (replayed === null) return null
-  const { header } = replayed.recording,
+  const { header } = replayed,
     node = header.nodes[header.settings.playedBy.indexOf('student')]
-  return beginWork(sheet, node === undefined ? null : { header, facts: replayed.facts, node })
+  return beginWork(sheet, node === undefined ? null : { ...replayed, node })
 }

@@ -1,12 +1,14 @@
 import type { z } from 'zod'
 import type { Header } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
+import type { Scenario } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { SheetId } from './ids.ts'
 
 /** A round as one student played it: all its facts, in order, and the node that was theirs. */
 export interface OwnRound {
   header: Header
+  scenario: Scenario
   facts: readonly Fact[]
   node: NodeId
 }

@@ -17,6 +17,8 @@ const stepShape = z.strictObject({
   kind: z.enum(['way', 'wait', 'disk', 'question', 'answer']),
   ms: timeMs,
   node: nodeId,
+  /** How the game draws the message of a question or an answer. */
+  packet: z.strictObject({ family: z.enum(['beat', 'ask', 'answer', 'order']), letter: typed(1) }).optional(),
 })
 export type Step = z.infer<typeof stepShape>
 

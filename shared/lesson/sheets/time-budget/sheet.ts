@@ -17,9 +17,9 @@ export const timeBudget: Worksheet<Given, Answers, TimeBudgetWords> = {
     atMs: 72_000,
     steps: [
       { kind: 'wait', ms: 2_000, node: 'C' },
-      { kind: 'question', ms: 2_600, node: 'A' },
+      { kind: 'question', ms: 2_600, node: 'A', packet: { family: 'ask', letter: 'Q' } },
       { kind: 'wait', ms: 8_400, node: 'A' },
-      { kind: 'answer', ms: 3_100, node: 'A' },
+      { kind: 'answer', ms: 3_100, node: 'A', packet: { family: 'answer', letter: 'V' } },
       { kind: 'wait', ms: 1_500, node: 'C' },
     ],
   },

@@ -15,8 +15,11 @@ interface Exchange extends Question {
   back: FactOf<'delivered'>
 }
 
-/** What a message is about, which a question and its answer have in common: `3 text` of `A>C get 3 text #1`. */
-const subjectOf = (message: MessageId): string => message.split(' ').slice(2, -1).join(' ')
+/** What a message is about, which a question and its answer have in common. */
+const subjectOf = ({ scenario }: OwnRound, { body }: FactOf<'sent'>): string =>
+  scenario.messages[body.kind]?.about(body) ?? ''
+const isAnswer = ({ scenario }: OwnRound, { body }: FactOf<'sent'>): boolean =>
+  scenario.messages[body.kind]?.family === 'answer'
 
 /** The fact of its node that let a message or a reply leave: a decision, or the end of a write. */
 function releaseOf(facts: readonly Fact[], leaving: Fact): Fact | undefined {
@@ -26,14 +29,19 @@ function releaseOf(facts: readonly Fact[], leaving: Fact): Fact | undefined {
   return fact
 }
 
-/** What the node sent because of these decisions, and what it sent again of that. */
-function questionsOf({ facts, node, header }: OwnRound, span: readonly Fact[], decisions: readonly Fact[]) {
-  const decided = new Set<string>(),
+/** What the node asked because of these decisions, and what it asked again of that. */
+function questionsOf(
+  round: OwnRound,
+  span: readonly Fact[],
+  decisions: readonly Fact[],
+): Map<MessageId, FactOf<'sent'>> {
+  const { facts, node, header } = round,
+    decided = new Set<string>(),
     questions = new Map<MessageId, FactOf<'sent'>>()
   for (const fact of span) {
-    if (fact.kind !== 'sent' || fact.node !== node || subjectOf(fact.message) === '') continue
+    if (fact.kind !== 'sent' || fact.node !== node || isAnswer(round, fact)) continue
     const release = releaseOf(facts, fact),
-      wording = `${fact.body.kind} ${subjectOf(fact.message)}`,
+      wording = `${fact.body.kind} ${subjectOf(round, fact)}`,
       isDecided = decisions.some(({ n, atMs }) =>
         release?.kind === 'stored' ? n < release.n && release.atMs - atMs <= header.settings.syncMs : n === release?.n,
       )
@@ -45,7 +53,7 @@ function questionsOf({ facts, node, header }: OwnRound, span: readonly Fact[], d
 
 /** The exchanges about a request whose answers came before the node's last decision about it, by their arrival. */
 function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): Exchange[] {
-  const { facts, node } = round,
+  const { node } = round,
     decisions = span.filter(fact => fact.kind === 'acted' && fact.node === node && fact.request === request),
     lastNo = decisions.at(-1)?.n ?? -1,
     questions = questionsOf(round, span, decisions),
@@ -55,13 +63,9 @@ function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): E
     answers = new Map<MessageId, Omit<Exchange, 'back'>>(),
     exchanges: Exchange[] = []
   for (const fact of span) {
-    if (fact.kind === 'sent' && fact.to === node) {
-      const question = inHand.get(`${fact.node} ${subjectOf(fact.message)}`),
-        release = releaseOf(facts, fact)
-      // A peer numbers the requests of its own customers too: its questions about them may have the same subject.
-      const isPeersOwn =
-        question?.asked.body.kind === fact.body.kind || (release?.kind === 'acted' && release.request !== null)
-      if (question !== undefined && !isPeersOwn) answers.set(fact.message, { ...question, answered: fact })
+    if (fact.kind === 'sent' && fact.to === node && isAnswer(round, fact)) {
+      const question = inHand.get(`${fact.node} ${subjectOf(round, fact)}`)
+      if (question !== undefined) answers.set(fact.message, { ...question, answered: fact })
     } else if (fact.kind === 'delivered' && fact.n < lastNo) {
       const asked = questions.get(fact.message),
         answer = answers.get(fact.message)
@@ -69,7 +73,7 @@ function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): E
       if (answer !== undefined) exchanges.push({ ...answer, back: fact })
     }
     const taken = fact.kind === 'delivered' || fact.kind === 'acted' ? arrived.get(fact.message) : undefined
-    if (taken !== undefined) inHand.set(`${fact.node} ${subjectOf(taken.asked.message)}`, taken)
+    if (taken !== undefined) inHand.set(`${fact.node} ${subjectOf(round, taken.asked)}`, taken)
   }
   return exchanges
 }
@@ -84,11 +88,13 @@ function stay({ facts, header }: OwnRound, arrived: Fact, left: FactOf<'sent' | 
   ]
 }
 
-const flight = (kind: 'question' | 'answer', sent: FactOf<'sent'>, delivered: Fact): Step => ({
-  kind,
-  ms: delivered.atMs - sent.atMs,
-  node: kind === 'question' ? sent.to : sent.node,
-})
+function flight(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): Step {
+  const { family = 'ask', letter = '' } = round.scenario.messages[sent.body.kind] ?? {},
+    way = isAnswer(round, sent)
+      ? ({ kind: 'answer', node: sent.node } as const)
+      : ({ kind: 'question', node: sent.to } as const)
+  return { ...way, ms: delivered.atMs - sent.atMs, packet: { family, letter } }
+}
 
 /**
  * The steps of a reply, found backwards as in a critical path: the last answer that came before the node decided, the
@@ -104,9 +110,9 @@ function stepsOf(round: OwnRound, replied: FactOf<'replied'>, requested: Fact): 
     if (last === undefined) break
     const { asked, heard, answered, back } = last
     steps.unshift(
-      flight('question', asked, heard),
+      flight(round, asked, heard),
       ...stay(round, heard, answered),
-      flight('answer', answered, back),
+      flight(round, answered, back),
       ...stay(round, back, left),
     )
     left = asked

@@ -18,5 +18,5 @@ export function botsRound(mission: string, plan: Partial<RoundPlan> = {}): OwnRo
       ...plan,
     },
     { settings } = playRound(scenario, whole, fact => facts.push(fact))
-  return { header: headerOf(scenario, whole.seed, settings, 'Heron', 1), facts, node: 'B' }
+  return { header: headerOf(scenario, whole.seed, settings, 'Heron', 1), scenario, facts, node: 'B' }
 }

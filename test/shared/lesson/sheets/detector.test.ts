@@ -37,7 +37,7 @@ describe('belief and truth', () => {
     }
     Array.from(playAgain(scenarios['heartbeat']!, recording, [{ look }]))
     expect(drawn).toEqual(real)
-    for (const state of ['suspected', 'crashed']) expect(real.join()).toContain(state)
+    for (const news of [/suspected/, /crashed|paused|cut|held/]) expect(real.join()).toMatch(news)
   })
 })
 

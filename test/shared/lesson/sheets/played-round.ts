@@ -10,8 +10,9 @@ export function playedRound(
   mission: string,
   sitting: Partial<Sitting> = {},
 ): { recording: Recording; facts: Fact[]; rounds: OwnRound[] } {
-  const facts: Fact[] = [],
-    { recording } = sit(scenarios[mission]!, {
+  const scenario = scenarios[mission]!,
+    facts: Fact[] = [],
+    { recording } = sit(scenario, {
       seed: 1,
       seats: [],
       ...sitting,
@@ -21,5 +22,5 @@ export function playedRound(
       },
     }),
     { header } = recording
-  return { recording, facts, rounds: header.nodes.map(node => ({ header, facts, node })) }
+  return { recording, facts, rounds: header.nodes.map(node => ({ header, scenario, facts, node })) }
 }

@@ -48,8 +48,9 @@ describe('the sums of a budget', () => {
 })
 
 describe('the slowest request of a round', () => {
+  // With seed 4 a peer asks about a request of its own that has the same number.
   const rounds = ['quorum-store', 'latency-budget', 'cap', 'exactly-once'].flatMap(mission =>
-    seedsTo(draws({ test: 1, soak: 10 })).map(seed => [mission, seed] as const),
+    seedsTo(draws({ test: 1, soak: 10 }), mission === 'cap' ? [4] : []).map(seed => [mission, seed] as const),
   )
 
   test.each(rounds)('%s, seed %i: its steps add up, and each flight is a message about it', (mission, seed) => {

@@ -1,7 +1,7 @@
 import { isBegun } from '../../../../../shared/lesson/sheets/time-budget/budget.ts'
 import type { TimeBudgetWords } from '../../../../../shared/lesson/sheets/time-budget/en.ts'
 import type { Answers, Given } from '../../../../../shared/lesson/sheets/time-budget/shape.ts'
-import { NodeGlyph } from '../../../stage/glyphs.tsx'
+import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)
@@ -12,10 +12,10 @@ export function RequestBar({ given: { node, atMs, steps }, words }: { given: Giv
   const own = useOwnNode(),
     times = steps.map(({ ms }) => ms),
     allMs = sum(times)
-  const piece = ({ kind, ms, node: at }: Given['steps'][number], place: number) => (
+  const piece = ({ kind, ms, node: at, packet }: Given['steps'][number], place: number) => (
     <i
       key={place}
-      class={`budget-piece is-${kind === 'wait' && at === own ? 'own' : kind}`}
+      class={`budget-piece is-${kind === 'wait' && at === own ? 'own' : (packet?.family ?? kind)}`}
       style={{ left: percent(sum(times.slice(0, place)), allMs), width: percent(ms, allMs) }}
     />
   )
@@ -30,7 +30,11 @@ export function RequestBar({ given: { node, atMs, steps }, words }: { given: Giv
         </li>
         {steps.map((step, place) => (
           <li key={place}>
-            <NodeGlyph letter={step.node} own={step.node === own} sizePx={20} />
+            {step.packet === undefined ? (
+              <NodeGlyph letter={step.node} own={step.node === own} sizePx={20} />
+            ) : (
+              <PacketGlyph {...step.packet} sizePx={15} />
+            )}
             <span>{words.stepKinds[step.kind](step.node)}</span>
             <span class="budget-track">{piece(step, place)}</span>
             <span class="mono">{words.seconds(step.ms)}</span>
