@@ -1,9 +1,9 @@
 import { unreachable } from '../../../shared/sim/model/assert.ts'
 import type { CardMark } from '../../../shared/lesson/cards/picture.ts'
+import { packetPaths } from '../../stage/packet-paths.ts'
 import { Icon } from '../icon.tsx'
 import { NodeGlyph, PacketGlyph, packetInk } from '../stage/glyphs.tsx'
 import { Marked } from '../stage/marked.tsx'
-import { tornLine, tornRing } from '../stage/torn.ts'
 import { Fog, Hatch, Tear } from './textures.tsx'
 
 type Of<Kind> = Extract<CardMark, { kind: Kind }>
@@ -38,16 +38,16 @@ export function PictureMark({ mark }: { mark: CardMark }) {
     case 'hatch':
       return <Hatch {...mark} />
     case 'tear':
+    case 'tear-ring':
+      return <Tear mark={mark} />
+    case 'fan':
       return (
-        <Tear
-          path={tornLine([
-            { x: mark.x, y: mark.top },
-            { x: mark.x, y: mark.bottom },
-          ])}
+        <path
+          d={mark.to.map(to => `M${mark.from.join(' ')}L${to.join(' ')}`).join('')}
+          stroke="var(--edge)"
+          stroke-width=".5"
         />
       )
-    case 'tear-ring':
-      return <Tear path={tornRing({ x: mark.at[0], y: mark.at[1] }, mark.radius)} />
     default:
       return unreachable(mark)
   }
@@ -55,8 +55,18 @@ export function PictureMark({ mark }: { mark: CardMark }) {
 
 /** `NodeGlyph` at this size has a node of this radius, its outer ring at that, and its middle there. */
 const GLYPH = { size: 102, radius: 28, ringRadius: 36, middle: [51, 54] } as const
+const SMALL_GLYPH_SIZE = 22
 
 function Node({ at, letter, radius = GLYPH.radius, state, leads, ring }: Of<'node'>) {
+  if (letter === '') {
+    // As small as in a row of the cockpit, where a node is all ring.
+    const size = radius * 2.2
+    return (
+      <g transform={`translate(${at[0] - size / 2} ${at[1] - size / 2}) scale(${size / SMALL_GLYPH_SIZE})`}>
+        <NodeGlyph letter="" state={state ?? 'ok'} sizePx={SMALL_GLYPH_SIZE} />
+      </g>
+    )
+  }
   return (
     <g transform={`translate(${at.join(' ')}) scale(${radius / GLYPH.radius})`}>
       {ring !== undefined && <circle r={GLYPH.ringRadius} fill="none" stroke="var(--line)" stroke-width="4" />}
@@ -74,36 +84,40 @@ function Node({ at, letter, radius = GLYPH.radius, state, leads, ring }: Of<'nod
   )
 }
 
-/** A packet's glyph cut in two, with its middle drawn out between the halves: so a new glyph gives a new slip. */
+/**
+ * The outline of a packet at a size, with its two halves moved apart by `apart` each: so a new glyph gives a new slip.
+ * It reads the absolute commands M, L, H, V and A.
+ */
+function drawnOut(outline: string, size: number, apart: number): string {
+  return outline.replaceAll(/([MLHVA])([^A-Za-z]+)/g, (_all, command: string, given: string) => {
+    const numbers = (given.match(/-?(?:\d*\.\d+|\d+)/g) ?? []).map(Number),
+      xAt = command === 'V' ? null : command === 'H' ? 0 : numbers.length - 2,
+      isFlag = (at: number): boolean => command === 'A' && at >= 2 && at <= 4
+    return (
+      command +
+      numbers
+        .map((value, at) => (isFlag(at) ? value : value * size + (at === xAt ? Math.sign(value) * apart : 0)))
+        .join(' ')
+    )
+  })
+}
+
 function Slip({ at, family, words, width, height, hollow, back }: Of<'slip'>) {
-  // A glyph's box is one and a half times its size; a hexagon is higher in it than a tag or a ticket.
+  // For its size a hexagon is higher than a tag or a ticket; and the flat end of a tag is nearer than its point.
   const size = height / (family === 'order' ? 1.2 : 0.92),
-    half = size * 0.75,
-    end = width / 2 + size * 0.03
-  const slice = (x: number, sliceWidth: number, from: number, shown: number) => (
-    <svg
-      x={x}
-      y={-half}
-      width={sliceWidth}
-      height={2 * half}
-      viewBox={`${from} 0 ${shown} ${2 * half}`}
-      preserveAspectRatio="none"
-    >
-      <PacketGlyph family={family} letter="" hollow={hollow === true} sizePx={size} />
-    </svg>
-  )
-  // The flat end of a tag is nearer to its middle than its point; all slips of one width end at one line.
-  const start = -end - (family === 'answer' ? size * 0.14 : 0)
+    shift = family === 'answer' ? size * 0.07 : 0
   return (
-    <g class="card-slip" data-width={width} transform={`translate(${at.join(' ')})`}>
-      <g transform={back ? 'scale(-1 1)' : undefined}>
-        {slice(start + half - 1, end - start - 2 * half + 2, half - 1, 2)}
-        {slice(start, half, 0, half)}
-        {slice(end - half, half, half, half)}
-      </g>
+    <g class="card-slip" transform={`translate(${at.join(' ')})`}>
+      <path
+        transform={`scale(${back ? -1 : 1} 1) translate(${-shift})`}
+        d={drawnOut(packetPaths[family], size, width / 2 - size * 0.72 + shift)}
+        fill={`var(--${hollow ? 'stage' : family})`}
+        stroke={`var(--${hollow ? family : 'packet-edge'})`}
+        stroke-width={hollow ? 3.5 : 1.5}
+      />
       <text
         class="slip-words"
-        x={family === 'answer' ? (back ? 5 : -5) : 0}
+        x={back ? shift : -shift}
         font-size={height > 44 ? 22 : 18}
         fill={packetInk(family, hollow === true)}
       >

@@ -1,5 +1,6 @@
 import { useId } from 'preact/hooks'
 import type { CardMark } from '../../../shared/lesson/cards/picture.ts'
+import { tornLine, tornRing } from '../stage/torn.ts'
 
 /** The textures of the stage as lines and dots, which stay sharp on any wall and in a PDF. Lengths in px of a picture. */
 
@@ -7,6 +8,8 @@ const DOT_STEP = 9
 /** Dots grow to these widths with their distance from what is known. */
 const DOT_WIDTHS = [1.6, 2.8, 4] as const
 const HATCH_STEP = 9
+/** A tear's teeth are so much larger than on the map of a round. */
+const TEAR_SCALE = 1.5
 
 /** What nobody knows: a halftone that thins out towards its edges and its clearings. */
 export function Fog({ at: [left, top], width, height, clearings }: Extract<CardMark, { kind: 'fog' }>) {
@@ -47,17 +50,22 @@ export function Hatch({ at: [x, y], width, height }: Extract<CardMark, { kind: '
   )
 }
 
-/** A cut along a torn path: two edges that match, void and hatch between. */
-export function Tear({ path }: { path: string }) {
-  const hatch = useId()
+/** A cut: two torn edges that match, void and hatch between. */
+export function Tear({ mark }: { mark: Extract<CardMark, { kind: 'tear' | 'tear-ring' }> }) {
+  const hatch = useId(),
+    place = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE }),
+    path =
+      mark.kind === 'tear'
+        ? tornLine([place(mark.x, mark.top), place(mark.x, mark.bottom)])
+        : tornRing(place(...mark.at), mark.radius / TEAR_SCALE)
   return (
-    <g fill="none">
-      <pattern id={hatch} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-        <rect width="1" height="6" fill="var(--fault)" />
+    <g fill="none" transform={`scale(${TEAR_SCALE})`}>
+      <pattern id={hatch} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect width=".6" height="4" fill="var(--fault)" />
       </pattern>
-      <path d={path} stroke="var(--fault)" stroke-width="19" />
-      <path d={path} stroke="var(--void)" stroke-width="15" />
-      <path d={path} stroke={`url(#${hatch})`} stroke-width="15" />
+      <path d={path} stroke="var(--fault)" stroke-width="11" />
+      <path d={path} stroke="var(--void)" stroke-width="8.4" />
+      <path d={path} stroke={`url(#${hatch})`} stroke-width="8.4" />
     </g>
   )
 }

@@ -12,6 +12,9 @@ import { printCards } from './state.ts'
 /** So much of a wrong address is quoted, in characters. */
 const QUOTED_LENGTH_MAX = 40
 
+/** Of four columns the cards of a part take so many at most; what there is to read has the rest. */
+const ACROSS_MAX = 3
+
 /** All cards by the lesson's parts. Printed, they are the slides. `unknown`: what the address asked for in vain. */
 export function AllCards({ unknown }: { unknown: string | null }) {
   return (
@@ -31,7 +34,7 @@ export function AllCards({ unknown }: { unknown: string | null }) {
         </div>
       </div>
       {CARD_PARTS.map(part => (
-        <section class="cards-part" key={part}>
+        <section class="cards-part" key={part} style={{ '--across': Math.min(ACROSS_MAX, cardsOfPart(part).length) }}>
           <h2>{partName(part)}</h2>
           <ul class="cards-grid">
             {cardsOfPart(part).map(id => (

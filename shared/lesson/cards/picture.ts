@@ -42,6 +42,8 @@ export type CardMark =
   | { kind: 'packet'; at: Point; family: Family; letter: string; size: number }
   /** A packet drawn out, so that words fit into it. */
   | ({ kind: 'slip'; at: Point; family: Family; words: string; width: number; height: number } & PacketLook)
+  /** More links than could be told apart. */
+  | { kind: 'fan'; from: Point; to: readonly Point[] }
   | { kind: 'event'; at: Point }
   | { kind: 'icon'; at: Point; name: 'clock' | 'disk' | 'cross'; size: number }
   | { kind: 'fog'; at: Point; width: number; height: number; clearings: readonly Clearing[] }
@@ -72,6 +74,8 @@ export const slip = (
   look: PacketLook & { height?: number } = {},
 ): CardMark => ({ kind: 'slip', at, family, words, width, height: 40, ...look })
 
+export const fan = (from: Point, to: readonly Point[]): CardMark => ({ kind: 'fan', from, to })
+
 export const event = (at: Point): CardMark => ({ kind: 'event', at })
 
 export const icon = (at: Point, name: 'clock' | 'disk', size = 26): CardMark => ({ kind: 'icon', at, name, size })
@@ -90,7 +94,7 @@ export const fog = (at: Point, width: number, height: number, clearings: readonl
 export const hatch = (at: Point, width: number, height: number): CardMark => ({ kind: 'hatch', at, width, height })
 
 /** A cut from top to bottom; without more, through the whole picture. */
-export const tear = (x: number, top = 8, bottom: number = CANVAS.height): CardMark => ({ kind: 'tear', x, top, bottom })
+export const tear = (x: number, top = 12, bottom = CANVAS.height + 10): CardMark => ({ kind: 'tear', x, top, bottom })
 
 export const tearRing = (at: Point, radius: number): CardMark => ({ kind: 'tear-ring', at, radius })
 

@@ -26,7 +26,7 @@ export function blemishes(page: Page): Promise<string[]> {
           margin = frame.width / 100,
           room = new DOMRect(frame.x + margin, frame.y, frame.width - 2 * margin, frame.height)
         if (!isIn(ink, room)) tell(`${said} leaves its place`)
-        const slipWidth = Number(words.closest<SVGElement>('.card-slip')?.dataset['width'] ?? Infinity)
+        const slipWidth = words.closest('.card-slip')?.querySelector('path')?.getBBox().width ?? Infinity
         if (words instanceof SVGTextElement && words.getComputedTextLength() > slipWidth - 24)
           tell(`${said} is too wide for its packet`)
         for (const other of all.slice(index + 1))

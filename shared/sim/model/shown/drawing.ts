@@ -44,7 +44,7 @@ export type Tone = 'own' | 'told' | 'unknown' | 'quiet' | 'empty' | 'leaving'
 
 export interface TextStyle {
   /** Absent: 13. */
-  sizePx?: 13 | 15 | 18 | 22 | 28
+  sizePx?: 13 | 15 | 18 | 22 | 28 | 40
   /** Absent: the middle. */
   anchor?: 'start' | 'end'
   /** Absent: quiet. `on-own` and `on-told` are for words on a solid box. */

@@ -69,7 +69,7 @@ export const english = {
     sources: { 'gray-1989': '' },
     summary:
       'The leader A, with a third of its lease left, is alone inside a closed cut. Outside are four nodes, and a customer who asks: who has the lock?',
-    labels: { left: 'lease left', who: 'Who has the lock?' },
+    labels: { left: '1/3 of its lease', who: 'Who has the lock?' },
   },
   fencing: {
     idea: ['Each new lease has a higher number.', 'The store refuses any lower than it has seen.'],

@@ -73,7 +73,7 @@ export const spanish: typeof english = {
     sources: { 'gray-1989': '' },
     summary:
       'El líder A, al que le queda un tercio de su permiso, está solo dentro de un corte cerrado. Fuera hay cuatro nodos y un cliente que pregunta: ¿quién tiene el cerrojo?',
-    labels: { left: 'permiso restante', who: '¿Quién tiene el cerrojo?' },
+    labels: { left: '1/3 del permiso', who: '¿Quién tiene el cerrojo?' },
   },
   fencing: {
     idea: ['Cada permiso nuevo tiene un número mayor.', 'El almacén rechaza los menores que el ya visto.'],

@@ -75,8 +75,8 @@ export const pictures: Pictures<typeof english> = {
     node([280, 186], 'B', { radius: 30 }),
     ...arrow([122, 168], [242, 168]),
     ...arrow([242, 204], [122, 204]),
-    packet([178, 168], 'beat', 'L', 28),
-    packet([186, 204], 'beat', 'L', 28),
+    packet([162, 168], 'beat', 'L', 28),
+    packet([202, 204], 'beat', 'L', 28),
     ...step(LEFT, 236, say.merge, 20),
     node([475, 118], 'A', { radius: 36, ring: 0.7 }),
     ...step(330, 180, say.lease, 100),
@@ -112,15 +112,15 @@ export const pictures: Pictures<typeof english> = {
   ],
 
   lease: say => [
-    tearRing([186, 170], 138),
+    tearRing([186, 168], 138),
     node([186, 162], 'A', { radius: 42, leads: true, ring: 1 / 3 }),
     note([186, 242], say.left),
-    node([520, 66], 'B', { radius: 34 }),
-    node([430, 170], 'C', { radius: 34 }),
-    node([520, 274], 'D', { radius: 34 }),
-    node([610, 170], 'E', { radius: 34 }),
-    ...arrow([690, 170], [652, 170]),
-    slip([811, 170], 230, 'customer', say.who),
+    node([500, 72], 'B', { radius: 34 }),
+    node([414, 170], 'C', { radius: 34 }),
+    node([500, 268], 'D', { radius: 34 }),
+    node([586, 170], 'E', { radius: 34 }),
+    ...arrow([668, 170], [628, 170]),
+    slip([801, 170], 250, 'customer', say.who),
   ],
 
   fencing(say) {
@@ -137,7 +137,8 @@ export const pictures: Pictures<typeof english> = {
       slip([490, b], 150, 'answer', say.second),
       event([650, a]),
       ...arrow([650, a], [850, store], 14),
-      slip([720, 120], 160, 'order', say.write),
+      slip([704, 120], 160, 'order', say.write),
+      heading([850, store + 26], '?', { sizePx: 28 }),
     ]
   },
 

@@ -37,7 +37,7 @@ export const pictures: Pictures<typeof english> = {
     ...silent(88, { state: 'crashed' }, say.dead),
     ...silent(186, { state: 'paused' }, say.slow),
     ...silent(284, {}, say.cut),
-    tear(630, 236, 332),
+    tear(630, 236, 328),
   ],
 
   'slow-or-dead'(say) {

@@ -32,6 +32,7 @@ export const english = {
       gap: 'A gap',
       sure: 'x came first',
       earliest: 'earliest',
+      wait: 'wait',
       latest: 'latest',
     },
   },

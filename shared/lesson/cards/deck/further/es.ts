@@ -32,6 +32,7 @@ export const spanish: typeof english = {
       gap: 'Un hueco',
       sure: 'x fue primero',
       earliest: 'como pronto',
+      wait: 'espera',
       latest: 'como tarde',
     },
   },

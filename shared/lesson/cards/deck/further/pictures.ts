@@ -1,6 +1,6 @@
 import { box, labelled, line } from '../../../../scenarios/marks.ts'
 import type { Point } from '../../../../sim/model/shown/drawing.ts'
-import { arrow, bracket, heading, LEFT, node, note, packet, rowName, slip, tear, timeLine } from '../../picture.ts'
+import { arrow, heading, label, LEFT, node, note, packet, rowName, slip, tear, timeLine } from '../../picture.ts'
 import type { CardMark } from '../../picture.ts'
 import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
@@ -51,7 +51,16 @@ export const pictures: Pictures<typeof english> = {
     ...timeLine(256, 240),
     ...doubt([280, 214], 'x'),
     ...doubt([620, 262], 'y'),
-    bracket(542, 618, 240, 'below'),
+    ...[540, 620].map(x =>
+      line(
+        [
+          [x, 204],
+          [x, 298],
+        ],
+        { dash: 'dashed' },
+      ),
+    ),
+    label([580, 188], say.wait),
   ],
 
   crdt: say => [

@@ -1,9 +1,10 @@
 import { box, labelled, line } from '../../../../scenarios/marks.ts'
-import type { Point } from '../../../../sim/model/shown/drawing.ts'
+import type { LineStyle, Point } from '../../../../sim/model/shown/drawing.ts'
 import {
   arrow,
   between,
   bracket,
+  fan,
   hatch,
   heading,
   label,
@@ -23,25 +24,28 @@ import type { english } from './en.ts'
 const TEN = Array.from({ length: 10 }, (_, index) => index)
 
 /** A measured curve along `y`, which is up between two places, and never quite still. */
-function curve(y: number, row: number, [upX, downX]: Point): CardMark {
+function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): CardMark {
   const ramp = (x: number): number => Math.max(0, Math.min(1, x / 48))
   const points = Array.from({ length: 70 }, (_, index): Point => {
     const x = 94 + index * 12,
       noise = ((index * index * 7 + index * row * 5 + row * 3) % 11) / 3
-    return [x, y - noise - 28 * (ramp(x - upX) - ramp(x - downX))]
+    return [x, y - noise - 25 * (ramp(x - upX) - ramp(x - downX))]
   })
-  return line(points, { ink: 'strong' })
+  return line(points, style)
 }
 
 export const pictures: Pictures<typeof english> = {
   tail(say) {
     const spot = (column: number, row: number): Point => [420 + column * 44, 26 + row * 32]
     return [
-      ...TEN.map(row => line([[214, 170], [390, spot(0, row)[1]], spot(9, row)])),
+      fan(
+        [214, 170],
+        TEN.flatMap(row => TEN.map(column => spot(column, row))),
+      ),
       slip([LEFT + 90, 170], 180, 'customer', say.page, { height: 52 }),
       ...TEN.flatMap(row =>
         TEN.map(column =>
-          node(spot(column, row), '', row === 6 && column === 9 ? { radius: 14, state: 'paused' } : { radius: 11 }),
+          node(spot(column, row), '', row === 6 && column === 9 ? { radius: 17, state: 'paused' } : { radius: 11 }),
         ),
       ),
       heading([842, spot(9, 6)[1]], say.slow, { anchor: 'start' }),
@@ -63,7 +67,10 @@ export const pictures: Pictures<typeof english> = {
       ),
       ...risen.flatMap((upAndDown, row) => {
         const y = 44 + row * 45
-        return [...labelled([LEFT, y - 28], 38, 36, 'empty', '?', { sizePx: 22 }), curve(y, row, upAndDown)]
+        return [
+          ...labelled([LEFT, y - 28], 38, 36, 'empty', '?', { sizePx: 22 }),
+          curve(y, row, upAndDown, upAndDown[0] === beginX ? { ink: 'strong' } : {}),
+        ]
       }),
       ...timeLine(304),
       hatch([beginX, 290], endX - beginX, 28),
@@ -74,10 +81,10 @@ export const pictures: Pictures<typeof english> = {
 
   loop(say) {
     const [a, b, c] = [40, 130, 220],
-      edges = [210, 385, 560, 735, 910] as const
+      edges = [200, 375, 550, 725, 900] as const
     const message = (from: Point, to: Point, family: 'ask' | 'answer' | 'beat', letter: string): CardMark[] => [
       ...arrow(from, to, 2),
-      packet(between(from, to), family, letter, 24),
+      packet(between(from, to), family, letter, 27),
     ]
     return [
       ...lane(a, 'A'),
@@ -85,10 +92,10 @@ export const pictures: Pictures<typeof english> = {
       ...lane(c, 'C'),
       ...labelled([104, a - 15], edges[0] - 104, 30, 'told', say.leads, { sizePx: 18 }),
       hatch([edges[0], a - 15], edges[3] - edges[0], 30),
-      box([edges[0] + 22, a - 15], 96, 30, 'empty'),
-      label([edges[0] + 70, a], say.crashed),
-      ...message([edges[1], b], [465, c], 'ask', 'R'),
-      ...message([478, c], [edges[2] - 2, b + 14], 'answer', 'Y'),
+      box([edges[0] + 214, a - 15], 96, 30, 'empty'),
+      label([edges[0] + 262, a], say.crashed),
+      ...message([edges[1], b], [455, c], 'ask', 'R'),
+      ...message([468, c], [edges[2] - 2, b + 14], 'answer', 'Y'),
       ...labelled([edges[2], b - 15], edges[4] - edges[2], 30, 'told', say.leads, { sizePx: 18 }),
       ...message([610, b + 14], [700, c], 'beat', 'H'),
       ...message([780, b - 14], [870, a], 'beat', 'H'),

@@ -61,7 +61,7 @@ export const english = {
   vectors: {
     idea: ['Keep one count for each node.', 'Then you see if one event knew of the other.'],
     say: 'Compare place by place. If each stamp is higher somewhere, neither event knew of the other: they are concurrent.',
-    ask: '2 1 0 and 1 1 3: did one of the two know of the other?',
+    ask: '(2 1 0) and (1 1 3): did one of the two know of the other?',
     answer: 'No. The first is higher for A, the second for C. They are concurrent.',
     vote: {
       options: [

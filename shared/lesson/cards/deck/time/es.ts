@@ -54,7 +54,7 @@ export const spanish: typeof english = {
   vectors: {
     idea: ['Lleva una cuenta por cada nodo.', 'Así ves si un suceso sabía del otro.'],
     say: 'Compara sitio por sitio. Si cada sello es mayor en alguno, ningún suceso sabía del otro: son concurrentes.',
-    ask: '2 1 0 y 1 1 3: ¿sabía alguno de los dos del otro?',
+    ask: '(2 1 0) y (1 1 3): ¿sabía alguno de los dos del otro?',
     answer: 'No. El primero es mayor en A; el segundo, en C. Son concurrentes.',
     vote: {
       options: [

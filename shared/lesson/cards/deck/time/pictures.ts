@@ -14,14 +14,14 @@ const reading = ([x, y]: Point, time: string, whose: string): CardMark[] => [
 
 /** A square round a point, with a count in it or with room for one. */
 const count = ([x, y]: Point, size: number, shown = ''): CardMark[] =>
-  labelled([x - size / 2, y - size / 2], size, size, 'empty', shown, { sizePx: 28 })
+  labelled([x - size / 2, y - size / 2], size, size, 'empty', shown, { sizePx: size > 60 ? 40 : 28 })
 
-const COLUMNS = [500, 630, 760] as const
+const COLUMNS = [510, 650, 790] as const
 
 const stamp = (y: number, letter: string, where: string, counts: readonly number[]): CardMark[] => [
   node([LEFT + 38, y], letter, { radius: 38 }),
   heading([130, y], where, { anchor: 'start' }),
-  slip([630, y], 500, 'order', '', { height: 112 }),
+  slip([650, y], 480, 'order', '', { height: 100 }),
   ...COLUMNS.flatMap((x, place) => count([x, y], 76, String(counts[place]))),
 ]
 
@@ -29,14 +29,14 @@ export const pictures: Pictures<typeof english> = {
   clocks: say => [
     ...lane(96, 'A'),
     ...lane(244, 'B'),
-    slip([220, 96], 180, 'order', say.red, { height: 46 }),
-    ...reading([220, 44], '12:05', say.byA),
+    slip([220, 96], 180, 'customer', say.red, { height: 46 }),
+    ...reading([182, 42], '12:05', say.byA),
     event([360, 96]),
     ...arrow([360, 96], [490, 244], 11),
     event([490, 244]),
     note([442, 162], say.tells, { anchor: 'start' }),
-    slip([650, 244], 180, 'order', say.blue, { height: 46 }),
-    ...reading([650, 296], '12:03', say.byB),
+    slip([650, 244], 180, 'customer', say.blue, { height: 46 }),
+    ...reading([612, 298], '12:03', say.byB),
   ],
 
   lamport() {
