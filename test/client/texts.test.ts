@@ -37,6 +37,8 @@ import { texts as spanishReplay } from '../../client/texts/es/replay.ts'
 import { texts as spanishReport } from '../../client/texts/es/report.ts'
 import { texts as spanishPrivacy } from '../../client/texts/es/privacy.ts'
 import { texts as spanishWall } from '../../client/texts/es/wall.ts'
+import { texts as englishMarks } from '../../client/texts/en/marks.ts'
+import { texts as spanishMarks } from '../../client/texts/es/marks.ts'
 import { reportWords as spanishFigures } from '../../shared/report/words-es.ts'
 import { reportWords as englishFigures } from '../../shared/report/words.ts'
 import { sentences } from '../../client/texts/es/said.ts'
@@ -66,7 +68,6 @@ const speakers = [
   'shared/lesson/survey/sittings.ts',
   'shared/classroom/names.ts',
   'shared/wire/parse.ts',
-  'shared/wire/parse-work.ts',
 ]
 /** Sentences that no page is shown: they mean that the page itself is another one than ours. */
 const UNSEEN = [/^\{0\} cannot be read/]
@@ -145,6 +146,7 @@ const SAME = new Set([
 
 describe.each([
   ['play', englishPlay, spanishPlay],
+  ['marks', englishMarks, spanishMarks],
   ['host', englishHost, spanishHost],
   ['replay', englishReplay, spanishReplay],
   ['survey', englishSurvey, spanishSurvey],

@@ -160,6 +160,15 @@ export function wearTheme({ theme }: Pick<Game, 'theme'>): void {
   })
 }
 
+/** A class that has ended welcomes nobody, and still takes work: a seat of it is kept once the server knows it. */
+async function keepEndedSeat(code: string, seat: KeptSeat): Promise<void> {
+  if (seat.token === null) return
+  showAddress(addressOfSeat(code, seat))
+  if (seat.token === keptSeat(code)?.token) return
+  const { askOwnWork } = await import('../../link/api/work.ts')
+  if ((await askOwnWork({ code, key: seat.token })).ok) keepSeat(code, seat)
+}
+
 /** Begins to play in a class with a seat that this browser keeps, or with a name that wants one. */
 export function startGame(code: string, kept: KeptSeat): Game {
   let seat = kept
@@ -194,6 +203,9 @@ export function startGame(code: string, kept: KeptSeat): Game {
     if (by !== 'removed' && by !== 'badToken' && by !== 'malformed') return
     if (keptSeat(code)?.token === seat.token) forgetSeat(code)
     showAddress(addressOfSeat(code, { ...seat, token: null }))
+  })
+  effect(() => {
+    if (link.refusedBy.value === 'ended') void keepEndedSeat(code, seat)
   })
   let wasLost = false
   effect(() => {

@@ -3,6 +3,7 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { RoundList } from '../../components/class/round-list.tsx'
+import { ToSheets } from '../../components/sheets/to-sheets.tsx'
 import { keptSeat, seatInAddress } from '../../link/storage/seats.ts'
 import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
@@ -38,7 +39,7 @@ export function OwnRounds({
   )
 }
 
-/** The class is over; what the student played can still be watched. */
+/** The class is over; what the student played can still be watched, and their work handed in. */
 export function Over({ game }: { game: Game }) {
   return (
     <FogPanel>
@@ -46,6 +47,7 @@ export function Over({ game }: { game: Game }) {
         <Wordmark sizePx={40} />
         <h1>{texts.ended}</h1>
         <OwnRounds game={game} />
+        <ToSheets code={game.code} mission={null} />
         <Button kind="primary" onClick={() => location.assign(pathTo('/'))}>
           {texts.toStart}
         </Button>

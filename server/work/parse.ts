@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import { NAME_LENGTH_MAX } from '../classroom/names.ts'
-import type { Json } from '../sim/model/types.ts'
-import { line } from './line.ts'
-import type { Parsed } from './parse.ts'
-import { CONTENT_DEPTH_MAX, ITEM_WORD, LINE_LENGTH_MAX, MARK_LEVELS } from './work.ts'
-import type { PutIn, WantedMark, Write } from './work.ts'
+import { NAME_LENGTH_MAX } from '../../shared/classroom/names.ts'
+import type { Json } from '../../shared/sim/model/types.ts'
+import { line } from '../../shared/wire/line.ts'
+import type { Parsed } from '../../shared/wire/parse.ts'
+import { CONTENT_DEPTH_MAX, ITEM_WORD, LINE_LENGTH_MAX, MARK_LEVELS } from '../../shared/wire/work.ts'
+import type { PutIn, WantedMark, Write } from '../../shared/wire/work.ts'
 
 /** The bodies of requests about work. They come from `JSON.parse`, and their length is bounded before. */
 
