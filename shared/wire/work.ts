@@ -133,6 +133,7 @@ export interface OwnWork {
   student: { id: string; name: string }
   /** Rounds that the class has begun. */
   round: number
+  exercises: readonly Exercise[]
   pieces: readonly OwnHead[]
 }
 
