@@ -3,11 +3,14 @@ import { useEffect, useState } from 'preact/hooks'
 import { missionsOfSheet, SHEET_IDS, sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
 import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
 import { beginWork, isBlank } from '../../../shared/lesson/sheets/sheet-work.ts'
+import { exercisePath } from '../../../shared/wire/homework.ts'
 import { readOccasion } from '../../../shared/wire/work.ts'
+import type { Occasion } from '../../../shared/wire/work.ts'
 import { Button } from '../../components/controls.tsx'
 import { handedWords } from '../../components/sheets/desk/hand-in.tsx'
 import { OwnMark } from '../../components/sheets/desk/notes.tsx'
 import { missionName, PrintedSheet } from '../../components/sheets/desk/printed-sheet.tsx'
+import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { draftSlot } from '../../link/storage/drafts.ts'
@@ -20,6 +23,10 @@ import { Frame } from './frame.tsx'
 import type { Sitter } from './open.ts'
 
 const say = texts.list
+
+/** A sheet of a homework is written beside its round. */
+const pathOf = (code: string, sheet: SheetId, occasion: Occasion): string =>
+  'round' in occasion ? sheetPath({ code, sheet, occasion }) : pathTo(exercisePath(code, { id: occasion.homework }))
 
 /** How far the sitter is with a sheet: in a class, a line for each time that they worked on it. */
 function Progress({ sheet, sitter }: { sheet: SheetId; sitter: Sitter }) {
@@ -36,7 +43,7 @@ function Progress({ sheet, sitter }: { sheet: SheetId; sitter: Sitter }) {
         return (
           occasion !== null && (
             <div key={head.item.occasion}>
-              <a href={sheetPath({ code: sitter.access.code, sheet, occasion }) + location.hash}>
+              <a href={pathOf(sitter.access.code, sheet, occasion) + location.hash}>
                 {'round' in occasion ? say.afterRound(occasion.round) : say.homework}
               </a>{' '}
               {head.handed === null ? say.begun : handedWords(head)}

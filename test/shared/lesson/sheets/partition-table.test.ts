@@ -24,7 +24,7 @@ const withRefusals = (round: OwnRound): OwnRound => ({
   ),
 })
 
-const rounds = seedsTo(draws({ test: 8, soak: 200 }), [16]).flatMap(seed => {
+const rounds = seedsTo(draws({ test: 8, soak: 200 }), [16, 5]).flatMap(seed => {
   const [good, wrong] = ['good', 'no-overlap'].map(rules =>
     botsRound('quorum-store', { seed, rules, durationMs: 110_000 }),
   )

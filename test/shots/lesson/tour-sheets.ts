@@ -1,5 +1,5 @@
-import { cutClass, holdSeat } from '../e2e/lesson/cut-class.ts'
-import type { Walk } from './tour-class.ts'
+import { cutClass, holdSeat } from '../../e2e/lesson/cut-class.ts'
+import type { Walk } from '../tour-class.ts'
 
 /** The worksheets: one about a round, half done and in two versions; the list; and those that are a text. */
 export async function sheets(walk: Walk): Promise<void> {
