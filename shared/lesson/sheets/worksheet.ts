@@ -1,12 +1,14 @@
 import type { z } from 'zod'
 import type { Header } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
+import type { Scenario } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { SheetId } from './ids.ts'
 
 /** A round as one student played it: all its facts, in order, and the node that was theirs. */
 export interface OwnRound {
   header: Header
+  scenario: Scenario
   facts: readonly Fact[]
   node: NodeId
 }
@@ -52,7 +54,7 @@ export interface Worksheet<Given = unknown, Answers = unknown, Words extends She
   answersShape: z.ZodType<Answers>
   /** The left half for whoever has no round that fits. */
   exampleGiven: Given
-  /** Where there is one right answer: the left half in its place, since the example shows the answers to its own. */
+  /** The left half in its place, where the example's answers could be copied. */
   practiceGiven?: Given
   /**
    * The left half from a round of one of the sheet's missions (`ids.ts`); null where the round has too little. Never
