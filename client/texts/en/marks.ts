@@ -10,6 +10,7 @@ export const texts = {
   tabs: {
     label: 'What is shown',
     sheets: 'Worksheets',
+    homework: 'Homework',
     term: 'Table of the term',
     students: 'Students',
     survey: 'Before and after',

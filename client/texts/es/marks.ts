@@ -11,6 +11,7 @@ export const texts: Words<typeof english> = {
   tabs: {
     label: 'Qué se muestra',
     sheets: 'Hojas',
+    homework: 'Tareas',
     term: 'Tabla del curso',
     students: 'Estudiantes',
     survey: 'Antes y después',

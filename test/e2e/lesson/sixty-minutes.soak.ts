@@ -139,10 +139,10 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
     await cockpit.locator('.stage-head', { hasText: /01:[45]\d/ }).waitFor()
     await cockpit.getByRole('button', { name: 'End', exact: true }).click()
     await cockpit.getByRole('button', { name: 'Really end' }).click()
-    await wall.getByRole('button', { name: /answer/i }).waitFor()
+    await wall.getByRole('button', { name: /^The answer/ }).waitFor()
     await shoot('moment')
     await next('The answer')
-    await wall.getByRole('button', { name: /clusters/i }).waitFor()
+    await wall.getByRole('button', { name: /^Each cluster/ }).waitFor()
     await shoot('answer')
     await next(sheetTitle('partition-table', 'en'))
     await wall.getByText('0 handed in').waitFor()
@@ -179,7 +179,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
       for (const [index, level] of LEVELS.entries()) {
         await cockpit.locator('.marking-keys .key:not(.key-refused)', { hasText: new RegExp(level, 'i') }).click()
         await piles
-          .locator(':checked', { hasText: index === 0 ? /1 to mark/ : /^(?!.*[12] to mark)/ })
+          .locator(':checked', { hasText: index === 0 ? /1 to mark/ : /all marked/ })
           .waitFor({ state: 'attached' })
       }
       await shoot(`marked-${sheet}`, { cockpit })
