@@ -143,6 +143,8 @@ const SAME = new Set([
   'L1 x2',
   'L1 2, 3',
   'L1 2, 3 min',
+  'L1, 2 min',
+  'L1: 2',
   'L1 min',
   'L1: 2.',
   'No',

@@ -11,6 +11,8 @@ export const sentences: Sayings = {
   'At {0} a round of this mission cannot last longer.': 'En {0} una ronda de esta misión no puede durar más.',
   'The replay of this round has no room for one more minute.': 'En la repetición de esta ronda no cabe un minuto más.',
   'This class follows no session plan.': 'Esta clase no sigue ningún plan de sesión.',
+  'The faults of this session plan do not fit its mission. Choose others.':
+    'Los fallos de este plan de sesión no encajan con su misión. Elige otros.',
   'The session plan has no such step.': 'El plan de sesión no tiene ese paso.',
   'This server has no such card, sheet or mission.': 'Este servidor no tiene esa tarjeta, ficha o misión.',
   'No round is being played.': 'No se juega ninguna ronda.',

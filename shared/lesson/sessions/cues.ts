@@ -26,6 +26,7 @@ export function placesFrom(way: Way, from: CueAt, by: 1 | -1): CueAt[] {
 export const shortMinutes = ({ kind, minutes }: Extract<Cue, { minutes: number }>): number =>
   Math.max(1, kind === 'round' ? minutes - 1 : Math.floor(minutes / 2))
 
+/** Whether a late session can make a cue shorter, and not only leave it out. */
 export const hasShortForm = ({ kind }: Cue): boolean => ['round', 'sheet', 'sentences', 'replay'].includes(kind)
 
 /** Whether there is anything to leave out of a step. */

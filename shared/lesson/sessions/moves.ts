@@ -1,5 +1,6 @@
 import { PLAN_FORMAT } from '../../chaos/plan.ts'
 import type { ChaosPlan } from '../../chaos/plan.ts'
+import { wrongPlan } from '../../chaos/validate-plan.ts'
 import { brief, choosePlan, setUp } from '../../classroom/class-phases.ts'
 import { no, yes } from '../../classroom/class-record.ts'
 import type { Change, ClassRecord } from '../../classroom/class-record.ts'
@@ -7,6 +8,7 @@ import type { Cue, CueAt, RunningSession, SessionFaults, SessionPlan } from '../
 import { SENTENCE_COUNT } from '../../classroom/session/shown.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
 import { MINUTES_USUAL } from '../../classroom/round-length.ts'
+import { scenarios } from '../../scenarios/index.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
 import {
   cueAt,
@@ -39,12 +41,20 @@ const SENTENCE_COUNT_SHORT = 2
 const afterOneMinute = { do: 'fault', atMs: 60_000 } as const
 const FAULTS: { readonly [F in Exclude<SessionFaults, 'mission'>]: readonly PlannedFault[] } = {
   cut: [{ ...afterOneMinute, type: 'partition', params: { side: ['half'] }, durationMs: 90_000 }],
-  'leader-paused': [{ ...afterOneMinute, type: 'pause', params: { nodes: ['leader'] }, durationMs: 45_000 }],
+  'leader-paused': [
+    {
+      ...afterOneMinute,
+      type: 'pause',
+      params: { nodes: ['leader'] },
+      durationMs: 45_000,
+      when: { kind: 'leader', forMs: 5_000 },
+    },
+  ],
   none: [],
 }
 
 /** The chaos plan of a session's rounds, with its id as its title; null for the mission's own. */
-export const chaosOf = (faults: SessionFaults): ChaosPlan | null =>
+const chaosOf = (faults: SessionFaults): ChaosPlan | null =>
   faults === 'mission'
     ? null
     : { format: PLAN_FORMAT, title: faults, scenario: null, seed: null, steps: FAULTS[faults] }
@@ -69,11 +79,25 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, mome
   const { session: _before, ...rest } = record,
     { nowMs } = moment
   if (plan === null) return show(rest, null, nowMs)
-  if (unknownIn(plan) !== null) return no(UNKNOWN)
+  const wrong = unknownIn(plan) === null ? unplayable(record, plan) : UNKNOWN
+  if (wrong !== null) return no(wrong)
   const at = { step: 0, cue: 0 },
     seen = { round: record.round, isPlaying: false },
     begun = { ...rest, session: { plan, at, beganMs: nowMs, sinceMs: nowMs, shortened: [], played: [], seen } }
   return record.phase === 'round' ? yes(followClass(begun, nowMs)) : goTo(begun, at, moment)
+}
+
+/** Why a round of a plan cannot be played: better said now than in the middle of a class. Null when all can. */
+function unplayable(record: ClassRecord, { mission: { faults, ...mission }, steps }: SessionPlan): string | null {
+  const { clusterSize } = record.setUp,
+    chaos = chaosOf(faults),
+    scenario = scenarios[mission.scenario],
+    minutes = Math.max(1, ...steps.flatMap(({ cues }) => cues.map(cue => (cue.kind === 'round' ? cue.minutes : 0)))),
+    set = setUp({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes })
+  if (!set.ok) return set.reason
+  const isUnfit =
+    chaos !== null && scenario !== undefined && wrongPlan(chaos, { mission: scenario, nodes: clusterSize }) !== null
+  return isUnfit ? 'The faults of this session plan do not fit its mission. Choose others.' : null
 }
 
 const movedTo = (running: RunningSession, at: CueAt, nowMs: number): RunningSession => ({

@@ -11,8 +11,8 @@ function actionOf(key: string, props: InRound): (() => void) | undefined {
     running = session.running.peek(),
     step = running === null ? null : stepToShorten(running)
   if (key === 'w' || (key === 'escape' && isOneScreen.peek())) return switchScreen
-  if (key === 'l' && step !== null) return () => void session.command({ kind: 'session-shorten', step, on: true })
   if (lobby.phase === 'round') return undefined
+  if (key === 'l' && step !== null) return () => void session.command({ kind: 'session-shorten', step, on: true })
   if ([' ', 'arrowright', 'pagedown'].includes(key)) return nextMove(props)?.run
   if (['arrowleft', 'pageup'].includes(key)) return backMove(props)?.run
   return key === 'b' || key === '.' ? () => switchBlank(props) : undefined

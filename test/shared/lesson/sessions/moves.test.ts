@@ -132,3 +132,13 @@ test('[SESSION-10] each mission of the course map is played in the class that ha
   for (const { id, classNumber } of stops.filter(stop => stop.classNumber <= coursePlans.length))
     expect(coursePlans[classNumber - 1]?.mission.scenario).toBe(id)
 })
+
+test('[SESSION-16] a plan whose round could not be played is refused when it begins, not when the round is due', () => {
+  const why = (mission: Partial<SessionPlan['mission']>, minutes: number): unknown => {
+    const steps = [{ kind: 'play', minutes, cues: [{ kind: 'code' }, { kind: 'round', minutes }] }] as const
+    return beginSession(newClass(''), { ...lesson, mission: { ...lesson.mission, ...mission }, steps }, at(0))
+  }
+  expect(why({ level: 'L3' }, 10)).toMatchObject({ ok: true })
+  expect(why({ level: 'L3' }, 11)).toMatchObject({ reason: 'At L3 a round of this mission lasts at most 10 minutes.' })
+  expect(why({ faults: 'leader-paused' }, 5)).toMatchObject({ reason: expect.stringContaining('do not fit') as string })
+})
