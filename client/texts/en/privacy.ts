@@ -50,6 +50,7 @@ export const texts = {
       'what you typed on a worksheet: in a class until the server has it, without a class for good',
       'the moments that you marked in a replay, with your notes',
       'if you teach: the keys of your classes, where your lesson stands, and who breaks the network',
+      'if you open the table of the term: its figures, your points, and who is who on your learning platform, as numbers without names. They go with the key of the class',
       'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the wall',
     ],
     forget: "It stays until you delete the data of this site in your browser's settings.",

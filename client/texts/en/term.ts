@@ -45,9 +45,12 @@ export const texts = {
     title: 'Points',
     words: 'Each mark becomes points, the same for every sheet and homework. Rounds in class give no points.',
     rule: 'What is not handed in, or not marked, has no points. It is not 0.',
+    byQuality: 'A homework round gets its level from decision quality',
+    from: (level: string): string => `${level} from (%)`,
+    early: 'Who ends the round early gets that share of their quality. Late work is flagged, and loses nothing.',
     kept: 'This browser remembers your numbers for this class.',
     wrong: (most: number): string => `Type a number from 0 to ${most}, with two decimals at most.`,
-    usual: 'Back to the usual points',
+    usual: 'Back to the usual numbers',
   },
   gradebook: {
     title: 'Gradebook',

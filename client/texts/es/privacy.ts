@@ -49,6 +49,7 @@ export const texts: Words<typeof english> = {
       'lo que escribiste en una ficha: en una clase hasta que lo tenga el servidor, sin clase para siempre',
       'los momentos que marcaste en una repetición, con tus notas',
       'si das clase: las claves de tus clases, por dónde va tu lección, y quién rompe la red',
+      'si abres la tabla del curso: sus cifras, tus puntos, y quién es quién en tu plataforma, como números sin nombres. Se van con la clave de la clase',
       'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del muro',
     ],
     forget: 'Se queda hasta que borres los datos de este sitio en los ajustes del navegador.',

@@ -49,9 +49,13 @@ export const texts: Words<typeof english> = {
     title: 'Puntos',
     words: 'Cada nota se convierte en puntos, igual en todas las fichas y tareas. Las rondas en clase no dan puntos.',
     rule: 'Lo que no se entregó, o no está calificado, no tiene puntos. No es un 0.',
+    byQuality: 'Una ronda de tarea recibe su nota según la calidad de las decisiones',
+    from: level => `${level} desde (%)`,
+    early:
+      'Quien termina la ronda antes recibe esa parte de su calidad. Lo que llega tarde se señala, y no pierde nada.',
     kept: 'Este navegador recuerda tus números para esta clase.',
     wrong: most => `Escribe un número de 0 a ${most}, con dos decimales como mucho.`,
-    usual: 'Volver a los puntos habituales',
+    usual: 'Volver a los números habituales',
   },
   gradebook: {
     title: 'Calificaciones',

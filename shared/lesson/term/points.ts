@@ -8,10 +8,10 @@ export const USUAL_POINTS: Points = { 'not-yet': 0, minimum: 60, target: 80, exc
 
 export const POINTS_MAX = 1_000
 
-/** Points as somebody typed them, with a point or a comma and two decimals at most; null for anything else. */
-export function readPoints(typed: string): number | null {
+/** A number from 0 to `most` as somebody typed it, with a point or a comma and up to two decimals; else null. */
+export function readPoints(typed: string, most = POINTS_MAX): number | null {
   const points = /^\s*\d{1,4}([.,]\d{1,2})?\s*$/.test(typed) ? Number(typed.replace(',', '.')) : null
-  return points !== null && points <= POINTS_MAX ? points : null
+  return points !== null && points <= most ? points : null
 }
 
 export const pointsPossible = (points: Points): number => Math.max(...Object.values(points))

@@ -51,7 +51,7 @@ describe.skipIf(needs('chromium'))('the table of the term', () => {
       ])
 
     await page.getByRole('button', { name: 'Points', exact: true }).click()
-    await page.getByLabel('Target').fill('7,5')
+    await page.getByLabel('Target', { exact: true }).fill('7,5')
     await page.keyboard.press('Escape')
     await press('CSV')
     await page.getByRole('radio', { name: '1,5' }).click()

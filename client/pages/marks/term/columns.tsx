@@ -84,13 +84,18 @@ const earnedText = (earned: number, par: Played['par']): string =>
 function pieceCell(piece: HandedPiece, naming: Naming) {
   const { mark } = piece,
     result = homeworkResult(piece, naming)
+  const quality = qualityIn(result)
   const notes = [
-    ...(mark !== null && result !== null ? [earnedText(result.earned, result.par)] : []),
+    ...(quality === null ? [] : [`${quality}%`]),
     ...(standingOf(piece) === 'changed' ? [texts.changed] : []),
     ...(latenessOf(piece, naming) === 'late' ? [words.lateness.late] : []),
   ]
   return (
-    <a href={addressOf(piece)} tabIndex={-1} title={mark?.line}>
+    <a
+      href={addressOf(piece)}
+      tabIndex={-1}
+      title={result === null ? mark?.line : `${words.head.earned}: ${earnedText(result.earned, result.par)}`}
+    >
       {mark !== null ? (
         words.levels[mark.level]
       ) : result !== null ? (

@@ -1,6 +1,8 @@
 import { config, z } from 'zod'
 import type { RoundFigures } from '../../../../shared/lesson/term/figures.ts'
 import type { Choices } from '../../../../shared/lesson/term/gradebook/match.ts'
+import { USUAL_THRESHOLDS } from '../../../../shared/lesson/term/homework-levels.ts'
+import type { Thresholds } from '../../../../shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, USUAL_POINTS } from '../../../../shared/lesson/term/points.ts'
 import type { Points } from '../../../../shared/lesson/term/points.ts'
 import type { Range } from '../../../../shared/report/par.ts'
@@ -9,14 +11,19 @@ import { MARK_LEVELS } from '../../../../shared/wire/work.ts'
 import { attempt } from '../../../link/storage/attempt.ts'
 import { termKey } from '../../../link/storage/held-classes.ts'
 
+/** How marks become points. `thresholds` null: homework rounds get no level by themselves. */
+export interface Scale {
+  points: Points
+  thresholds: Thresholds | null
+}
+
 /**
  * What this browser remembers of a class's term: no name and no address. A round that is over never changes, so its
  * figures are worked out once; they stay right when an update changes its mission.
  */
-export interface Kept {
+export interface Kept extends Scale {
   figures: { readonly [recording: string]: RoundFigures }
   pars: { readonly [recording: string]: Range }
-  points: Points
   choices: Choices
 }
 
@@ -35,6 +42,10 @@ const shape = z.object({
     .catch({}),
   pars: z.record(z.string(), z.object({ total: z.number(), low: z.number(), high: z.number() })).catch({}),
   points: z.record(z.enum(MARK_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(USUAL_POINTS),
+  thresholds: z
+    .object({ minimum: z.number(), target: z.number(), excellent: z.number() })
+    .nullable()
+    .catch(USUAL_THRESHOLDS),
   choices: z.record(z.string(), z.string()).catch({}),
 })
 

@@ -1,54 +1,98 @@
 import { useState } from 'preact/hooks'
+import { USUAL_THRESHOLDS } from '../../../../shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, readPoints, USUAL_POINTS } from '../../../../shared/lesson/term/points.ts'
-import type { Points } from '../../../../shared/lesson/term/points.ts'
 import { MARK_LEVELS } from '../../../../shared/wire/work.ts'
 import type { MarkLevel } from '../../../../shared/wire/work.ts'
 import { Button, Sheet } from '../../../components/index.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
+import type { Scale } from './kept.ts'
 
 const texts = all.points
 
+interface NumbersProps<L extends MarkLevel> {
+  values: { readonly [level in L]: number }
+  most: number
+  labelOf: (level: string) => string
+  onChange: (values: NumbersProps<L>['values']) => void
+}
+
+/** A number for each level. It counts as soon as it is one; what is none stays in its field, and is named. */
+function Numbers<L extends MarkLevel>({ values, most, labelOf, onChange }: NumbersProps<L>) {
+  const [typed, setTyped] = useState<{ [level in MarkLevel]?: string }>({}),
+    levels = MARK_LEVELS.filter((level): level is L => level in values),
+    isWrong = (level: L): boolean => readPoints(typed[level] ?? '0', most) === null
+  const type = (level: L, text: string): void => {
+    const read = readPoints(text, most)
+    setTyped({ ...typed, [level]: text })
+    if (read !== null) onChange({ ...values, [level]: read })
+  }
+  return (
+    <div class="term-points">
+      {levels.map(level => (
+        <label key={level}>
+          <b>{labelOf(all.words.levels[level])}</b>
+          <input
+            inputMode="decimal"
+            value={typed[level] ?? values[level].toLocaleString(language, { useGrouping: false })}
+            aria-invalid={isWrong(level)}
+            onInput={event => type(level, event.currentTarget.value)}
+          />
+        </label>
+      ))}
+      {levels.some(isWrong) && <p role="alert">{texts.wrong(most)}</p>}
+    </div>
+  )
+}
+
 interface PointsSheetProps {
-  points: Points
-  onChange: (points: Points) => void
+  scale: Scale
+  onChange: (scale: Scale) => void
   onClose: () => void
 }
 
-/** What each level is worth. A number counts as soon as it is one; what is none stays in its field, and is named. */
-export function PointsSheet({ points, onChange, onClose }: PointsSheetProps) {
-  const [typed, setTyped] = useState<{ [L in MarkLevel]?: string }>({}),
-    isWrong = (level: MarkLevel): boolean => readPoints(typed[level] ?? '0') === null
-  const type = (level: MarkLevel, text: string): void => {
-    const read = readPoints(text)
-    setTyped({ ...typed, [level]: text })
-    if (read !== null) onChange({ ...points, [level]: read })
-  }
+/** What each level is worth, and how a homework's round comes by its level. */
+export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }: PointsSheetProps) {
+  const [resets, setResets] = useState(0)
   const reset = (): void => {
-    setTyped({})
-    onChange(USUAL_POINTS)
+    setResets(resets + 1)
+    onChange({ points: USUAL_POINTS, thresholds: USUAL_THRESHOLDS })
   }
   return (
     <Sheet title={texts.title} closeWords={all.close} onClose={onClose}>
       <p>
         {texts.words} {texts.rule}
       </p>
-      <div class="term-points">
-        {MARK_LEVELS.map(level => (
-          <label key={level}>
-            <b>{all.words.levels[level]}</b>
-            <input
-              inputMode="decimal"
-              value={typed[level] ?? points[level].toLocaleString(language, { useGrouping: false })}
-              aria-invalid={isWrong(level)}
-              onInput={event => type(level, event.currentTarget.value)}
-            />
-          </label>
-        ))}
-      </div>
-      <p role="status">{MARK_LEVELS.some(isWrong) ? <b>{texts.wrong(POINTS_MAX)}</b> : <small>{texts.kept}</small>}</p>
-      <div>
+      <Numbers
+        key={`points ${resets}`}
+        values={points}
+        most={POINTS_MAX}
+        labelOf={level => level}
+        onChange={next => onChange({ points: next, thresholds })}
+      />
+      <label class="term-line">
+        <input
+          type="checkbox"
+          checked={thresholds !== null}
+          onChange={event => onChange({ points, thresholds: event.currentTarget.checked ? USUAL_THRESHOLDS : null })}
+        />
+        {texts.byQuality}
+      </label>
+      {thresholds !== null && (
+        <>
+          <Numbers
+            key={`thresholds ${resets}`}
+            values={thresholds}
+            most={100}
+            labelOf={texts.from}
+            onChange={next => onChange({ points, thresholds: next })}
+          />
+          <small>{texts.early}</small>
+        </>
+      )}
+      <div class="term-line">
         <Button onClick={reset}>{texts.usual}</Button>
+        <small>{texts.kept}</small>
       </div>
     </Sheet>
   )

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'preact/hooks'
 import { TERM_TABLES, termCsv } from '../../../../shared/lesson/term/csv.ts'
+import { withHomeworkLevels } from '../../../../shared/lesson/term/homework-levels.ts'
 import type { Naming } from '../../../../shared/lesson/term/items.ts'
-import type { Points } from '../../../../shared/lesson/term/points.ts'
 import { sortedBy, termOf } from '../../../../shared/lesson/term/table.ts'
 import type { Reckoned, StudentRow } from '../../../../shared/lesson/term/table.ts'
 import type { SeatedRound } from '../../../../shared/wire/rounds.ts'
@@ -17,6 +17,7 @@ import { GradebookSheet } from './gradebook-sheet.tsx'
 import { BY_NAME, Grid } from './grid.tsx'
 import type { Order } from './grid.tsx'
 import { keepTerm, keptTerm } from './kept.ts'
+import type { Scale } from './kept.ts'
 import { listedAfter } from './listed.ts'
 import type { Listed } from './listed.ts'
 import { Paper } from './paper.tsx'
@@ -59,20 +60,24 @@ function inOrder(rows: readonly StudentRow[], columns: readonly Column[], { key,
 }
 
 function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
+  const [scale, setScale] = useState<Scale>(() => keptTerm(code)),
+    { points, thresholds } = scale
   const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id)),
     reckoned = useReckoned(code, ids),
-    term = useMemo(() => termOf(work, rounds, reckoned), [work, rounds, reckoned]),
+    term = useMemo(
+      () => termOf(withHomeworkLevels(work, thresholds), rounds, reckoned),
+      [work, thresholds, rounds, reckoned],
+    ),
     naming: Naming = { language, words: texts.words, exercises: work.exercises }
-  const [points, setPoints] = useState(() => keptTerm(code).points),
-    [shown, setShown] = useState<(typeof SHOWN)[number]>('all'),
+  const [shown, setShown] = useState<(typeof SHOWN)[number]>('all'),
     [measure, setMeasure] = useState<Measure>('quality'),
     [order, setOrder] = useState<Order>({ key: BY_NAME, descending: false }),
     [open, setOpen] = useState<'points' | 'csv' | 'gradebook' | null>(null),
     [listed, setListed] = useState<Listed>({ roster: null, refusal: null })
   const close = (): void => setOpen(null)
-  const choosePoints = (chosen: Points): void => {
-    setPoints(chosen)
-    keepTerm(code, { points: chosen })
+  const chooseScale = (chosen: Scale): void => {
+    setScale(chosen)
+    keepTerm(code, chosen)
   }
   const takeList = (file: File): void => {
     setOpen('gradebook')
@@ -139,7 +144,7 @@ function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; 
             </label>
           )}
         </footer>
-        {open === 'points' && <PointsSheet points={points} onChange={choosePoints} onClose={close} />}
+        {open === 'points' && <PointsSheet scale={scale} onChange={chooseScale} onClose={close} />}
         {open === 'csv' && (
           <SaveTables
             onClose={close}

@@ -4,6 +4,7 @@ import { typedText } from '../../../../shared/export/typed-text.ts'
 import { TERM_TABLES, termCsv } from '../../../../shared/lesson/term/csv.ts'
 import type { TermTable } from '../../../../shared/lesson/term/csv.ts'
 import { figuresOf } from '../../../../shared/lesson/term/figures.ts'
+import { levelOf, USUAL_THRESHOLDS, withHomeworkLevels } from '../../../../shared/lesson/term/homework-levels.ts'
 import { readPoints } from '../../../../shared/lesson/term/points.ts'
 import { sortedBy, summaryOf, termOf } from '../../../../shared/lesson/term/table.ts'
 import { packedAll } from '../../../../shared/recording/compact-facts.ts'
@@ -12,9 +13,10 @@ import { replay } from '../../../../shared/recording/replay.ts'
 import { reportOf } from '../../../../shared/report/index.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import type { Input } from '../../../../shared/sim/model/inputs.ts'
+import { MARK_LEVELS } from '../../../../shared/wire/work.ts'
 import { play } from '../../analysis/decisions.ts'
 import { readCsv } from '../../export/csv-reader.ts'
-import { homework, naming, POINTS, reckoned, rounds, sheet, term, work } from './small-term.ts'
+import { homework, naming, piece, POINTS, reckoned, rounds, sheet, term, work } from './small-term.ts'
 
 describe('the figures of a recording', () => {
   const mission = scenarios['election']!,
@@ -89,8 +91,20 @@ describe('the table of the term', () => {
     expect(term.items).toEqual([sheet, homework])
   })
 
+  test('[TERM-24] a homework round has the level of its decisions; to end early does not pay; a mark holds', () => {
+    const level = (agreed: number, offered: number, played: number) =>
+      levelOf({ agreed, offered, played, earned: 0, madeAtMs: 0 }, USUAL_THRESHOLDS)
+    expect([49, 50, 75, 90].map(agreed => level(agreed, 100, 100))).toEqual(MARK_LEVELS)
+    expect([level(1, 1, 10), level(0, 0, 10), level(0, 0, 100)]).toEqual(['not-yet', 'not-yet', null])
+    const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)],
+      levels = (from: typeof USUAL_THRESHOLDS | null) =>
+        withHomeworkLevels({ ...work, pieces }, from).pieces.map(({ mark }) => mark?.level)
+    expect(levels(USUAL_THRESHOLDS)).toEqual(['target', 'minimum', undefined])
+    expect(levels(null)).toEqual([undefined, 'minimum', undefined])
+  })
+
   test('[TERM-9] points are typed with either decimal sign', () => {
-    expect(['7,5', ' 7.25 ', '0', '1000'].map(readPoints)).toEqual([7.5, 7.25, 0, 1_000])
+    expect(['7,5', ' 7.25 ', '0', '1000'].map(typed => readPoints(typed))).toEqual([7.5, 7.25, 0, 1_000])
     for (const wrong of ['', '-1', '1e2', '1001', '1,000', 'ten']) expect(readPoints(wrong)).toBeNull()
   })
 })
