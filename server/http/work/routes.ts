@@ -1,7 +1,7 @@
 import type { Express } from 'express'
 import { hasHomework } from '../../../shared/classroom/class-record.ts'
 import { REFUSED } from '../../../shared/wire/messages.ts'
-import { parseEnrolment, parseMark, parsePutIn, parseWrite } from '../../../shared/wire/parse-work.ts'
+import { parseEnrolment, parseMark, parsePutIn, parseWrite } from '../../work/parse.ts'
 import type { ClassWork, OwnWork, ReadPiece } from '../../../shared/wire/work.ts'
 import { Desk, handedPiece } from '../../work/desk.ts'
 import { contentOf, listedForInstructor, listedForOwner, ownPiece } from '../../work/piece.ts'
