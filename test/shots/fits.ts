@@ -54,7 +54,7 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
       if (
         box.width > 0 &&
         (box.right > clientWidth + 1 || box.left < -1) &&
-        element.closest('.stage, .wall-sea, .art') === null
+        element.closest('.stage, .wall-sea, .art, .term-scroll > *') === null
       )
         found.push(`sticks out: ${nameOf(element)}`)
       const hides =

@@ -9,6 +9,7 @@ import { showAddress } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { heldClass } from '../../link/storage/held-classes.ts'
 import { texts } from '../../texts/marks.ts'
+import { forgetPieceInAddress } from './piece-address.ts'
 import type { Tab, TabProps } from './tab.ts'
 import { tabs } from './tabs.ts'
 import { useClassWork } from './use-class-work.ts'
@@ -62,7 +63,10 @@ function OfClass({ access }: { access: Access }) {
           <Segmented
             label={texts.tabs.label}
             value={tabId}
-            onChange={setTabId}
+            onChange={id => {
+              forgetPieceInAddress()
+              setTabId(id)
+            }}
             options={Object.entries(allTabs).map(([value, { label }]) => ({ value, label }))}
           />
         }

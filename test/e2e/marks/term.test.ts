@@ -19,6 +19,7 @@ describe.skipIf(needs('chromium'))('the table of the term', () => {
       token = tokens[1] ?? ''
     await joinAt(url, code, { role: 'student', name: 'Late Lia' })
     pagesAsk(() => url)
+    await sure(pieceWriter({ code, key: tokens[0] ?? '' }, ITEM, 0).handIn(aSheet('This one waits for its mark.')))
     await sure(pieceWriter({ code, key: token }, ITEM, 0).handIn(aSheet('Copy first, split later.')))
     await sure(
       markPiece({ code, key: secret }, { student: idOf(token), item: ITEM }, { of: 1, level: 'target', line: '' }),
@@ -47,7 +48,7 @@ describe.skipIf(needs('chromium'))('the table of the term', () => {
       .toEqual([
         'Student 2|1 of 1|–|1 of 1|80|Target|no decisions',
         'Late Lia|0 of 1|–|0 of 1|–|–|absent',
-        'Student 1|1 of 1|–|0 of 1|–|–|no decisions',
+        'Student 1|1 of 1|–|1 of 1|–|to mark|no decisions',
       ])
 
     await page.getByRole('button', { name: 'Points', exact: true }).click()

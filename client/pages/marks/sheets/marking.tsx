@@ -10,6 +10,7 @@ import { nextWaiting } from '../../../model/marks/piles.ts'
 import type { Pile } from '../../../model/marks/piles.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/marks.ts'
+import { pieceInAddress } from '../piece-address.ts'
 import { LINE_ID, MarkKeys } from './mark-keys.tsx'
 import { PileList, standingWords } from './pile-list.tsx'
 import { TheirRound } from './their-round.tsx'
@@ -32,7 +33,7 @@ interface MarkingProps {
 /** One pile: who is in it, one sheet, and the keys that mark it. */
 export function Marking({ access, pile: { pieces, sheet: sheetId }, students, give }: MarkingProps) {
   // As it was when it was opened: a sheet that is handed in again does not change under its reader's eyes.
-  const [opened, setOpened] = useState(() => nextWaiting(pieces, null) ?? pieces[0] ?? null),
+  const [opened, setOpened] = useState(() => pieceInAddress(pieces) ?? nextWaiting(pieces, null) ?? pieces[0] ?? null),
     [trail, setTrail] = useState<readonly string[]>([]),
     [lines, setLines] = useState<ReadonlyMap<string, string>>(new Map()),
     [said, setSaid] = useState('')

@@ -9,6 +9,7 @@ import { pilesOf, waits } from '../../../model/marks/piles.ts'
 import type { Pile } from '../../../model/marks/piles.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/marks.ts'
+import { pieceInAddress } from '../piece-address.ts'
 import type { TabProps } from '../tab.ts'
 import { Marking } from './marking.tsx'
 import './sheets-tab.css'
@@ -35,7 +36,7 @@ function pileWords({ item, sheet, pieces }: Pile): string {
 /** Worksheets are read and marked, one pile at a time. */
 export function SheetsTab({ access, work, refresh }: TabProps) {
   const piles = pilesOf(work.pieces.map(outbox.withMark)),
-    [chosen, choose] = useState<string | null>(null),
+    [chosen, choose] = useState(() => piles.find(({ pieces }) => pieceInAddress(pieces))?.key ?? null),
     pile = piles.find(({ key }) => key === chosen) ?? piles.findLast(({ pieces }) => pieces.some(waits)) ?? piles.at(-1)
   if (pile === undefined)
     return (

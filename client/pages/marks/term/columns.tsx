@@ -15,6 +15,7 @@ import type { HandedPiece } from '../../../../shared/wire/work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
+import { addressOf } from '../piece-address.ts'
 
 const { words } = texts
 
@@ -43,7 +44,11 @@ const sign = (shown: string, said: string) => (
 const pending = () => sign('…', words.parts.pending)
 
 export function summaryColumns({ rounds, items }: Term, points: Points): Column[] {
-  const column = (key: keyof typeof words.summary, text: (value: number) => string, ofRounds: boolean): Column => {
+  const column = (
+    key: keyof typeof words.summary,
+    text: (value: number, row: StudentRow) => string,
+    ofRounds: boolean,
+  ): Column => {
     const value: Column['value'] = row => summaryOf(row, points)[key]
     return {
       key,
@@ -52,14 +57,14 @@ export function summaryColumns({ rounds, items }: Term, points: Points): Column[
       value,
       cell: row => {
         const one = value(row)
-        if (one !== null) return text(one)
+        if (one !== null) return text(one, row)
         if (!ofRounds) return sign('–', texts.gradebook.nothingMarked)
         return row.parts.some(({ is }) => is === 'pending') ? pending() : sign('–', texts.noDecisions)
       },
     }
   }
   const ofRounds = [
-      column('rounds', count => texts.of(count, rounds.length), true),
+      column('rounds', (count, { parts }) => texts.of(count, parts.filter(({ is }) => is !== 'unknown').length), true),
       column('quality', share => `${share}%`, true),
     ],
     ofWork = [
@@ -67,15 +72,6 @@ export function summaryColumns({ rounds, items }: Term, points: Points): Column[
       column('pointsMean', mean => mean.toLocaleString(language), false),
     ]
   return [...(rounds.length > 0 ? ofRounds : []), ...(items.length > 0 ? ofWork : [])]
-}
-
-/** The address of this page at the tab that shows a piece. */
-function addressOf({ student, item }: HandedPiece): string {
-  const address = new URL(location.href)
-  address.searchParams.set('tab', item.kind === 'round' ? 'homework' : 'sheets')
-  address.searchParams.set('item', itemKey(item))
-  address.searchParams.set('student', student)
-  return address.href
 }
 
 const earnedText = (earned: number, par: Played['par']): string =>

@@ -38,8 +38,9 @@ function columnsOf({ items, rounds, rows: all }: Term, { points, titleOf, rounds
     }
     return pointsOf(all) === null ? [] : [{ title: titleOf(item), possible: pointsPossible(points), pointsOf }]
   })
+  // A recording that cannot be read costs nobody a point.
   const tookPart: Column['pointsOf'] = rows =>
-    rounds.filter((_, at) => rows.some(({ parts }) => parts[at]?.is === 'played')).length
+    rounds.filter((_, at) => rows.some(({ parts }) => parts[at]?.is !== 'absent')).length
   const columns = [
     ...marked,
     ...(roundsTitle === null ? [] : [{ title: roundsTitle, possible: rounds.length, pointsOf: tookPart }]),
