@@ -6,11 +6,12 @@ import { aside } from './tour-aside.ts'
 import { asking } from './tour-asking.ts'
 import { cards } from './tour-cards.ts'
 import { course } from './tour-course.ts'
+import { homework } from '../e2e/homework/tour.ts'
 import { hostRound, hostSheets } from './tour-host.ts'
 import { marks } from './tour-marks.ts'
 import { missions } from './tour-missions.ts'
 import { others } from './tour-other.ts'
-import { sheets } from './tour-sheets.ts'
+import { sheets } from './lesson/tour-sheets.ts'
 import { solo } from './tour-solo.ts'
 import { studentAsked, studentDown, studentVotes } from './tour-student.ts'
 import { term } from '../e2e/marks/tour-term.ts'
@@ -33,7 +34,7 @@ export type Look = (stop: Stop) => Promise<void>
  * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
  * other colours, the end of a round of each mission, the middle of one, and the map of the course.
  */
-const PARTS = { aside, asking, solo, lesson, others, reveal, missions, course, cards, sheets, term, marks }
+const PARTS = { aside, asking, solo, lesson, others, reveal, missions, course, cards, sheets, term, marks, homework }
 export type Part = keyof typeof PARTS
 export const ALL = Object.keys(PARTS) as Part[]
 
