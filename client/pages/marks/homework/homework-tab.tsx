@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Task } from '../../../../shared/lesson/homework/code/solution.ts'
 import { exerciseParSteps } from '../../../../shared/lesson/homework/par.ts'
-import { roundItemOf } from '../../../../shared/wire/homework.ts'
+import { isPieceOf, roundItemOf } from '../../../../shared/wire/homework.ts'
 import { itemKey } from '../../../../shared/wire/work.ts'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, momentText } from '../../../components/homework/exercise-words.ts'
@@ -11,6 +11,7 @@ import { changeExercise } from '../../../link/api/homework.ts'
 import { followOrigins } from '../../../link/api/origins.ts'
 import { scenarios } from '../../../localized/all-missions.ts'
 import { texts } from '../../../texts/homework-tab.ts'
+import { pieceInAddress } from '../piece-address.ts'
 import type { TabProps } from '../tab.ts'
 import { Codes } from './codes.tsx'
 import { ExerciseView } from './exercise-view.tsx'
@@ -39,7 +40,9 @@ export function HomeworkTab(props: TabProps) {
       const mission = scenarios[exercise.mission]
       return mission === undefined ? [] : [{ exercise, mission }]
     }),
-    [shown, setShown] = useState<Shown>(tasks[0] === undefined ? 'form' : { exercise: tasks[0].exercise.id }),
+    named = pieceInAddress(work.pieces),
+    first = tasks.find(({ exercise }) => named !== undefined && isPieceOf(exercise, named.item)) ?? tasks[0],
+    [shown, setShown] = useState<Shown>(first === undefined ? 'form' : { exercise: first.exercise.id }),
     task = typeof shown === 'string' ? undefined : tasks.find(({ exercise }) => exercise.id === shown.exercise),
     tray = useTray(props, tasks)
   useEffect(followOrigins, [])
