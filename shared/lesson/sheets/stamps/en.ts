@@ -43,8 +43,8 @@ export const words = {
   pair: (first: string, second: string) => `${first} and ${second}`,
   note: 'Note',
   noteHint: 'Two requests conflict, and neither knew of the other. What should the shop do?',
-  wrong: 'Wrong. Right is',
-  carried: 'Follows from an earlier slip, and has its point. Right is',
+  wrong: 'Wrong. It should be',
+  carried: 'Follows from an earlier slip, and has its point. It should be',
   relations: { concurrent: 'concurrent', ordered: 'ordered' },
 }
 export type StampsWords = typeof words

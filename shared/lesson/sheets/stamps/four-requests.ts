@@ -66,14 +66,20 @@ function historyOf(four: readonly Made[]): History {
   }
 }
 
-/** What counts most: the student's node is there; few stamps are a plain 1; verbs differ; there are few events. */
+/**
+ * How good an exercise a history is. What counts most comes first: the student's node is there; stamps build on others;
+ * the order is not created late (customers draw their verbs by chance); verbs differ; there are few events.
+ */
 function worthOf(history: History, own: NodeId): number {
-  const built = stampsOf(history).filter(({ clock }) => clock > 1).length
+  const { nodes, verbs, events } = history,
+    built = stampsOf(history).filter(({ clock }) => clock > 1).length,
+    isCreatedLate = verbs.includes('create', 1)
   return (
-    1_000 * Number(history.nodes.includes(own)) +
-    150 * built +
-    100 * new Set(history.verbs).size -
-    history.events.length
+    1_000 * Number(nodes.includes(own)) +
+    150 * built -
+    120 * Number(isCreatedLate) +
+    100 * new Set(verbs).size -
+    events.length
   )
 }
 

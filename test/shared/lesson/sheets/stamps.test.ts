@@ -73,7 +73,8 @@ describe('the answers are not given away', () => {
 })
 
 describe('four requests of a round', () => {
-  const sittings = seedsTo(draws({ test: 1, soak: 20 })).flatMap(seed => [
+  // With seed 3 the best four would be concurrent in the diagram, and ordered by what it leaves out.
+  const sittings = seedsTo(draws({ test: 0, soak: 20 }), [3]).flatMap(seed => [
     { seed },
     { seed, seats: [0, 1, 2, 3, 4], slips: 10 },
   ])
