@@ -172,6 +172,8 @@ export const sentences: Sayings = {
   'This is another worksheet than the one that was set.': 'Esta hoja no es la que se pidió.',
   'The list has a name like this one: {0}. Choose that student, or write another name.':
     'En la lista hay un nombre parecido: {0}. Elige a esa persona, o escribe otro nombre.',
+  'The name is gone, but the disk did not delete its work. That goes with the next name, or with the class.':
+    'El nombre ya no está, pero el disco no borró sus trabajos. Se irán con el próximo nombre, o con la clase.',
   'Nothing was handed in for this.': 'Aquí no se ha entregado nada.',
   'Too much comes at once. Wait a moment.': 'Llega demasiado a la vez. Espera un momento.',
   'Your seat is not known in this class. Ask your instructor for a link to it.':

@@ -2,6 +2,7 @@ import { moveStudent, seatOf } from '../../../shared/classroom/seats.ts'
 import type { Place } from '../../../shared/classroom/seats.ts'
 import { removeStudent } from '../../../shared/classroom/students.ts'
 import type { Change, Commanded } from '../../../shared/classroom/class-record.ts'
+import { StoreError } from '../../store/types.ts'
 import { change } from './apply-change.ts'
 import type { ClassContext } from '../context.ts'
 import type { Newcomers } from '../attendance/newcomers.ts'
@@ -45,7 +46,15 @@ export async function remove(context: Listed, by: Commanded, student: string, al
     if (context.record.clusters[at.cluster]?.seats[at.seat] === null) round.seatPages.leave(at.cluster, at.seat)
     await context.seats.handOver(at)
   }
-  await context.recordStore.dropStrayWork()
+  try {
+    await context.recordStore.dropStrayWork()
+  } catch (error) {
+    if (!(error instanceof StoreError)) throw error
+    context.connections.tellHost({
+      text: 'The name is gone, but the disk did not delete its work. That goes with the next name, or with the class.',
+      kind: 'warning',
+    })
+  }
   return null
 }
 

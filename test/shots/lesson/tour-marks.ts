@@ -1,7 +1,7 @@
-import { beginWork } from '../../shared/lesson/sheets/sheet-work.ts'
-import { sheetOf } from '../../shared/lesson/sheets/registry.ts'
-import { ask, playedClass } from '../server/harness/shared-class.ts'
-import type { Walk } from './tour-class.ts'
+import { beginWork } from '../../../shared/lesson/sheets/sheet-work.ts'
+import { sheetOf } from '../../../shared/lesson/sheets/registry.ts'
+import { ask, playedClass } from '../../server/harness/shared-class.ts'
+import type { Walk } from '../tour-class.ts'
 
 const STUDENTS = 14
 const HANDED_IN = 11
@@ -44,4 +44,7 @@ export async function marks({ url, look, visit }: Walk): Promise<void> {
   await page.getByRole('button', { name: 'Crear el enlace' }).click()
   await page.getByText('Se muestra una sola vez').waitFor()
   await look('marks-seat', page)
+  await page.goto(`${url}/host?lang=es#${code}`)
+  await page.getByRole('link', { name: 'Notas' }).waitFor()
+  await look('marks-way-es', page)
 }
