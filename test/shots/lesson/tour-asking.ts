@@ -1,7 +1,7 @@
-import { RIGHT_OPTIONS } from '../../shared/lesson/survey/key.ts'
-import { done, joinAt, openAt } from '../server/harness/classroom.ts'
-import type { TestPage } from '../server/harness/classroom.ts'
-import type { Walk } from './tour-class.ts'
+import { RIGHT_OPTIONS } from '../../../shared/lesson/survey/key.ts'
+import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
+import type { TestPage } from '../../server/harness/classroom.ts'
+import type { Walk } from '../tour-class.ts'
 
 /** Two votes on one question in the lobby, and the questions before and after the course. */
 export async function asking({ url, look, visit }: Walk): Promise<void> {
