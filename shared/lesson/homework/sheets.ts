@@ -16,7 +16,7 @@ export function* blankSheetSteps(
   if (exercise.sheets.length === 0) return []
   const { header } = recording,
     { facts } = yield* replaySteps(recording),
-    round = { header, facts, node: header.nodes[seatIn(mission)] ?? '' }
+    round = { header, scenario: mission, facts, node: header.nodes[seatIn(mission)] ?? '' }
   return exercise.sheets.filter(isSheetId).map(id => beginWork(id, round))
 }
 

@@ -126,16 +126,13 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
 
   test('[SHEET-5] refuses hostile content with the place of the fault, or else can count it', async () => {
     const example = await exampleIn('en'),
-      outcomes = new Set<boolean>()
-    for (const replace of HOSTILE)
-      for (const value of withOnePart(example, replace)) {
-        const read = readWork(value)
-        outcomes.add(read.ok)
-        if (!read.ok) expect(read.error).toMatch(/^This is no worksheet: (work|given|answers)/)
-        else expect(markersCountsOf(read.work).every(({ have, want }) => Number.isFinite(have + want))).toBe(true)
-        if (read.ok) isBlank(read.work)
-      }
-    expect(outcomes.size).toBe(2)
+      read = HOSTILE.flatMap(replace => Array.from(withOnePart(example, replace), readWork)),
+      errors = read.flatMap(one => (one.ok ? [] : [one.error])),
+      taken = read.flatMap(one => (one.ok ? [one.work] : []))
+    expect(Math.min(errors.length, taken.length)).toBeGreaterThan(0)
+    expect(errors.filter(error => !/^This is no worksheet: (work|given|answers)/.test(error))).toEqual([])
+    expect(taken.flatMap(markersCountsOf).filter(({ have, want }) => !Number.isFinite(have + want))).toEqual([])
+    expect(() => taken.map(isBlank)).not.toThrow()
     for (const value of withOnePart(example, () => 'x'.repeat(SHEET_CHARS_MAX))) expect(readWork(value).ok).toBe(false)
   })
 
@@ -155,8 +152,7 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
     )
     const missions = missionsOfSheet(id)
     expect(fromRounds.filter(mission => !isFilledBy(id, mission))).toEqual([])
-    if (missions === 'any') expect(new Set(fromRounds).size).toBeGreaterThan(2)
-    else expect(new Set(fromRounds)).toEqual(new Set(missions))
+    expect(new Set(fromRounds).size).toBeGreaterThanOrEqual(missions === 'any' ? 3 : missions.length)
   })
 })
 

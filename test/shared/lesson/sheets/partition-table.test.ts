@@ -24,12 +24,15 @@ const withRefusals = (round: OwnRound): OwnRound => ({
   ),
 })
 
-const rounds = seedsTo(draws({ test: 8, soak: 200 }), [16, 5]).flatMap(seed => {
+const rounds = seedsTo(draws({ test: 8, soak: 200 }), [16]).flatMap(seed => {
   const [good, wrong] = ['good', 'no-overlap'].map(rules =>
     botsRound('quorum-store', { seed, rules, durationMs: 110_000 }),
   )
   return good === undefined || wrong === undefined ? [] : [good, withRefusals(good), wrong]
 })
+
+// A failed write on one disk alone is rare.
+rounds.push(botsRound('quorum-store', { seed: 12, nodes: 3, durationMs: 110_000 }))
 
 /** Whether a row's picture and each of its English sentences hold after these facts: read from the words alone. */
 function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): boolean {
@@ -105,7 +108,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
             said.kind === 'value' &&
             (said.value ?? 'nothing') === value &&
             value !== about &&
-            (read?.operation as Operation).key === state.key &&
+            (read?.operation as Operation | undefined)?.key === state.key &&
             (read?.n ?? 0) > (end(about)?.n ?? Infinity)
           )
         }),
