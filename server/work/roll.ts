@@ -1,4 +1,5 @@
 import type { Change, ClassRecord, Student } from '../../shared/classroom/class-record.ts'
+import { distinctName } from '../../shared/classroom/distinct-name.ts'
 import { cleanName } from '../../shared/classroom/names.ts'
 import { listStudent, renewToken } from '../../shared/classroom/students.ts'
 import { CLOSED, REFUSED } from '../../shared/wire/messages.ts'
@@ -29,10 +30,18 @@ function studentIn({ students }: ClassRecord, id: string): GivenSeat['student'] 
   return { id, name: student.name }
 }
 
-/** Who has just this name on the list, once it is cleaned. */
+/**
+ * Who has just this name on the list, once it is cleaned. Refuses one that only looks like another: it would get a
+ * number, and another one each time that it is put in.
+ */
 export function namesake({ students }: ClassRecord, rawName: string): Student | undefined {
   const cleaned = cleanName(rawName)
-  return cleaned.ok ? students.find(({ name }) => name === cleaned.name) : undefined
+  if (!cleaned.ok) throw refusalOf(cleaned.reason)
+  const same = students.find(({ name }) => name === cleaned.name),
+    alike = students.find(({ name }) => distinctName(cleaned.name, [name]) !== cleaned.name)
+  if (same === undefined && alike !== undefined)
+    throw refusalOf(`The list has a name like this one: ${alike.name}. Choose that student, or write another name.`)
+  return same
 }
 
 /** The list of a class as work needs it: of one that is served, dormant, or has ended. Refusals are `WorkRefused`. */
@@ -61,7 +70,7 @@ export class Roll {
     const session = await this.owner(visit)
     if (session === null) {
       const { id, token } = newSeatToken(),
-        record = await this.#change(visit, now => listStudent(now, id, name, hashOf(token)))
+        record = await this.change(visit, now => listStudent(now, id, name, hashOf(token)))
       return { student: studentIn(record, id), token }
     }
     const listed = await session.newcomers.enrol(name, visit.network)
@@ -74,7 +83,7 @@ export class Roll {
   /** Gives a student another token. A page that plays with the old one is sent away. */
   async renew(visit: Visit, id: string): Promise<GivenSeat> {
     const { token } = newSeatToken(id),
-      record = await this.#change(visit, now => renewToken(now, id, hashOf(token)))
+      record = await this.change(visit, now => renewToken(now, id, hashOf(token)))
     this.#classes
       .find(visit.code)
       ?.connections.students.get(id)
@@ -82,7 +91,8 @@ export class Roll {
     return { student: studentIn(record, id), token }
   }
 
-  async #change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
+  /** Changes the record of a class, open or ended, and gives it once it is on disk. */
+  async change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
     const session = await this.owner(visit),
       kept = await (session?.recordStore.change(reckon) ?? this.#ended.run(() => this.#changeEnded(visit.code, reckon)))
     if (!kept.ok) throw refusalOf(kept.reason)

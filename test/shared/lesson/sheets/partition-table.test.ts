@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { words } from '../../../../shared/lesson/sheets/partition-table/en.ts'
-import { EXAMPLE_STATES } from '../../../../shared/lesson/sheets/partition-table/example.ts'
+import { PRACTICE_STATES } from '../../../../shared/lesson/sheets/partition-table/example.ts'
 import { EMPTY_ROW, KINDS } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
 import type { Row, State } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
 import { partitionTable } from '../../../../shared/lesson/sheets/partition-table/sheet.ts'
@@ -30,6 +30,9 @@ const rounds = seedsTo(draws({ test: 8, soak: 200 }), [16]).flatMap(seed => {
   )
   return good === undefined || wrong === undefined ? [] : [good, withRefusals(good), wrong]
 })
+
+// A failed write on one disk alone is rare.
+rounds.push(botsRound('quorum-store', { seed: 12, nodes: 3, durationMs: 110_000 }))
 
 /** Whether a row's picture and each of its English sentences hold after these facts: read from the words alone. */
 function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): boolean {
@@ -105,7 +108,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
             said.kind === 'value' &&
             (said.value ?? 'nothing') === value &&
             value !== about &&
-            (read?.operation as Operation).key === state.key &&
+            (read?.operation as Operation | undefined)?.key === state.key &&
             (read?.n ?? 0) > (end(about)?.n ?? Infinity)
           )
         }),
@@ -150,7 +153,7 @@ describe('the partition table', () => {
 
   test("[PARTITION-2] gives four kinds, the student's own first, no copies twice, and examples marked as such", () => {
     for (const round of rounds) {
-      const states = partitionTable.given(round)?.states ?? EXAMPLE_STATES,
+      const states = partitionTable.given(round)?.states ?? PRACTICE_STATES,
         own = states.filter(({ isExample }) => !isExample)
       expect(new Set(states.map(({ kind }) => kind)).size).toBe(4)
       expect(states.slice(0, own.length)).toEqual(own.toSorted((a, b) => a.atMs - b.atMs))
