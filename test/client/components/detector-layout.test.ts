@@ -36,7 +36,7 @@ test('whatever is typed, each arrow is drawn with all its words, which cover no 
             Math.max(other.fromY, other.toY) < Math.min(one.fromY, one.toY),
           `seed ${seed}: two arrows share a lane`,
         ).toBe(true)
-    for (const { from, to, fromY, wordsY, toY } of arrows)
-      if (from !== to) expect((wordsY - fromY) * (toY - wordsY), `seed ${seed}`).toBeGreaterThan(0)
+    for (const { fromY, wordsY, toY } of arrows.filter(({ from, to }) => from !== to))
+      expect((wordsY - fromY) * (toY - wordsY), `seed ${seed}`).toBeGreaterThan(0)
   }
 })

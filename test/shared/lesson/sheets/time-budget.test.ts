@@ -68,8 +68,8 @@ describe('the slowest request of a round', () => {
       let atMs = given.atMs
       for (const { kind, ms, node } of timeBudget.givenShape.parse(given).steps) {
         atMs += ms
-        if (kind === 'disk')
-          expect(facts.some(fact => fact.kind === 'stored' && fact.node === node && fact.atMs === atMs)).toBe(true)
+        const isStored = facts.some(fact => fact.kind === 'stored' && fact.node === node && fact.atMs === atMs)
+        expect(kind !== 'disk' || isStored, `the disk of ${node} at ${atMs}`).toBe(true)
         if (kind !== 'question' && kind !== 'answer') continue
         const [from, to] = kind === 'question' ? [round.node, node] : [node, round.node],
           bodies = facts
@@ -78,9 +78,8 @@ describe('the slowest request of a round', () => {
             .filter(sent => sent.atMs === atMs - ms)
             .map(({ body }) => body)
             .filter(body => (messages[body.kind]!.family === 'answer') === (kind === 'answer'))
-        expect(bodies).not.toEqual([])
-        // These missions name the request in their messages.
-        if ('request' in bodies[0]!) expect(bodies).toContainEqual(expect.objectContaining({ request: slowest!.local }))
+        // Two of the missions name the request in their messages.
+        expect(bodies.filter(body => !('request' in body) || body.request === slowest!.local)).not.toEqual([])
         flights++
       }
       expect([given.atMs, atMs]).toEqual([slowest!.atMs - slowest!.tookMs, slowest!.atMs])
