@@ -45,6 +45,10 @@ import { texts as englishMarks } from '../../client/texts/en/marks.ts'
 import { texts as spanishMarks } from '../../client/texts/es/marks.ts'
 import { reportWords as spanishFigures } from '../../shared/report/words-es.ts'
 import { reportWords as englishFigures } from '../../shared/report/words.ts'
+import { texts as englishTables } from '../../client/texts/en/tables.ts'
+import { texts as englishTerm } from '../../client/texts/en/term.ts'
+import { texts as spanishTables } from '../../client/texts/es/tables.ts'
+import { texts as spanishTerm } from '../../client/texts/es/term.ts'
 import { sentences } from '../../client/texts/es/said.ts'
 import { inWordsOf } from '../../client/texts/translate.ts'
 import { top } from '../tools/top.ts'
@@ -145,6 +149,13 @@ const SAME = new Set([
   'ShiViz',
   'Jepsen',
   'Elle',
+  'Moodle',
+  'Canvas',
+  'Brightspace',
+  'Par',
+  'L1, par 2',
+  '1.5',
+  '1,5',
   'L1 s',
 ])
 
@@ -164,6 +175,7 @@ describe.each([
   ['join', englishJoin, spanishJoin],
   ['homework', englishHomework, spanishHomework],
   ['the tab of homework', englishHomeworkTab, spanishHomeworkTab],
+  ['term', { ...englishTerm, saving: englishTables }, { ...spanishTerm, saving: spanishTables }],
   ['lab', englishLab, spanishLab],
   ['report', englishReport, spanishReport],
   ['sheet', englishSheet, spanishSheet],
