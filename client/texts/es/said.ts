@@ -11,8 +11,8 @@ export const sentences: Sayings = {
   'At {0} a round of this mission cannot last longer.': 'En {0} una ronda de esta misión no puede durar más.',
   'The replay of this round has no room for one more minute.': 'En la repetición de esta ronda no cabe un minuto más.',
   'This class follows no session plan.': 'Esta clase no sigue ningún plan de sesión.',
-  'The faults of this session plan do not fit its mission. Choose others.':
-    'Los fallos de este plan de sesión no encajan con su misión. Elige otros.',
+  'Nobody leads in this mission. Choose other faults for the session plan.':
+    'En esta misión no hay líder. Elige otros fallos para el plan de sesión.',
   'The session plan has no such step.': 'El plan de sesión no tiene ese paso.',
   'This server has no such card, sheet or mission.': 'Este servidor no tiene esa tarjeta, ficha o misión.',
   'No round is being played.': 'No se juega ninguna ronda.',
@@ -174,6 +174,8 @@ export const sentences: Sayings = {
   'This is another worksheet than the one that was set.': 'Esta hoja no es la que se pidió.',
   'The list has a name like this one: {0}. Choose that student, or write another name.':
     'En la lista hay un nombre parecido: {0}. Elige a esa persona, o escribe otro nombre.',
+  'The name is gone, but the disk did not delete its work. That goes with the next name, or with the class.':
+    'El nombre ya no está, pero el disco no borró sus trabajos. Se irán con el próximo nombre, o con la clase.',
   'Nothing was handed in for this.': 'Aquí no se ha entregado nada.',
   'Too much comes at once. Wait a moment.': 'Llega demasiado a la vez. Espera un momento.',
   'Your seat is not known in this class. Ask your instructor for a link to it.':

@@ -1,6 +1,5 @@
 import { PLAN_FORMAT } from '../../chaos/plan.ts'
 import type { ChaosPlan } from '../../chaos/plan.ts'
-import { wrongPlan } from '../../chaos/validate-plan.ts'
 import { brief, choosePlan, setUp } from '../../classroom/class-phases.ts'
 import { no, yes } from '../../classroom/class-record.ts'
 import type { Change, ClassRecord } from '../../classroom/class-record.ts'
@@ -90,14 +89,12 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, mome
 /** Why a round of a plan cannot be played: better said now than in the middle of a class. Null when all can. */
 function unplayable(record: ClassRecord, { mission: { faults, ...mission }, steps }: SessionPlan): string | null {
   const { clusterSize } = record.setUp,
-    chaos = chaosOf(faults),
-    scenario = scenarios[mission.scenario],
     minutes = Math.max(1, ...steps.flatMap(({ cues }) => cues.map(cue => (cue.kind === 'round' ? cue.minutes : 0)))),
     set = setUp({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes })
   if (!set.ok) return set.reason
-  const isUnfit =
-    chaos !== null && scenario !== undefined && wrongPlan(chaos, { mission: scenario, nodes: clusterSize }) !== null
-  return isUnfit ? 'The faults of this session plan do not fit its mission. Choose others.' : null
+  return faults === 'leader-paused' && scenarios[mission.scenario]?.leading === undefined
+    ? 'Nobody leads in this mission. Choose other faults for the session plan.'
+    : null
 }
 
 const movedTo = (running: RunningSession, at: CueAt, nowMs: number): RunningSession => ({

@@ -121,7 +121,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
     await cockpit.getByText('2 of 2 have answered').waitFor()
     await next('Show the votes')
     await next('Show the answer')
-    await wall.getByText(/^The value can come late/).waitFor()
+    await wall.getByText('The value can come late').waitFor()
     await shoot('vote')
     await next('Take the question off')
     await cockpit.locator('.session-next', { hasText: 'What silence tells' }).waitFor()
