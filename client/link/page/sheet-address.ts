@@ -14,7 +14,7 @@ export interface SheetAddress {
   isHanded?: boolean
   /** Which of its questions the class is to answer, from 1. */
   question?: number | undefined
-  /** When the time for it is over, by this browser's clock, in ms since 1970. It is shown; nothing closes then. */
+  /** When the time for it is over, by the server's clock, in ms since 1970. It is shown; nothing closes then. */
   untilMs?: number | undefined
 }
 

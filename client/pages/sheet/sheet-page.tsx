@@ -1,9 +1,11 @@
 import type { ComponentChildren } from 'preact'
 import { lengthText } from '../../../shared/i18n/format.ts'
 import { Button } from '../../components/controls.tsx'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { missionName, PrintedSheet } from '../../components/sheets/desk/printed-sheet.tsx'
 import { SheetDesk } from '../../components/sheets/desk/sheet-desk.tsx'
+import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { texts } from '../../texts/sheet.ts'
@@ -13,10 +15,18 @@ import type { OpenSheet } from './open.ts'
 /** An address whose time is further away than this, in ms, is from another day. */
 const TIME_SHOWN_MS_MAX = 3_600_000
 
+/** How far the server's clock is ahead of this browser's, in ms: to a second, by the date on an answer. */
+async function serverAheadMs(): Promise<number> {
+  const answer = await fetch(pathTo('/sheet'), { method: 'HEAD', cache: 'no-store' }).catch(() => null),
+    serverMs = Date.parse(answer?.headers.get('date') ?? '')
+  return Number.isNaN(serverMs) ? 0 : serverMs - Date.now()
+}
+
 function TimeLeft({ untilMs }: { untilMs: number }) {
   useTick(1_000)
-  const leftMs = untilMs - Date.now()
-  if (Math.abs(leftMs) > TIME_SHOWN_MS_MAX) return null
+  const aheadMs = useLoaded(serverAheadMs, []),
+    leftMs = untilMs - Date.now() - (aheadMs ?? 0)
+  if (aheadMs === null || Math.abs(leftMs) > TIME_SHOWN_MS_MAX) return null
   return leftMs <= 0 ? (
     <span role="status">{texts.timeOver}</span>
   ) : (

@@ -8,6 +8,9 @@ export async function sheets(walk: Walk): Promise<void> {
     path = `/sheet?class=${played.code}`,
     page = await visit('/sheet')
   await holdSeat(page, played)
+  await page.goto(`${url}/play?code=${played.code}`)
+  await page.getByRole('link', { name: 'What the cut left behind' }).focus()
+  await look('sheet-links', page)
   await page.goto(`${url}${path}&sheet=partition-table&until=${Date.now() + 340_000}`)
   await page.getByText('you were A').first().waitFor()
   await page.keyboard.type('1Nothing. A read that asks 3 copies meets it, and writes it back.\n2Finish the write.\n')
