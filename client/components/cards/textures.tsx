@@ -2,7 +2,7 @@ import { useId } from 'preact/hooks'
 import type { CardMark } from '../../../shared/lesson/cards/picture.ts'
 import { tornLine, tornRing } from '../stage/torn.ts'
 
-/** The textures of the stage as lines and dots, which stay sharp on any wall and in a PDF. Lengths in px of a picture. */
+/** The textures of the stage as lines and dots, which stay sharp on any wall and in a PDF. */
 
 const DOT_STEP = 9
 /** Dots grow to these widths with their distance from what is known. */

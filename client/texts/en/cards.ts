@@ -1,4 +1,4 @@
-/** What stands around the concept cards: the lecturer's notes, the page of all cards, the reading list, the glossary. */
+/** What stands around the concept cards: the lecturer's notes, their page, the reading list, the glossary. */
 export const texts = {
   pageTitle: 'Netsplit: concept cards',
   title: 'Concept cards',

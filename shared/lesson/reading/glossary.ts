@@ -46,19 +46,17 @@ const plain = (text: string): string =>
 
 /**
  * The entries that hold what was typed: the term itself, then terms that contain it, then those that have it in a
- * meaning or in the title of a card. All of them where nothing was typed.
+ * meaning. Where none has, the terms of the cards that have it in their title. All where nothing was typed.
  */
 export function lookUp(glossary: readonly GlossaryEntry[], typed: string, language: Language): GlossaryEntry[] {
   const asked = plain(typed),
     holds = (text: string): boolean => plain(text).includes(asked)
-  return [
-    ...new Set([
-      ...glossary.filter(({ term }) => plain(term) === asked),
-      ...glossary.filter(({ term }) => holds(term)),
-      ...glossary.filter(
-        ({ meanings, cards }) =>
-          meanings.some(({ text }) => holds(text)) || cards.some(id => holds(cardPlaces[id][language].title)),
-      ),
-    ]),
-  ]
+  const found = new Set([
+    ...glossary.filter(({ term }) => plain(term) === asked),
+    ...glossary.filter(({ term }) => holds(term)),
+    ...glossary.filter(({ meanings }) => meanings.some(({ text }) => holds(text))),
+  ])
+  return found.size > 0
+    ? [...found]
+    : glossary.filter(({ cards }) => cards.some(id => holds(cardPlaces[id][language].title)))
 }

@@ -29,9 +29,9 @@ export const spanish: typeof english = {
   quorum: {
     idea: ['Cada lectura y escritura comparten una copia.', 'Esa copia sabe la última escritura acabada.'],
     say: 'Con N copias, una lectura pregunta a R y una escritura espera a W. Los grupos siempre se tocan si R + W es mayor que N.',
-    ask: 'Cinco copias. Una escritura espera a 4. ¿A cuántas pregunta una lectura?',
-    answer: 'A 2, porque 2 + 4 es más que 5.',
-    vote: { options: ['Al menos a 1', 'Al menos a 2', 'Al menos a 3', 'Al menos a 4'], right: 1 },
+    ask: 'Cinco copias. Una escritura espera a 4. ¿Cuántas hay que leer?',
+    answer: '2, porque 2 + 4 es más que 5.',
+    vote: { options: ['Al menos 1', 'Al menos 2', 'Al menos 3', 'Al menos 4'], right: 1 },
     heard: [
       {
         said: 'Un quórum es una mayoría.',

@@ -58,7 +58,7 @@ export const spanish: typeof english = {
   kafka: {
     idea: ['Un mensaje puede llegar dos veces.', 'Aun así, su efecto puede contar una.'],
     say: 'Aquí no hay magia. Cada mensaje tiene un número. Un mensaje cuyo número ya se vio se descarta. Los mensajes que van juntos se escriben juntos, o no se escriben.',
-    ask: 'Un programa de Kafka escribe a cada comprador. ¿Pueden ir dos correos?',
+    ask: 'Un programa de Kafka manda un correo por compra. ¿Pueden llegar dos?',
     answer:
       'Sí. Kafka hace que el efecto cuente una vez cuando la entrada y la salida están en Kafka, en una transacción. Un correo queda fuera, y necesita su propia clave.',
     vote: { options: ['Sí', 'No: Kafka dice exactamente una vez', 'Solo si Kafka tiene un error'], right: 0 },

@@ -1,4 +1,4 @@
-import { box, labelled, line } from '../../../../scenarios/marks.ts'
+import { labelled, line } from '../../../../scenarios/marks.ts'
 import type { LineStyle, Point } from '../../../../sim/model/shown/drawing.ts'
 import {
   arrow,
@@ -92,8 +92,7 @@ export const pictures: Pictures<typeof english> = {
       ...lane(c, 'C'),
       ...labelled([104, a - 15], edges[0] - 104, 30, 'told', say.leads, { sizePx: 18 }),
       hatch([edges[0], a - 15], edges[3] - edges[0], 30),
-      box([edges[0] + 214, a - 15], 96, 30, 'empty'),
-      label([edges[0] + 262, a], say.crashed),
+      label([edges[0] + 4, a + 32], say.crashed, { anchor: 'start' }),
       ...message([edges[1], b], [455, c], 'ask', 'R'),
       ...message([468, c], [edges[2] - 2, b + 14], 'answer', 'Y'),
       ...labelled([edges[2], b - 15], edges[4] - edges[2], 30, 'told', say.leads, { sizePx: 18 }),

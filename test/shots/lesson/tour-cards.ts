@@ -1,4 +1,4 @@
-import type { Walk } from './tour-class.ts'
+import type { Walk } from '../tour-class.ts'
 
 /** The concept cards: all, one with and without notes, the longest notes in the other language, reading, glossary. */
 export async function cards({ look, visit }: Walk): Promise<void> {
