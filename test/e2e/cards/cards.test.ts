@@ -15,7 +15,7 @@ describe('the concept cards', () => {
         .nth(CARD_IDS.length - 1)
         .waitFor()
       await page.evaluate(() => document.fonts.ready)
-      expect(await blemishes(page), language).toEqual([])
+      expect(await blemishes(page)).toEqual([])
     }
     // The same look finds what is spoilt on purpose.
     await page.evaluate(() => {

@@ -44,7 +44,7 @@ describe.each([
       expect([2, 3, 4]).toContain(options.length)
       expect(new Set(options).size).toBe(options.length)
       expect(options.filter(option => option.length > OPTION_LENGTH_MAX)).toEqual([])
-      if (right !== null) expect(options[right]).toBeDefined()
+      expect([null, ...options.keys()]).toContain(right)
     }
   })
 
@@ -53,7 +53,7 @@ describe.each([
       const said = pictureOf(id, deck).flatMap(mark =>
         mark.kind === 'text' ? mark.text : mark.kind === 'slip' ? mark.words : [],
       )
-      expect(said, id).toEqual(expect.arrayContaining(Object.values<string>(deck[id].labels)))
+      expect(said).toEqual(expect.arrayContaining(Object.values<string>(deck[id].labels)))
     }
   })
 
