@@ -6,6 +6,7 @@ import { aside } from './tour-aside.ts'
 import { asking } from './tour-asking.ts'
 import { cards } from './lesson/tour-cards.ts'
 import { course } from './tour-course.ts'
+import { homework } from '../e2e/homework/tour.ts'
 import { hostRound, hostSheets } from './tour-host.ts'
 import { marks } from './tour-marks.ts'
 import { missions } from './tour-missions.ts'
@@ -33,7 +34,7 @@ export type Look = (stop: Stop) => Promise<void>
  * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
  * other colours, the end of a round of each mission, the middle of one, and the map of the course.
  */
-const PARTS = { aside, asking, solo, lesson, others, reveal, missions, course, cards, sheets, term, marks }
+const PARTS = { aside, asking, solo, lesson, others, reveal, missions, course, cards, sheets, term, marks, homework }
 export type Part = keyof typeof PARTS
 export const ALL = Object.keys(PARTS) as Part[]
 
