@@ -4,10 +4,10 @@ export const english = {
   ladder: {
     idea: ['Merge, lease, or agree: each step costs more.', 'Take the lowest that keeps your promise.'],
     say: 'Merge when every order of changes gives a good result. Use a lease when one node at a time should do the work. Agree when two answers would break a promise for ever.',
-    ask: 'Likes, a nightly job, a unique user name. Which step for each?',
-    answer: 'Likes: merge. Job: lease, with fencing if two runs would do harm. Name: agree.',
+    ask: 'A nightly job, a unique user name, likes. Which step for each?',
+    answer: 'Job: lease, with fencing if two runs would do harm. Name: agree. Likes: merge.',
     vote: {
-      options: ['Merge, agree, lease', 'Lease, merge, agree', 'Merge, lease, agree', 'Agree for all three'],
+      options: ['Agree, lease, merge', 'Lease, merge, agree', 'Lease, agree, merge', 'Agree for all three'],
       right: 2,
     },
     heard: [

@@ -4,11 +4,11 @@ export const spanish: typeof english = {
   ladder: {
     idea: ['Unir, permiso o acuerdo: cada paso cuesta más.', 'Toma el más bajo que cumpla tu promesa.'],
     say: 'Une cuando cualquier orden de los cambios dé un buen resultado. Usa un permiso cuando el trabajo deba hacerlo un solo nodo cada vez. Acuerda cuando dos respuestas romperían una promesa para siempre.',
-    ask: 'Los «me gusta», una tarea nocturna, un nombre único. ¿Qué paso usas?',
+    ask: 'Una tarea nocturna, un nombre único, los «me gusta». ¿Qué paso usas?',
     answer:
-      'Los «me gusta»: unir. La tarea: permiso, con número de barrera si dos ejecuciones harían daño. El nombre: acuerdo.',
+      'La tarea: permiso, con número de barrera si dos ejecuciones harían daño. El nombre: acuerdo. Los «me gusta»: unir.',
     vote: {
-      options: ['Unir, acuerdo, permiso', 'Permiso, unir, acuerdo', 'Unir, permiso, acuerdo', 'Acuerdo para los tres'],
+      options: ['Acuerdo, permiso, unir', 'Permiso, unir, acuerdo', 'Permiso, acuerdo, unir', 'Acuerdo para los tres'],
       right: 2,
     },
     heard: [
