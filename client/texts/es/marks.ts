@@ -56,7 +56,7 @@ export const texts: Words<typeof english> = {
       none: 'Esta hoja trata del ejemplo, no de una ronda propia.',
       alone: node => `Jugada a solas, como nodo ${node}.`,
       where: (round, cluster, node) => `Ronda ${round}, ${cluster}, como nodo ${node}.`,
-      earned: (all, node, own) => `El clúster ganó ${all}; ${node} ganó ${own}.`,
+      earned: (all, node, own) => `El grupo ganó ${all}; ${node} ganó ${own}.`,
       decided: (agreed, offered) => `Decisiones como un buen nodo: ${agreed} de ${offered}.`,
       noBreach: 'No se rompió ninguna promesa.',
       breaches: count => (count === 1 ? 'Una promesa rota:' : `${count} promesas rotas. La peor:`),

@@ -37,7 +37,7 @@ export async function marks({ url, look, visit }: Walk): Promise<void> {
   await page.evaluate(() => localStorage.setItem('netsplit-theme', 'light'))
   await page.goto(`${url}/marks?class=${code}&lang=es`)
   await page.getByRole('button', { name: 'Atrás' }).click()
-  await page.getByText('El clúster ganó').waitFor()
+  await page.getByText('El grupo ganó').waitFor()
   await look('marks-sheet-light-es', page, true)
   await page.getByRole('radio', { name: 'Estudiantes' }).click()
   await page.getByRole('button', { name: 'Devolver el puesto' }).first().click()
