@@ -196,7 +196,7 @@ export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
               <ThreeThings />
             </OwnRounds>
           )}
-          {lobby.round > 0 && <ToSheets code={game.code} mission={null} />}
+          {lobby.round > 0 && <ToSheets code={game.code} />}
           {mission && (
             <p class="three-mission">
               {texts.nextMission}: <b>{mission.title}</b>
