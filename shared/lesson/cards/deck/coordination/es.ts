@@ -4,11 +4,11 @@ export const spanish: typeof english = {
   ladder: {
     idea: ['Unir, permiso o acuerdo: cada paso cuesta más.', 'Toma el más bajo que cumpla tu promesa.'],
     say: 'Une cuando cualquier orden de los cambios dé un buen resultado. Usa un permiso cuando el trabajo deba hacerlo un solo nodo cada vez. Acuerda cuando dos respuestas romperían una promesa para siempre.',
-    ask: 'Los «me gusta», una tarea nocturna, un nombre único. ¿Qué paso usas?',
+    ask: 'Una tarea nocturna, un nombre único, los «me gusta». ¿Qué paso usas?',
     answer:
-      'Los «me gusta»: unir. La tarea: permiso, con número de barrera si dos ejecuciones harían daño. El nombre: acuerdo.',
+      'La tarea: permiso, con número de barrera si dos ejecuciones harían daño. El nombre: acuerdo. Los «me gusta»: unir.',
     vote: {
-      options: ['Unir, acuerdo, permiso', 'Permiso, unir, acuerdo', 'Unir, permiso, acuerdo', 'Acuerdo para los tres'],
+      options: ['Acuerdo, permiso, unir', 'Permiso, unir, acuerdo', 'Permiso, acuerdo, unir', 'Acuerdo para los tres'],
       right: 2,
     },
     heard: [
@@ -29,9 +29,9 @@ export const spanish: typeof english = {
   quorum: {
     idea: ['Cada lectura y escritura comparten una copia.', 'Esa copia sabe la última escritura acabada.'],
     say: 'Con N copias, una lectura pregunta a R y una escritura espera a W. Los grupos siempre se tocan si R + W es mayor que N.',
-    ask: 'Cinco copias. Una escritura espera a 4. ¿A cuántas pregunta una lectura?',
-    answer: 'A 2, porque 2 + 4 es más que 5.',
-    vote: { options: ['Al menos a 1', 'Al menos a 2', 'Al menos a 3', 'Al menos a 4'], right: 1 },
+    ask: 'Cinco copias. Una escritura espera a 4. ¿Cuántas hay que leer?',
+    answer: '2, porque 2 + 4 es más que 5.',
+    vote: { options: ['Al menos 1', 'Al menos 2', 'Al menos 3', 'Al menos 4'], right: 1 },
     heard: [
       {
         said: 'Un quórum es una mayoría.',
