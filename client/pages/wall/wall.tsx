@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import { Mark, Wordmark, spaced } from '../../components/index.ts'
+import { isCardId } from '../../../shared/lesson/cards/ids.ts'
+import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { scenarios } from '../../localized/all-missions.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -55,7 +57,11 @@ export function Wall({ link }: { link: WallLink }) {
   return (
     <>
       {view.question !== null ? (
-        <Asking question={view.question} head={<Head view={view} />} />
+        <Asking
+          question={view.question}
+          head={<Head view={view} />}
+          card={slide?.kind === 'card' && isCardId(slide.card) ? <ConceptCard id={slide.card} /> : null}
+        />
       ) : slide?.kind === 'code' ? (
         <WallLobby view={view} />
       ) : slide !== null && slide.kind !== 'result' ? (
