@@ -123,7 +123,6 @@ export const texts = {
     ask: 'Ask on all screens',
     again: 'Vote again',
     answered: (count: number, asked: number): string => `${count} of ${asked} have answered`,
-    right: 'right',
     oneScreen: 'One screen',
     oneScreenWords: 'With a projector as a second screen, open the wall there. With one screen only, press W.',
     notesAgain: 'Back to the notes',

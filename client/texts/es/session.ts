@@ -120,7 +120,6 @@ export const texts: Words<typeof english> = {
     ask: 'Preguntar a todos',
     again: 'Votar otra vez',
     answered: (count, asked) => `Han respondido ${count} de ${asked}`,
-    right: 'correcta',
     oneScreen: 'Una pantalla',
     oneScreenWords: 'Si el proyector es una segunda pantalla, abre el muro allí. Con una sola pantalla, pulsa W.',
     notesAgain: 'Volver a los apuntes',

@@ -8,7 +8,7 @@ import type { ClassWork } from '../../../shared/wire/work.ts'
 import { needs } from '../../needs.ts'
 import { openAt } from '../../server/harness/classroom.ts'
 import { ask } from '../../server/harness/shared-class.ts'
-import { barriers } from '../barriers.ts'
+import { barriers } from '../../shots/axe.ts'
 import { site } from '../browser.ts'
 
 /** With `LESSON_SHOTS=FOLDER` a picture of the cockpit, the wall and a student's page is saved there at each step. */

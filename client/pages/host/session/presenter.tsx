@@ -2,7 +2,8 @@ import { useEffect, useMemo } from 'preact/hooks'
 import type { Shown } from '../../../../shared/classroom/session/shown.ts'
 import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
 import { CardNotes } from '../../../components/cards/card-notes.tsx'
-import { Button, Tally, Wordmark, spaced } from '../../../components/index.ts'
+import { Button, Wordmark, spaced } from '../../../components/index.ts'
+import { VoteResult } from '../../../components/class/vote-result.tsx'
 import { SlideBox, SlideView } from '../../../components/slides/slide.tsx'
 import type { SlideViewProps } from '../../../components/slides/slide.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
@@ -100,19 +101,11 @@ function useHandedIn({ code, secret }: Session, isWanted: boolean): number | nul
 function Vote({ session }: { session: Session }) {
   const question = session.question.value
   if (question === null) return null
-  const { options, tally, right, first, shows } = question
+  const { first, shows } = question
   return (
     <div class="presenter-vote">
       <b role="status">{words.answered(question.answered, question.asked)}</b>
-      <Tally
-        label={question.text}
-        options={options.map((label, at) => ({
-          label,
-          count: tally?.[at]?.count ?? 0,
-          own: false,
-          note: right?.option === at ? words.right : null,
-        }))}
-      />
+      <VoteResult question={question} withoutWhy />
       {first === null && shows !== 'answer' && (
         <Button icon="again" onClick={() => void session.command({ kind: 'vote-again' })}>
           {words.again}

@@ -117,9 +117,9 @@ test('[SESSION-9] every ready plan can be walked to its end, takes its time, and
     for (const place of placesOf(plan)) {
       const cue = cueAt(plan, place)
       record = go(record, place.step, place.cue)
-      if (cue?.kind === 'sheet') expect(isSheetId(cue.sheet) && isFilledBy(cue.sheet, mission.id)).toBe(true)
+      expect(cue?.kind !== 'sheet' || (isSheetId(cue.sheet) && isFilledBy(cue.sheet, mission.id))).toBe(true)
       if (cue?.kind !== 'round') continue
-      if (record.plan !== undefined) expect(wrongPlan(record.plan, { mission, nodes: 3 })).toBeNull()
+      expect(record.plan === undefined ? null : wrongPlan(record.plan, { mission, nodes: 3 })).toBeNull()
       record = kept(debrief(started(record)))
     }
     expect([record.round, minutesOf(plan)]).toEqual(plan.steps === lesson.steps ? [1, 60] : [2, 50])
@@ -140,5 +140,7 @@ test('[SESSION-16] a plan whose round could not be played is refused when it beg
   }
   expect(why({ level: 'L3' }, 10)).toMatchObject({ ok: true })
   expect(why({ level: 'L3' }, 11)).toMatchObject({ reason: 'At L3 a round of this mission lasts at most 10 minutes.' })
-  expect(why({ faults: 'leader-paused' }, 5)).toMatchObject({ reason: expect.stringContaining('Nobody leads') as string })
+  expect(why({ faults: 'leader-paused' }, 5)).toMatchObject({
+    reason: expect.stringContaining('Nobody leads') as string,
+  })
 })
