@@ -23,7 +23,7 @@ export function ShownToStudent({
   shown: Shown
 }) {
   const [hiddenMs, setHiddenMs] = useState<number | null>(null),
-    content = contentOf(slide, lobby),
+    content = contentOf(slide, sinceMs, lobby),
     survey = game.student.survey.value,
     isAsked = game.student.question.value !== null || (survey?.stage === 'open' && !survey.hasAnswered)
   if (content === null || isAsked) return null
@@ -57,10 +57,11 @@ function Cover({ onClose, children }: { onClose(): void; children: preact.Compon
 }
 
 /** Null for what is on the wall alone. */
-function contentOf(slide: Slide, { code, round }: LobbyView): preact.JSX.Element | null {
+function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): preact.JSX.Element | null {
   // A browser that keeps nothing has its seat behind the `#`.
-  const addressOf = (sheet: string, question?: number): string =>
-    sheetPath({ code, sheet: isSheetId(sheet) ? sheet : undefined, occasion: { round }, question }) + location.hash
+  const addressOf = (sheet: string, question?: number, untilMs?: number): string =>
+    sheetPath({ code, sheet: isSheetId(sheet) ? sheet : undefined, occasion: { round }, question, untilMs }) +
+    location.hash
   switch (slide.kind) {
     case 'card':
       return <SlideBox>{isCardId(slide.card) && <ConceptCard id={slide.card} />}</SlideBox>
@@ -83,7 +84,14 @@ function contentOf(slide: Slide, { code, round }: LobbyView): preact.JSX.Element
           <p class="quiet">{texts.sheet.kicker}</p>
           <h2>{titleOfSheet(slide.sheet)}</h2>
           {slide.question !== undefined && <p>{texts.sheet.question(slide.question)}</p>}
-          <NewTab address={addressOf(slide.sheet, slide.question)} words={texts.sheet.open} />
+          <NewTab
+            address={addressOf(
+              slide.sheet,
+              slide.question,
+              slide.minutes > 0 ? sinceMs + slide.minutes * 60_000 : undefined,
+            )}
+            words={texts.sheet.open}
+          />
           <p class="quiet">{texts.sheet.saved}</p>
         </section>
       )
