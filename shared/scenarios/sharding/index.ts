@@ -29,7 +29,7 @@ import { workload } from './workload.ts'
 export function shardingIn(words: ShardingWords): Scenario<Sharding> {
   const mission: Scenario<Sharding> = {
     id: 'sharding',
-    version: 1,
+    version: 2,
     title: words.title,
     lesson: words.lesson,
     nodes: { min: 3, usual: 5, max: 7 },

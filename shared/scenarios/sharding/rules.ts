@@ -15,14 +15,8 @@ const letterIn = (event: Event): Letter<Message> | null => (event.on === 'messag
 /** Whether a node could give a range away and keep one. */
 export const canGive = ({ disk }: Node): boolean => disk.leaving === null && disk.held.length > 1
 
-/** When a node last got a reason to give: a crowd, or an offer of a peer with much less. Null for none. */
-function lastReasonMs(self: Node): ClockMs | null {
-  const { crowdedAtMs, offeredAtMs } = self.memory
-  return poorHelpers(self).reduce(
-    (lastMs, peer) => Math.max(lastMs ?? -Infinity, offeredAtMs[peer] ?? -Infinity),
-    crowdedAtMs,
-  )
-}
+/** Whether a node has a reason to give: a crowd, or an offer of a peer with much less. */
+const hasReason = (self: Node): boolean => self.memory.crowdedAtMs !== null || poorHelpers(self).length > 0
 
 /** When each alarm is due. `surplus`: there is a reason to give a range away. `calm`: the desk has room. */
 export function alarms(self: Node): { readonly [name: string]: ClockMs | null } {
@@ -33,7 +27,7 @@ export function alarms(self: Node): { readonly [name: string]: ClockMs | null } 
     // Two alarms, since each goes off once a millisecond, and a node that wakes up may begin both sentences in one.
     picked: hand !== null && hand.holds !== 'help' ? hand.sinceMs : null,
     volunteered: hand?.holds === 'help' ? hand.sinceMs : null,
-    surplus: canGive(self) ? lastReasonMs(self) : null,
+    surplus: canGive(self) && hasReason(self) ? memory.promptedAtMs : null,
     calm: memory.busyAtMs + timeOf(self, 'calmMs'),
     repeat: disk.leaving === null ? null : memory.sentAtMs + timeOf(self, 'repeatMs'),
     tell: memory.toldAtMs + timeOf(self, 'tellMs'),

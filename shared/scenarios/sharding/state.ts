@@ -68,6 +68,7 @@ export function state(
       crowdedAtMs: null,
       busyAtMs: clockMs - calmMs + FIRST_CALM_MS,
       offeredAtMs: {},
+      promptedAtMs: clockMs,
       ownOffer: null,
       hand: null,
       toldAtMs: clockMs - tellMs,
@@ -121,7 +122,7 @@ export function noteOwner({ disk: { map } }: Node, range: Range, epoch: number, 
 export function arrive(self: Node, from: NodeId, message: Message): void {
   const { memory, clockMs } = self
   memory.heardAtMs[from] = clockMs
-  if (message.kind === 'help') memory.offeredAtMs[from] = clockMs
+  if (message.kind === 'help') memory.offeredAtMs[from] = memory.promptedAtMs = clockMs
   if (message.kind !== 'move' || !isNew(self, message.shard)) return
   memory.busyAtMs = clockMs
   memory.ownOffer = null

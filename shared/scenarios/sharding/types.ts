@@ -49,6 +49,8 @@ export interface Memory {
   busyAtMs: ClockMs
   /** When each peer last offered help that was not used yet. */
   offeredAtMs: LastHeard
+  /** The last crowd or offer. It never goes back, so an old offer does not ring again when a crowd is over. */
+  promptedAtMs: ClockMs
   /** The node's own last offer of help, until a range comes. For its screen: no rule reads it. */
   ownOffer: { to: NodeId; atMs: ClockMs } | null
   /**

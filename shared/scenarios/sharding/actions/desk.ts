@@ -35,7 +35,7 @@ export function answer(
   memory.deskFreeAtMs = clockMs + timeOf(self, 'deskMs')
   if (waiting === 0) memory.crowdedAtMs = null
   else memory.busyAtMs = clockMs
-  if (waiting >= self.disk.crowdedFrom) memory.crowdedAtMs = clockMs
+  if (waiting >= self.disk.crowdedFrom) memory.crowdedAtMs = memory.promptedAtMs = clockMs
 }
 
 /** The verbs for customers. */

@@ -13,6 +13,9 @@ test.each(Object.values(scenarios))(
 test('election, seed 2129: a stale answer that waited for the disk has tried its claim', () =>
   clickAtRandom(scenarios['election']!, 2129, 2129))
 
+test('sharding, seed 7290: the alarm of an old offer does not go off a second time', () =>
+  clickAtRandom(scenarios['sharding']!, 7290, 7290))
+
 test('in as many rounds a screen is found that cannot be drawn once a node in term 3 has two requests', () => {
   const election = scenarios['election']!
   const blank: typeof election = {
