@@ -42,6 +42,7 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
     <Playing
       solo={solo}
       keep={keep}
+      offersSheets={false}
       onAgain={again => setSolo(startSolo(again))}
       ways={
         <Button kind="primary" iconAfter="right" onClick={goOn}>

@@ -30,10 +30,12 @@ export interface AfterProps {
   onAgain: (choice: SoloChoice) => void
   /** Buttons that lead away from this round. */
   ways: ComponentChildren
+  /** False where the round has worksheets of its own. */
+  offersSheets?: boolean
 }
 
 /** After the round: who believed what, what broke, and where to look. */
-export function After({ solo, onAgain, ways }: AfterProps) {
+export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) {
   const { mission, nodes } = solo.choice,
     { hidden } = solo
   const recording = useMemo(() => solo.soFar(), [solo]),
@@ -118,11 +120,13 @@ export function After({ solo, onAgain, ways }: AfterProps) {
                   />
                 )}
                 {figures !== null && <MissionFigures scenario={mission} values={figures} over />}
-                <SheetLinks
-                  mission={mission.id}
-                  pathOf={sheet => sheetPath({ sheet, isHanded: true })}
-                  onFollow={() => handOver(text())}
-                />
+                {offersSheets && (
+                  <SheetLinks
+                    mission={mission.id}
+                    pathOf={sheet => sheetPath({ sheet, isHanded: true })}
+                    onFollow={() => handOver(text())}
+                  />
+                )}
                 <Button icon="save" onClick={save}>
                   {texts.save}
                 </Button>

@@ -10,7 +10,7 @@ import type { Solo } from '../../solo/solo-game.ts'
 import './solo.css'
 
 /** The round itself, and what comes after. `keep` is given the round when the page may be about to go. */
-export function Playing({ solo, onAgain, ways, keep = keepRound }: AfterProps & { keep?: (solo: Solo) => void }) {
+export function Playing({ solo, keep = keepRound, ...after }: AfterProps & { keep?: (solo: Solo) => void }) {
   const { game, link } = solo,
     lobby = link.lobby.value,
     seat = game.student.seat.value
@@ -27,7 +27,7 @@ export function Playing({ solo, onAgain, ways, keep = keepRound }: AfterProps & 
     addEventListener('pagehide', leave, listening)
     return () => listening.abort()
   }, [solo])
-  if (solo.over.value) return <After solo={solo} onAgain={onAgain} ways={ways} />
+  if (solo.over.value) return <After solo={solo} {...after} />
   if (seat === null) return null
   return (
     <Round

@@ -34,8 +34,9 @@ export async function beginAndSuspect(page: Page, name: string): Promise<void> {
   await press(page, 'Start the round')
   await page.locator('[data-node="B"]').press('Enter')
   await press(page, /^Suspect/)
+  // Once B has been heard the first press only warns.
   await page.waitForTimeout(WARNED_MS_LEAST)
-  await press(page, /^Suspect/)
+  await page.locator('.key-warned').evaluateAll(keys => keys.forEach(key => (key as HTMLElement).click()))
   await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
 }
 
