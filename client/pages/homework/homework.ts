@@ -2,7 +2,7 @@ import { computed, signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { claimOf, readSolution, roundCodeOf } from '../../../shared/lesson/homework/code/solution.ts'
 import type { Solution } from '../../../shared/lesson/homework/code/solution.ts'
-import { tryIn } from '../../../shared/lesson/homework/play.ts'
+import { movesIn } from '../../../shared/lesson/homework/play.ts'
 import { askOwnPass } from '../../link/api/homework.ts'
 import type { Asked } from '../../link/api/http.ts'
 import { enrol } from '../../link/api/work.ts'
@@ -63,7 +63,7 @@ export function makeHomework(opened: Opened): Homework {
 
   function keepTry(solo: Solo): string {
     const claimed = claimOf({ earned: solo.score().earned, digest: solo.link.sim.digest() }),
-      made = roundCodeOf(task, { ...tryIn(task.mission, solo.soFar()), claimed }),
+      made = roundCodeOf(task, { moves: movesIn(task.mission, solo.soFar()), claimed }),
       others = tries.peek().filter(one => one.code !== made),
       [poorest] = others
         .filter(one => others.length >= TRIES_MAX && one.code !== kept.peek().chosen)

@@ -27,6 +27,8 @@ export const texts = {
   pause: 'Pause',
   goOn: 'Go on',
   end: 'End',
+  skip: 'Skip the rest',
+  skipNote: 'The round runs to its end at once, and you do nothing in it.',
   knowIt: 'I know who',
   stopped: 'The world stands still. Nothing is lost.',
   // After the round

@@ -30,7 +30,6 @@ export const texts: Words<typeof english> = {
   triesNote: 'Inténtalo cuantas veces quieras: la red es siempre la misma. Tú eliges qué intento entregas.',
   whichTry: 'El intento que entregas',
   earned: (earned, par) => (par === null ? `Ganaste ${earned}.` : `Ganaste ${earned}; el par es ${par}.`),
-  endedEarly: 'Lo terminaste antes de tiempo. Tu docente lo verá.',
   goOn: { sheets: 'Seguir con las hojas', handIn: 'Seguir con la entrega' },
   handIn: 'Entregar',
   handInAgain: 'Entregar de nuevo',

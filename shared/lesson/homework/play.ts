@@ -29,12 +29,6 @@ export interface Move {
   action: SentAction
 }
 
-/** One try at an exercise. `endMs`: where it ended, which the student may have made sooner than the round's end. */
-export interface Try {
-  moves: readonly Move[]
-  endMs: SimMs
-}
-
 /** Moves of one try: eight a second, for ten minutes. */
 export const MOVES_MAX = 5_000
 /** Facts of one try: seven nodes that talk as much as they can for the longest round come to 300,000. */
@@ -65,23 +59,24 @@ export type Played = { ok: true; outcome: Outcome } | { ok: false; refusal: Impo
 export const seatIn = (mission: Scenario): number => mission.practiceSeat ?? 0
 
 /**
- * Plays a try, as the student's page did: each move passes the gate that a key passes there. Each `next()` plays at
- * most one move or one second. `endMs` must lie within the round. Throws `AssertionFailed` for a flood of facts.
+ * Plays a try as the student's page did, and always to the round's end: where a share is paid, to stop early would win.
+ * Each move passes the gate that a key passes there. Each `next()` plays at most one move or one second. Throws
+ * `AssertionFailed` for a flood of facts.
  */
 export function* playSteps(
   mission: Scenario,
   exercise: AloneChoice,
-  { moves, endMs }: Try,
+  moves: readonly Move[],
 ): Generator<void, Played, void> {
   const seat = seatIn(mission),
     { seed } = exercise,
     { settings, steps } = roundAlone(mission, exercise, seat),
+    endMs = settings.durationMs,
     leaders = watchLeaders(mission),
     earned = watchEarned(mission, { seed, settings }),
     quality = watchQuality(mission, () => sim),
     plan = new RunningPlan(steps),
     inputs: Input[] = []
-  assert(endMs <= settings.durationMs, 'a try ends within its round')
   const sink = (fact: Fact): void => {
     assert(fact.n < FACTS_MAX, `a try has at most ${FACTS_MAX} facts`)
     for (const watch of [leaders, earned, quality]) watch.take(fact)
@@ -95,14 +90,14 @@ export function* playSteps(
   function* runTo(atMs: SimMs): Generator<void, void, void> {
     do {
       const toMs = Math.min(atMs, sim.world.nowMs + SLICE_MS)
-      runPlanned(sim, leaders, plan, Math.min(settings.durationMs, toMs + 1), put)
+      runPlanned(sim, leaders, plan, Math.min(endMs, toMs + 1), put)
       sim.runUntil(toMs)
       yield
     } while (sim.world.nowMs < atMs)
   }
   for (const [place, { atMs, action }] of moves.entries()) {
     const impossible = { code: 'impossible', move: place + 1, atMs } as const
-    if (atMs > endMs) return { ok: false, refusal: { ...impossible, why: null } }
+    if (atMs >= endMs) return { ok: false, refusal: { ...impossible, why: null } }
     yield* runTo(atMs)
     const read = actionOf({ scenario: mission, sim }, seat, action)
     if (!read.ok) return { ok: false, refusal: { ...impossible, why: read.refusal } }
@@ -118,8 +113,8 @@ export function* playSteps(
   return { ok: true, outcome: { recording, digest: sim.digest(), earned: earned.result(endMs).total, offered, agreed } }
 }
 
-/** The try in a round that a student has played alone. Bets are left out: nothing follows from them. */
-export function tryIn(mission: Scenario, recording: Recording): Try {
+/** The moves in a round that a student has played alone. Bets are left out: nothing follows from them. */
+export function movesIn(mission: Scenario, recording: Recording): Move[] {
   const { seed, settings } = recording.header,
     sim = start({ scenario: mission, faults, sink: () => undefined }, seed, settings),
     moves: Move[] = []
@@ -133,5 +128,5 @@ export function tryIn(mission: Scenario, recording: Recording): Try {
     }
     sim.submit(input)
   }
-  return { moves, endMs: sim.world.nowMs }
+  return moves
 }

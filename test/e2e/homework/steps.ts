@@ -40,9 +40,9 @@ export async function beginAndSuspect(page: Page, name: string): Promise<void> {
   await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
 }
 
-/** Ends the round, waits for the reveal, and writes on the worksheet. */
+/** Skips the rest of the round, waits for the reveal, and writes on the worksheet. */
 export async function endAndWrite(page: Page, text: string): Promise<void> {
-  await press(page, 'End')
+  await press(page, 'Skip the rest')
   await page.locator('.reveal .result').waitFor()
   await press(page, 'Go on to the worksheets')
   await page.locator('.ws-form textarea').first().fill(text)

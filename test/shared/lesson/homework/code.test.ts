@@ -83,7 +83,7 @@ describe('a code on its way', () => {
   })
 
   test('each other damage has its own reason', () => {
-    const { moves, claimed, endMs } = solution,
+    const { moves, claimed } = solution,
       onLetter = moves.findIndex(({ action }) => 'letter' in action),
       neverCame = moves.map((move, at) =>
         at === onLetter ? { ...move, action: { ...move.action, letter: 900 } } : move,
@@ -97,7 +97,7 @@ describe('a code on its way', () => {
       move: onLetter + 1,
       why: { code: 'letter-gone' },
     })
-    expect(refusalOf(forged({ endMs: (moves.at(-1)?.atMs ?? endMs) - 1 }))).toMatchObject({
+    expect(refusalOf(forged({ moves: [...moves, { ...moves[0]!, atMs: 2 ** 37 }] }))).toMatchObject({
       code: 'impossible',
       why: null,
     })

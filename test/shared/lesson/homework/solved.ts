@@ -1,9 +1,10 @@
 import type { Exercise } from '../../../../shared/classroom/exercises.ts'
+import { simulatedMs } from '../../../../shared/classroom/round-length.ts'
 import { checkSteps } from '../../../../shared/lesson/homework/check.ts'
 import type { Checked } from '../../../../shared/lesson/homework/check.ts'
-import { claimOf, durationMsOf } from '../../../../shared/lesson/homework/code/solution.ts'
+import { claimOf } from '../../../../shared/lesson/homework/code/solution.ts'
 import type { Solution, Task } from '../../../../shared/lesson/homework/code/solution.ts'
-import { seatIn, tryIn } from '../../../../shared/lesson/homework/play.ts'
+import { movesIn, seatIn } from '../../../../shared/lesson/homework/play.ts'
 import { watchEarned } from '../../../../shared/analysis/earned.ts'
 import type { Recording } from '../../../../shared/recording/format.ts'
 import { missionOf, replay } from '../../../../shared/recording/replay.ts'
@@ -40,13 +41,13 @@ export function solve(
   slips: Sitting['slips'] = 10,
 ): { solution: Solution; recording: Recording; digest: string } {
   const { mission, exercise } = task,
-    durationMs = durationMsOf(task),
+    durationMs = simulatedMs(mission, exercise.level, exercise.minutes),
     { recording } = sit(mission, { ...exercise, seats: [seatIn(mission)], durationMs, slips }),
     { facts, digest } = replay(recording),
     earned = watchEarned(mission, recording.header)
   for (const fact of facts) earned.take(fact)
   const solution: Solution = {
-    ...tryIn(mission, recording),
+    moves: movesIn(mission, recording),
     name: 'Ana Muñoz',
     pass: 0xffff_ffff,
     madeAtMs: DUE_AT_MS - 3_600_000,
