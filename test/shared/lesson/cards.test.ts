@@ -12,7 +12,7 @@ import { glossaryOf, lookUp } from '../../../shared/lesson/reading/glossary.ts'
 import { readings } from '../../../shared/lesson/reading/list.ts'
 import { sources } from '../../../shared/lesson/reading/sources.ts'
 import { missions } from '../../../shared/scenarios/registry.ts'
-import { OPTION_LENGTH_MAX } from '../../../shared/wire/messages.ts'
+import { OPTION_LENGTH_MAX } from '../../../shared/wire/question.ts'
 
 async function glossaryIn(language: 'en' | 'es') {
   const ofMissions = await Promise.all(
@@ -43,7 +43,7 @@ describe.each([
     for (const { options, right } of all.flatMap(({ vote }) => vote ?? [])) {
       expect([2, 3, 4]).toContain(options.length)
       expect(new Set(options).size).toBe(options.length)
-      expect(options.filter(option => option.length > OPTION_LENGTH_MAX)).toEqual([])
+      expect(Math.max(...options.map(option => option.length))).toBeLessThanOrEqual(OPTION_LENGTH_MAX)
       expect([null, ...options.keys()]).toContain(right)
     }
   })
