@@ -9,6 +9,10 @@ import { texts as englishCourse } from '../../client/texts/en/course.ts'
 import { texts as englishDirect } from '../../client/texts/en/direct.ts'
 import { texts as englishHomework } from '../../client/texts/en/homework.ts'
 import { texts as englishHomeworkTab } from '../../client/texts/en/homework-tab.ts'
+import { texts as englishSession } from '../../client/texts/en/session.ts'
+import { texts as spanishSession } from '../../client/texts/es/session.ts'
+import { texts as englishSlides } from '../../client/texts/en/slides.ts'
+import { texts as spanishSlides } from '../../client/texts/es/slides.ts'
 import { texts as englishHost } from '../../client/texts/en/host.ts'
 import { texts as englishJoin } from '../../client/texts/en/join.ts'
 import { texts as englishLab } from '../../client/texts/en/lab.ts'
@@ -136,12 +140,15 @@ const SAME = new Set([
   'Bot',
   'bot',
   'Demo',
+  '+1 min',
   'Error',
   'L1, Netsplit',
   'L1 2',
   'L1 x2',
   'L1 2, 3',
   'L1 2, 3 min',
+  'L1, 2 min',
+  'L1: 2',
   'L1 min',
   'L1: 2.',
   'No',
@@ -166,6 +173,8 @@ describe.each([
   ['replay', englishReplay, spanishReplay],
   ['survey', englishSurvey, spanishSurvey],
   ['vote', englishVote, spanishVote],
+  ['session', englishSession, spanishSession],
+  ['slides', englishSlides, spanishSlides],
   ['wall', englishWall, spanishWall],
   ['direct', englishDirect, spanishDirect],
   ['cockpit', englishCockpit, spanishCockpit],

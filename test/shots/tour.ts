@@ -15,6 +15,7 @@ import { sheets } from './lesson/tour-sheets.ts'
 import { solo } from './tour-solo.ts'
 import { studentAsked, studentDown, studentVotes } from './tour-student.ts'
 import { term } from '../e2e/marks/tour-term.ts'
+import { session } from '../e2e/lesson/tour-session.ts'
 import { newContext } from '../e2e/laptops.ts'
 import { reveal } from './tour-reveal.ts'
 
@@ -34,7 +35,22 @@ export type Look = (stop: Stop) => Promise<void>
  * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
  * other colours, the end of a round of each mission, the middle of one, and the map of the course.
  */
-const PARTS = { aside, asking, solo, lesson, others, reveal, missions, course, cards, sheets, term, marks, homework }
+const PARTS = {
+  session,
+  aside,
+  asking,
+  solo,
+  lesson,
+  others,
+  reveal,
+  missions,
+  course,
+  cards,
+  sheets,
+  term,
+  marks,
+  homework,
+}
 export type Part = keyof typeof PARTS
 export const ALL = Object.keys(PARTS) as Part[]
 
