@@ -47,7 +47,8 @@ export const texts = {
     rule: 'What is not handed in, or not marked, has no points. It is not 0.',
     byQuality: 'A homework round gets its level from decision quality',
     from: (level: string): string => `${level} from (%)`,
-    early: 'Who ends the round early gets that share of their quality. Late work is flagged, and loses nothing.',
+    early:
+      'Who skips the rest of a round lets its decisions pass, and they count. Late work is flagged, and loses nothing.',
     kept: 'This browser remembers your numbers for this class.',
     wrong: (most: number): string => `Type a number from 0 to ${most}, with two decimals at most.`,
     usual: 'Back to the usual numbers',

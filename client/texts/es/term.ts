@@ -52,7 +52,7 @@ export const texts: Words<typeof english> = {
     byQuality: 'Una ronda de tarea recibe su nota según la calidad de las decisiones',
     from: level => `${level} desde (%)`,
     early:
-      'Quien termina la ronda antes recibe esa parte de su calidad. Lo que llega tarde se señala, y no pierde nada.',
+      'Quien salta el resto de una ronda deja pasar sus decisiones, y cuentan. Lo que llega tarde se señala, y no pierde nada.',
     kept: 'Este navegador recuerda tus números para esta clase.',
     wrong: most => `Escribe un número de 0 a ${most}, con dos decimales como mucho.`,
     usual: 'Volver a los números habituales',

@@ -10,12 +10,12 @@ export type Thresholds = { readonly [L in Exclude<MarkLevel, 'not-yet'>]: number
 export const USUAL_THRESHOLDS: Thresholds = { minimum: 50, target: 75, excellent: 90 }
 
 /**
- * The score is decision quality, which luck does not touch, times the share of the round that was played, so that
- * nobody gains by ending after one good decision. Null for a whole round that offered no decision: nothing to judge.
+ * The score is decision quality, which luck does not touch. Nobody gains by stopping after one good decision: the round
+ * runs on, and what it asks is let pass. Null for a round that offered no decision: nothing to judge.
  */
-export function levelOf({ offered, agreed, played }: Found, from: Thresholds): MarkLevel | null {
-  if (offered === 0) return played < 100 ? 'not-yet' : null
-  const score = Math.round((played * agreed) / offered)
+export function levelOf({ offered, agreed }: Found, from: Thresholds): MarkLevel | null {
+  if (offered === 0) return null
+  const score = Math.round((100 * agreed) / offered)
   return MARK_LEVELS.findLast(level => level === 'not-yet' || score >= from[level]) ?? null
 }
 

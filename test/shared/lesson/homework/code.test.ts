@@ -7,11 +7,13 @@ import { ALPHABET, codesIn, LETTERS_MAX, unwrap, wrap } from '../../../../shared
 import { codeOf, readSolution } from '../../../../shared/lesson/homework/code/solution.ts'
 import type { Solution } from '../../../../shared/lesson/homework/code/solution.ts'
 import { copiesAmong } from '../../../../shared/lesson/homework/copies.ts'
-import { MOVES_MAX } from '../../../../shared/lesson/homework/play.ts'
+import { MOVES_MAX, playSteps } from '../../../../shared/lesson/homework/play.ts'
 import { resultOf } from '../../../../shared/lesson/homework/result.ts'
-import { inputsOf } from '../../../../shared/recording/format.ts'
+import { endOf, inputsOf } from '../../../../shared/recording/format.ts'
+import { runThrough } from '../../../../shared/recording/run-steps.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { drawBetween } from '../../../../shared/sim/engine/random.ts'
+import { assert } from '../../../../shared/sim/model/assert.ts'
 import type { Level } from '../../../../shared/sim/model/types.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 
@@ -31,7 +33,7 @@ describe.each(rounds)('the code of a round of %s at %s', (id, level) => {
     expect(solution.moves.length).toBeGreaterThan(2)
     expect(code.length).toBeLessThan(80 + 15 * solution.moves.length)
     const checked = check(code, task),
-      [{ offered = 0, agreed = 0 } = {}] = qualityOf(recording, task.mission)
+      { offered, agreed } = qualityOf(recording, task.mission)[0]!
     expect(checked).toMatchObject({ solution, outcome: { digest, earned: solution.claimed.earned, offered, agreed } })
     expect(checked.ok && inputsOf(checked.outcome.recording)).toEqual(
       inputsOf(recording).filter(({ kind }) => kind !== 'bet'),
@@ -112,6 +114,14 @@ describe('a code on its way', () => {
   test('a round without the faults of the exercise does not follow from its moves', () => {
     const calm = solve({ ...task, mission: { ...task.mission, chaos: [] } }).solution
     expect(refusalOf(codeOf(task, calm))).toMatchObject({ code: expect.stringMatching(/impossible|does-not-follow/) })
+  })
+
+  test('who stops after one move is judged on the whole round, and on all that it asked', () => {
+    const whole = check(code, task),
+      short = runThrough(playSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
+    assert(whole.ok && short.ok, 'both can be played')
+    expect(endOf(short.outcome.recording)).toBe(endOf(whole.outcome.recording))
+    expect(short.outcome.agreed).toBeLessThan(short.outcome.offered)
   })
 
   test('hostile bits under a good checksum are refused, whatever they promise', () => {

@@ -91,11 +91,11 @@ describe('the table of the term', () => {
     expect(term.items).toEqual([sheet, homework])
   })
 
-  test('[TERM-24] a homework round has the level of its decisions; to end early does not pay; a mark holds', () => {
-    const level = (agreed: number, offered: number, played: number) =>
-      levelOf({ agreed, offered, played, earned: 0, madeAtMs: 0 }, USUAL_THRESHOLDS)
-    expect([49, 50, 75, 90].map(agreed => level(agreed, 100, 100))).toEqual(MARK_LEVELS)
-    expect([level(1, 1, 10), level(0, 0, 10), level(0, 0, 100)]).toEqual(['not-yet', 'not-yet', null])
+  test('[TERM-24] a homework round has the level of its decisions; a mark holds', () => {
+    const level = (agreed: number, offered: number) =>
+      levelOf({ agreed, offered, earned: 0, madeAtMs: 0 }, USUAL_THRESHOLDS)
+    expect([49, 50, 75, 90].map(agreed => level(agreed, 100))).toEqual(MARK_LEVELS)
+    expect(level(0, 0)).toBeNull()
     const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)],
       levels = (from: typeof USUAL_THRESHOLDS | null) =>
         withHomeworkLevels({ ...work, pieces }, from).pieces.map(({ mark }) => mark?.level)
@@ -134,9 +134,9 @@ describe('the term as files', () => {
       "'Jan 2,1,Election,absent,,,,,,,,,,,",
     ])
     expect(lines('work', 'en').slice(2, 5)).toEqual([
-      'José Ñúñez,Homework 1,Election,marked,Excellent,10,,late,100,75,-4,20',
-      "Zoë Müller,After round 2,Replication or sharding?,marked,Not yet,0,'1/2,,,,,",
-      'Zoë Müller,Homework 1,Election,not handed in,,,,,,,,',
+      'José Ñúñez,Homework 1,Election,marked,Excellent,10,,late,75,-4,20',
+      "Zoë Müller,After round 2,Replication or sharding?,marked,Not yet,0,'1/2,,,,",
+      'Zoë Müller,Homework 1,Election,not handed in,,,,,,,',
     ])
   })
 
