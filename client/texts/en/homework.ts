@@ -29,7 +29,6 @@ export const texts = {
   whichTry: 'The try that you hand in',
   earned: (earned: number, par: number | null) =>
     par === null ? `Earned ${earned}.` : `Earned ${earned}, par is ${par}.`,
-  endedEarly: 'You ended it early. Your instructor sees that.',
   goOn: { sheets: 'Go on to the worksheets', handIn: 'Go on to hand in' },
   handIn: 'Hand in',
   handInAgain: 'Hand in again',

@@ -36,7 +36,6 @@ export const texts: Words<typeof english> = {
     level: 'en el par',
     below: by => `(${by} por debajo del par)`,
     above: by => `(${by} por encima del par)`,
-    endedEarly: percent => `Terminó tras el ${percent} % de la ronda`,
     noDecision: 'no hubo ninguna',
     countOf: (count, all) => `${count} de ${all}`,
     online: when => `En línea, ${when}`,

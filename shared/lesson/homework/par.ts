@@ -1,4 +1,3 @@
-import { simulatedMs } from '../../classroom/round-length.ts'
 import type { AloneChoice } from '../../recording/round-alone.ts'
 import { parStepsOf } from '../../report/par.ts'
 import type { Range } from '../../report/par.ts'
@@ -6,13 +5,9 @@ import { assert } from '../../sim/model/assert.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import { playSteps } from './play.ts'
 
-/**
- * Par of an exercise: one for the whole class, and of the whole round, so that nobody gains by ending early. Its faults
- * are those that a student meets who does nothing.
- */
+/** Par of an exercise, one for the whole class. Its faults are those that a student meets who does nothing. */
 export function* exerciseParSteps(mission: Scenario, exercise: AloneChoice): Generator<unknown, Range, void> {
-  const endMs = simulatedMs(mission, exercise.level, exercise.minutes),
-    idle = yield* playSteps(mission, exercise, { moves: [], endMs })
+  const idle = yield* playSteps(mission, exercise, [])
   assert(idle.ok, 'to do nothing is always possible')
   const par = yield* parStepsOf(mission, idle.outcome.recording)
   assert(par !== null, 'a par has rounds')

@@ -34,14 +34,15 @@ export async function beginAndSuspect(page: Page, name: string): Promise<void> {
   await press(page, 'Start the round')
   await page.locator('[data-node="B"]').press('Enter')
   await press(page, /^Suspect/)
+  // Once B has been heard the first press only warns.
   await page.waitForTimeout(WARNED_MS_LEAST)
-  await press(page, /^Suspect/)
+  await page.locator('.key-warned').evaluateAll(keys => keys.forEach(key => (key as HTMLElement).click()))
   await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
 }
 
-/** Ends the round, waits for the reveal, and writes on the worksheet. */
+/** Skips the rest of the round, waits for the reveal, and writes on the worksheet. */
 export async function endAndWrite(page: Page, text: string): Promise<void> {
-  await press(page, 'End')
+  await press(page, 'Skip the rest')
   await page.locator('.reveal .result').waitFor()
   await press(page, 'Go on to the worksheets')
   await page.locator('.ws-form textarea').first().fill(text)

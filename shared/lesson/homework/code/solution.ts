@@ -1,12 +1,11 @@
 import { NAME_UNITS_MAX } from '../../../classroom/names.ts'
-import { simulatedMs } from '../../../classroom/round-length.ts'
 import { nodeIds } from '../../../sim/create.ts'
 import { hashOnce } from '../../../sim/engine/hash.ts'
 import type { Scenario } from '../../../sim/model/scenario.ts'
 import { SIM_VERSION } from '../../../sim/simulation.ts'
 import type { Exercise } from '../../../classroom/exercises.ts'
 import type { Pass } from '../../../wire/homework.ts'
-import type { Outcome, Try } from '../play.ts'
+import type { Move, Outcome } from '../play.ts'
 import { BitReader, BitWriter, Unreadable } from './bits.ts'
 import { LETTERS_MAX, unwrap, wrap } from './letters.ts'
 import type { Damage } from './letters.ts'
@@ -28,7 +27,8 @@ export interface Task {
   mission: Scenario
 }
 
-export interface Solution extends Try {
+export interface Solution {
+  moves: readonly Move[]
   /** As the student typed it, or as their seat has it. */
   name: string
   /** Null without a seat. */
@@ -54,12 +54,8 @@ export const claimOf = ({ earned, digest }: Pick<Outcome, 'earned' | 'digest'>):
 const printOf = ({ id, mission, level, nodes, minutes, seed, role, sheets }: Exercise): number =>
   hashOnce(JSON.stringify([id, mission, level, nodes, minutes, seed, role ?? null, sheets]))
 
-/** How long its whole round is, in simulated ms. */
-export const durationMsOf = ({ exercise, mission }: Task): number =>
-  simulatedMs(mission, exercise.level, exercise.minutes)
-
 /** The code of a solution. Throws `AssertionFailed` for moves that are not of this mission. */
-export function codeOf(task: Task, { name, pass, madeAtMs, claimed, moves, endMs, sheets }: Solution): string {
+export function codeOf(task: Task, { name, pass, madeAtMs, claimed, moves, sheets }: Solution): string {
   const { exercise, mission } = task,
     out = new BitWriter()
   out.natural(FORMAT)
@@ -72,14 +68,13 @@ export function codeOf(task: Task, { name, pass, madeAtMs, claimed, moves, endMs
   out.fixed(Math.min(2 ** MINUTE_BITS - 1, Math.max(0, Math.floor(madeAtMs / MINUTE_MS))), MINUTE_BITS)
   out.signed(claimed.earned, 5)
   out.fixed(claimed.print, PRINT_BITS)
-  out.natural(durationMsOf(task) - endMs)
   writeMoves(out, moves, mission, nodeIds(exercise.nodes))
   for (const place of exercise.sheets.keys()) out.text(sheets[place] ?? '')
   return wrap(out.bits)
 }
 
 /** The code of a try alone, as it is kept: it names nobody and has no worksheets. Equal tries have equal codes. */
-export const roundCodeOf = (task: Task, tried: Try & Pick<Solution, 'claimed'>, madeAtMs = 0): string =>
+export const roundCodeOf = (task: Task, tried: Pick<Solution, 'moves' | 'claimed'>, madeAtMs = 0): string =>
   codeOf(task, { ...tried, name: '', pass: null, madeAtMs, sheets: [] })
 
 function solutionIn(from: BitReader, tasks: readonly Task[]): ReadSolution {
@@ -95,7 +90,6 @@ function solutionIn(from: BitReader, tasks: readonly Task[]): ReadSolution {
     pass: from.flag() ? from.fixed(PASS_BITS) : null,
     madeAtMs: from.fixed(MINUTE_BITS) * MINUTE_MS,
     claimed: { earned: from.signed(5), print: from.fixed(PRINT_BITS) },
-    endMs: durationMsOf(task) - from.count(durationMsOf(task)),
     moves: readMoves(from, mission, nodeIds(exercise.nodes)),
     sheets: exercise.sheets.map(() => from.text(LETTERS_MAX)),
   }

@@ -41,7 +41,7 @@ export const piece = (student: string, item: Item, level: MarkLevel | null, line
     atMs,
     firstAtMs: atMs,
     by: 'student',
-    found: item.kind === 'round' ? { earned: -4, offered: 8, agreed: 6, played: 100, madeAtMs: atMs } : null,
+    found: item.kind === 'round' ? { earned: -4, offered: 8, agreed: 6, madeAtMs: atMs } : null,
   },
   mark: level === null ? null : { level, line, of: 1, atMs },
 })
