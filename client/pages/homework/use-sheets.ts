@@ -15,7 +15,7 @@ const formOf = ({ sheet, given }: SheetWork): string =>
   `${sheet} ${hexOfText(JSON.stringify(sheetOf(sheet).blank(given)))}`
 
 function* blankSteps({ task }: Homework, { solution }: KeptTry): Generator<unknown, SheetWork[], void> {
-  const played = yield* playSteps(task.mission, task.exercise, solution)
+  const played = yield* playSteps(task.mission, task.exercise, solution.moves)
   assert(played.ok, 'a try that was played here can be played again')
   return yield* blankSheetSteps(task, played.outcome)
 }

@@ -33,7 +33,6 @@ export const texts = {
     level: 'at par',
     below: (by: number) => `(${by} below par)`,
     above: (by: number) => `(${by} above par)`,
-    endedEarly: (percent: number) => `Ended after ${percent} % of the round`,
     noDecision: 'none asked',
     countOf: (count: number, all: number) => `${count} of ${all}`,
     online: (when: string) => `Online, ${when}`,

@@ -1,5 +1,5 @@
 import { AssertionFailed } from '../../sim/model/assert.ts'
-import { claimOf, durationMsOf, readSolution } from './code/solution.ts'
+import { claimOf, readSolution } from './code/solution.ts'
 import type { Solution, Task, Unread } from './code/solution.ts'
 import { playSteps } from './play.ts'
 import type { Impossible, Outcome } from './play.ts'
@@ -30,7 +30,7 @@ export function* checkSteps(code: string, tasks: readonly Task[]): Generator<voi
   const { task, solution } = read,
     { name, claimed } = solution
   try {
-    const played = yield* playSteps(task.mission, task.exercise, solution)
+    const played = yield* playSteps(task.mission, task.exercise, solution.moves)
     if (!played.ok) return { ...played, name }
     const { earned, print } = claimOf(played.outcome)
     return earned === claimed.earned && print === claimed.print
@@ -43,10 +43,9 @@ export function* checkSteps(code: string, tasks: readonly Task[]): Generator<voi
 }
 
 /** What is kept of an accepted code. */
-export const foundIn = ({ task, solution, outcome: { earned, offered, agreed } }: Accepted): Found => ({
+export const foundIn = ({ solution, outcome: { earned, offered, agreed } }: Accepted): Found => ({
   earned,
   offered,
   agreed,
-  played: Math.floor((100 * solution.endMs) / durationMsOf(task)),
   madeAtMs: solution.madeAtMs,
 })
