@@ -61,7 +61,7 @@ export function Over({ game }: { game: Game }) {
         <h1>{texts.ended}</h1>
         <OwnHomework game={game} />
         <OwnRounds game={game} />
-        <ToSheets code={game.code} mission={null} />
+        <ToSheets code={game.code} />
         <Button kind="primary" onClick={() => location.assign(pathTo('/'))}>
           {texts.toStart}
         </Button>
