@@ -9,8 +9,15 @@ import { keepRound } from '../../solo/kept-round.ts'
 import type { Solo } from '../../solo/solo-game.ts'
 import './solo.css'
 
-/** The round itself, and what comes after. `keep` is given the round when the page may be about to go. */
-export function Playing({ solo, onAgain, ways, keep = keepRound }: AfterProps & { keep?: (solo: Solo) => void }) {
+interface PlayingProps extends AfterProps {
+  /** Is given the round when the page may be about to go. */
+  keep?: (solo: Solo) => void
+  /** Whether it counts to its planned end, so that it can be skipped through but not ended. */
+  isWhole?: boolean
+}
+
+/** The round itself, and what comes after. */
+export function Playing({ solo, keep = keepRound, isWhole = false, ...after }: PlayingProps) {
   const { game, link } = solo,
     lobby = link.lobby.value,
     seat = game.student.seat.value
@@ -27,7 +34,7 @@ export function Playing({ solo, onAgain, ways, keep = keepRound }: AfterProps & 
     addEventListener('pagehide', leave, listening)
     return () => listening.abort()
   }, [solo])
-  if (solo.over.value) return <After solo={solo} onAgain={onAgain} ways={ways} />
+  if (solo.over.value) return <After solo={solo} {...after} />
   if (seat === null) return null
   return (
     <Round
@@ -44,9 +51,15 @@ export function Playing({ solo, onAgain, ways, keep = keepRound }: AfterProps & 
           >
             {lobby.paused ? texts.goOn : texts.pause}
           </Button>
-          <Button kind="quiet" icon="cross" onClick={() => link.end()}>
-            {solo.hidden === null ? texts.end : texts.knowIt}
-          </Button>
+          {isWhole ? (
+            <Button kind="quiet" icon="step" title={texts.skipNote} onClick={() => link.runOut()}>
+              {texts.skip}
+            </Button>
+          ) : (
+            <Button kind="quiet" icon="cross" onClick={() => link.end()}>
+              {solo.hidden === null ? texts.end : texts.knowIt}
+            </Button>
+          )}
           {lobby.paused && (
             <span class="stopped" role="status">
               {texts.stopped}

@@ -55,6 +55,7 @@ export const texts = {
       'your name and your seat in each class, so that you find your way back',
       'language, colours, sound, which course you follow, and what you have practised',
       'what you typed on a worksheet: in a class until the server has it, without a class for good',
+      'your homework: the name that you typed, your tries, and what you wrote',
       'the moments that you marked in a replay, with your notes',
       'if you teach: the keys of your classes, where your lesson stands, and who breaks the network',
       'if you open the table of the term: its figures, your points, and who is who on your learning platform, as numbers without names. They go with the key of the class',

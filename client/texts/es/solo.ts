@@ -29,6 +29,8 @@ export const texts: Words<typeof english> = {
   pause: 'Pausa',
   goOn: 'Seguir',
   end: 'Terminar',
+  skip: 'Saltar el resto',
+  skipNote: 'La ronda corre de golpe hasta su final, sin que hagas nada.',
   knowIt: 'Ya sé quién',
   stopped: 'El mundo está parado. No se pierde nada.',
   over: 'La ronda ha terminado.',

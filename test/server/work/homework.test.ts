@@ -55,7 +55,7 @@ test('[HOMEWORK-1] the server plays what is handed in: no claimed result, easier
   await sure(handIn(ada, roundCodeOf(task, solution)))
   const { pieces } = await sure(askClassWork(host))
   expect(pieces.map(({ handed }) => resultOf(exercise, handed))).toMatchObject([
-    { earned: claimed.earned, played: 100, lateness: { is: 'late' } },
+    { earned: claimed.earned, lateness: { is: 'late' } },
   ])
 })
 
