@@ -90,7 +90,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
       for (const student of students) {
         const [page] = await Promise.all([
           student.context().waitForEvent('page'),
-          student.getByRole('link', { name: link }).click(),
+          student.getByRole('dialog').getByRole('link', { name: link }).click(),
         ])
         await page.locator('.ws-form').waitFor()
         await WRITE[sheet](page)
