@@ -22,6 +22,7 @@ export const texts = {
   none: 'None',
   stop: 'End the vote',
   again: 'Talk, then vote again',
+  more: 'More choices',
   reveal: 'Show the answer',
   unmarked: 'Mark the right answer first.',
   key: 'Ask',

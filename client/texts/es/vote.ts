@@ -24,6 +24,7 @@ export const texts: Words<typeof english> = {
   none: 'Ninguna',
   stop: 'Cerrar la votación',
   again: 'Hablar y votar otra vez',
+  more: 'Más opciones',
   reveal: 'Mostrar la respuesta',
   unmarked: 'Marca antes la respuesta correcta.',
   key: 'Preguntar',

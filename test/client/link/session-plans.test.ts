@@ -1,5 +1,12 @@
 import { expect, test, vi } from 'vitest'
-import { dropPlan, keepPlan, keptPlans, sessionFragment, sessionInFile, sessionInFragment } from '../../../client/link/storage/session-plans.ts'
+import {
+  dropPlan,
+  keepPlan,
+  keptPlans,
+  sessionFragment,
+  sessionInFile,
+  sessionInFragment,
+} from '../../../client/link/storage/session-plans.ts'
 import { sessionErrorWords } from '../../../client/pages/host/session/plans/error-words.ts'
 import { SESSION_BYTES_MAX, STEPS_MAX } from '../../../shared/classroom/session/plan.ts'
 import { encodeSession, readSession } from '../../../shared/lesson/sessions/read-plan.ts'
@@ -28,9 +35,21 @@ test.each([
   ['a speech', withStep({ say: 'x'.repeat(201) }), 'Step 2: "say" may have 200 characters at most.'],
   ['a slip of the pen', withStep({ minuts: 3 }), 'Step 2 must not have a field "minuts".'],
   ['another kind', withStep({ cues: [{ kind: 'film' }] }), 'Step 2: "cues.1.kind" must be one of: card, sheet,'],
-  ['another card', withStep({ cues: [{ kind: 'card', card: 'raft' }] }), 'There is no card "raft". Use one of: definition,'],
-  ['a mission to come', JSON.stringify({ ...lesson, mission: { ...lesson.mission, scenario: 'warp' } }), 'no mission "warp"'],
-  ['more than a message holds', JSON.stringify({ ...lesson, steps: Array.from({ length: STEPS_MAX }, () => wordy) }), `${SESSION_BYTES_MAX} bytes`],
+  [
+    'another card',
+    withStep({ cues: [{ kind: 'card', card: 'raft' }] }),
+    'There is no card "raft". Use one of: definition,',
+  ],
+  [
+    'a mission to come',
+    JSON.stringify({ ...lesson, mission: { ...lesson.mission, scenario: 'warp' } }),
+    'no mission "warp"',
+  ],
+  [
+    'more than a message holds',
+    JSON.stringify({ ...lesson, steps: Array.from({ length: STEPS_MAX }, () => wordy) }),
+    `${SESSION_BYTES_MAX} bytes`,
+  ],
   ['a book', ' '.repeat(100_000), 'too large'],
 ])('[SESSION-12] %s is refused, with what was expected', (_what, text, words) => {
   const read = readSession(text)

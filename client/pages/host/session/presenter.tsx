@@ -2,12 +2,14 @@ import { useEffect, useMemo } from 'preact/hooks'
 import type { Shown } from '../../../../shared/classroom/session/shown.ts'
 import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
 import { CardNotes } from '../../../components/cards/card-notes.tsx'
-import { Button, Tally, Wordmark, spaced } from '../../../components/index.ts'
+import { Button, Wordmark, spaced } from '../../../components/index.ts'
 import { SlideBox, SlideView } from '../../../components/slides/slide.tsx'
 import type { SlideViewProps } from '../../../components/slides/slide.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import { wallLink } from '../../../link/room/wall-link.ts'
 import { texts } from '../../../texts/session.ts'
+import { texts as voteTexts } from '../../../texts/vote.ts'
+import { VoteState } from '../lesson/ask/vote-state.tsx'
 import { followTime } from '../state/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 import { useCardQuestion } from './card-question.ts'
@@ -100,24 +102,24 @@ function useHandedIn({ code, secret }: Session, isWanted: boolean): number | nul
 function Vote({ session }: { session: Session }) {
   const question = session.question.value
   if (question === null) return null
-  const { options, tally, right, first, shows } = question
   return (
     <div class="presenter-vote">
-      <b role="status">{words.answered(question.answered, question.asked)}</b>
-      <Tally
-        label={question.text}
-        options={options.map((label, at) => ({
-          label,
-          count: tally?.[at]?.count ?? 0,
-          own: false,
-          note: right?.option === at ? words.right : null,
-        }))}
-      />
-      {first === null && shows !== 'answer' && (
-        <Button icon="again" onClick={() => void session.command({ kind: 'vote-again' })}>
-          {words.again}
+      <VoteState question={question} />
+      <div class="host-row">
+        {question.first === null && question.shows !== 'answer' && (
+          <Button icon="again" onClick={() => void session.command({ kind: 'vote-again' })}>
+            {voteTexts.again}
+          </Button>
+        )}
+        <Button
+          kind="quiet"
+          onClick={() => {
+            session.sheet.value = 'ask'
+          }}
+        >
+          {voteTexts.more}
         </Button>
-      )}
+      </div>
     </div>
   )
 }

@@ -140,5 +140,7 @@ test('[SESSION-16] a plan whose round could not be played is refused when it beg
   }
   expect(why({ level: 'L3' }, 10)).toMatchObject({ ok: true })
   expect(why({ level: 'L3' }, 11)).toMatchObject({ reason: 'At L3 a round of this mission lasts at most 10 minutes.' })
-  expect(why({ faults: 'leader-paused' }, 5)).toMatchObject({ reason: expect.stringContaining('Nobody leads') as string })
+  expect(why({ faults: 'leader-paused' }, 5)).toMatchObject({
+    reason: expect.stringContaining('Nobody leads') as string,
+  })
 })

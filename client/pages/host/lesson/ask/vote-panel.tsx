@@ -1,14 +1,13 @@
 import { useEffect, useState } from 'preact/hooks'
-import { adviceOn } from '../../../../../shared/lesson/asking/advice.ts'
 import type { HostCommand } from '../../../../../shared/wire/messages.ts'
 import type { AskedQuestion } from '../../../../../shared/wire/question.ts'
-import { VoteResult } from '../../../../components/class/vote-result.tsx'
 import { Button } from '../../../../components/index.ts'
 import { texts as direct } from '../../../../texts/direct.ts'
 import { texts } from '../../../../texts/vote.ts'
 import type { Session } from '../../state/session.ts'
 import { RightField } from './right-field.tsx'
 import type { Marked } from './right-field.tsx'
+import { adviceNow, VoteState } from './vote-state.tsx'
 
 const words = direct.ask
 
@@ -20,10 +19,8 @@ interface VotePanelProps {
 
 /** A question that is asked: the votes as they come in, what to do next, and the keys that do it. */
 export function VotePanel({ session, question, inRound }: VotePanelProps) {
-  const { open, shows, right, first, answered, asked } = question
-  // Advice on the first few answers would change with each of them.
-  const isDue = shows !== 'answer' && (!open || 2 * answered > asked),
-    advice = isDue ? adviceOn(question) : null,
+  const { open, shows, right, first } = question,
+    advice = adviceNow(question),
     isOver = shows === (right === null ? 'votes' : 'answer')
   const send = (command: HostCommand) => (): void => void session.command(command)
   const leave = (command: HostCommand) => (): void => {
@@ -34,15 +31,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
   return (
     <div class="ask-sheet">
       <p class="ask-text">{question.text}</p>
-      <VoteResult question={question} withConfidence withoutWhy />
-      <p role="status">
-        <span>{words.answered(answered, asked)}</span>. <span class="quiet">{texts.sees[shows]}</span>
-        <b class="ask-advice">
-          {advice !== null
-            ? texts.advice[advice.next](advice.rightPercent)
-            : isDue && right === null && texts.advice.unmarked}
-        </b>
-      </p>
+      <VoteState question={question} />
       <MarkedOnServer session={session} question={question} />
       <div class="host-row ask-keys">
         {open && (
