@@ -55,6 +55,8 @@ export interface LocalLink extends Link {
   submit(input: Now): void
   pause(on: boolean): void
   end(): void
+  /** Plays the rest of the round at once, in which the student does nothing. */
+  runOut(): void
 }
 
 const timerMsMost = 1_000
@@ -284,6 +286,11 @@ export function localLink(
     },
     end() {
       submit({ kind: 'end' })
+    },
+    runOut() {
+      run()
+      pace.set(durationMs, now())
+      pump()
     },
     close() {
       closed = true

@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '../../../shared/classroom/names.ts'
-import { durationMsOf } from '../../../shared/lesson/homework/code/solution.ts'
 import { Button } from '../../components/controls.tsx'
 import { momentText, sheetTitles } from '../../components/homework/exercise-words.ts'
 import { Notice } from '../../components/slips.tsx'
@@ -100,10 +99,7 @@ function Tries({ homework }: { homework: Homework }) {
             checked={code === homework.chosen.value?.code}
             onChange={() => homework.keep({ chosen: code })}
           />
-          <span>
-            <b>{texts.earned(solution.claimed.earned, par?.total ?? null)}</b>{' '}
-            {solution.endMs < durationMsOf(homework.task) && texts.endedEarly}
-          </span>
+          <b>{texts.earned(solution.claimed.earned, par?.total ?? null)}</b>
         </label>
       ))}
     </fieldset>

@@ -54,6 +54,7 @@ export const texts: Words<typeof english> = {
       'tu nombre y tu puesto en cada clase, para que encuentres el camino de vuelta',
       'idioma, colores, sonido, qué curso sigues, y qué has practicado',
       'lo que escribiste en una ficha: en una clase hasta que lo tenga el servidor, sin clase para siempre',
+      'tus tareas: el nombre que escribiste, tus intentos y tus respuestas',
       'los momentos que marcaste en una repetición, con tus notas',
       'si das clase: las claves de tus clases, por dónde va tu lección, y quién rompe la red',
       'si abres la tabla del curso: sus cifras, tus puntos, y quién es quién en tu plataforma, como números sin nombres. Se van con la clave de la clase',

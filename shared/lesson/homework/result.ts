@@ -9,8 +9,6 @@ export type Found = {
   /** Decision quality, as in `SeatQuality`. */
   offered: number
   agreed: number
-  /** How much of the round was played, in percent: below 100 where the student ended it early. */
-  played: number
   /** The one thing that is the student's word: when a code says that it was made, in ms since 1970. */
   madeAtMs: number
 }

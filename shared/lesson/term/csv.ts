@@ -112,7 +112,6 @@ function workRows({ items, rows }: Term, naming: Naming, points: Points): Cell[]
     [head.points, piece => pointsFor(piece, points)],
     [head.line, ({ mark }) => mark && typedText(mark.line)],
     [head.lateness, lateness],
-    [inPercent(head.played), piece => homeworkResult(piece, naming)?.played],
     [inPercent(words.summary.quality), piece => qualityIn(homeworkResult(piece, naming))],
     [head.earned, piece => homeworkResult(piece, naming)?.earned],
     [head.par, piece => homeworkResult(piece, naming)?.par?.total],

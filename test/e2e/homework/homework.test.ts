@@ -32,8 +32,6 @@ describe.skipIf(needs('chromium'))('homework', () => {
     ])
     await lecturer.locator('.homework-entry').click()
     await lecturer.getByRole('button', { name: 'Watch: Ana' }).waitFor()
-    expect(await lecturer.locator('.homework-table tbody tr').innerText()).toMatch(
-      /Ended after \d+ % of the round.*By code.*In time.*1 of 1/s,
-    )
+    expect(await lecturer.locator('.homework-table tbody tr').innerText()).toMatch(/By code.*In time.*1 of 1/s)
   })
 })

@@ -105,7 +105,7 @@ const Flag = ({ words }: { words: string }) => (
 )
 
 function Figures({ result }: { result: HomeworkResult }) {
-  const { earned, par, played, agreed, offered } = result,
+  const { earned, par, agreed, offered } = result,
     share = qualityShare(result)
   return (
     <>
@@ -117,7 +117,6 @@ function Figures({ result }: { result: HomeworkResult }) {
             : earned > par.high
               ? texts.above(earned - par.total)
               : texts.level)}
-        {played < 100 && <Flag words={texts.endedEarly(played)} />}
       </td>
       <td>
         {share === null ? texts.noDecision : <b>{share} %</b>}
