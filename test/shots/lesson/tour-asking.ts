@@ -3,7 +3,7 @@ import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import type { Walk } from '../tour-class.ts'
 
-/** Two votes on one question in the lobby, and the questions before and after the course. */
+/** Two votes on a question in the lobby and on that of a card, and the questions before and after the course. */
 export async function asking({ url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url),
     host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
@@ -44,6 +44,24 @@ export async function asking({ url, look, visit }: Walk): Promise<void> {
   await look('asking-answer-wall', wall, true)
   await look('asking-answer-host', cockpit)
   await press('Take it off')
+
+  await done(host.command({ kind: 'show', slide: { kind: 'card', card: 'silence' } }))
+  await cockpit.locator('.presenter').waitFor()
+  await cockpit.getByRole('button', { name: /^A Ask/ }).click()
+  await student.getByText('Press its number, or click.').waitFor()
+  await allSend('answer', at => ({ question: 3, option: at % 3, confidence: 75 }))
+  await wall.getByText('9 of 10 have answered').waitFor()
+  await look('asking-card-wall', wall, true)
+  await press('Talk, then vote again')
+  await student.getByText('Talk to your neighbour.').waitFor()
+  await allSend('answer', at => ({ question: 4, option: at % 2, confidence: 75 }))
+  await cockpit.getByText('Explain it again.').waitFor()
+  await look('asking-card-host', cockpit)
+  await done(host.command({ kind: 'close-question', shows: 'answer' }))
+  await wall.getByText('Right answer').waitFor()
+  await look('asking-card-answer-wall', wall, true)
+  await done(host.command({ kind: 'dismiss' }))
+  await done(host.command({ kind: 'show', slide: null }))
 
   await press('Ask')
   await cockpit.getByRole('radio', { name: 'Before and after' }).click()
