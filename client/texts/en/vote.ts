@@ -11,7 +11,7 @@ export const texts = {
   advice: {
     show: (percent: number): string => `${percent}% are right. Show the answer.`,
     talk: (percent: number): string => `${percent}% are right. Let them talk to a neighbour, then vote again.`,
-    explain: (percent: number): string => `Only ${percent}% are right. Explain it again.`,
+    explain: (percent: number): string => `${percent}% are right. Explain it again.`,
     unmarked: 'Mark the right answer to get advice.',
   },
   sees: {

@@ -13,7 +13,7 @@ export const texts: Words<typeof english> = {
   advice: {
     show: percent => `Acierta el ${percent}%. Muestra la respuesta.`,
     talk: percent => `Acierta el ${percent}%. Que lo hablen con quien tienen al lado, y que voten otra vez.`,
-    explain: percent => `Solo acierta el ${percent}%. Explícalo otra vez.`,
+    explain: percent => `Acierta el ${percent}%. Explícalo otra vez.`,
     unmarked: 'Marca la respuesta correcta para recibir un consejo.',
   },
   sees: {

@@ -82,6 +82,10 @@ export async function asking({ url, look, visit }: Walk): Promise<void> {
   await press('Open')
   await student.getByRole('button', { name: 'Later' }).click()
   await look('asking-survey-later', student)
+  // Who has put the questions off follows the lesson.
+  await done(host.command({ kind: 'show', slide: { kind: 'card', card: 'cap' } }))
+  await student.locator('[data-card="cap"]').waitFor()
+  await done(host.command({ kind: 'show', slide: null }))
   await allSend(
     'survey',
     at => ({ time: 'after', choices: RIGHT_OPTIONS.map((right, n) => (at % 2 === 0 && n % 3 === 1 ? 0 : right)) }),

@@ -10,6 +10,7 @@ import { sheetPath } from '../../../link/page/sheet-address.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { texts } from '../../../texts/slides.ts'
+import { isSurveyOnScreen } from '../survey/on-screen.ts'
 import './shown.css'
 
 /** What the instructor shows between rounds, over the student's own page. A question to the class comes first. */
@@ -24,8 +25,7 @@ export function ShownToStudent({
 }) {
   const [hiddenMs, setHiddenMs] = useState<number | null>(null),
     content = contentOf(slide, sinceMs, lobby),
-    survey = game.student.survey.value,
-    isAsked = game.student.question.value !== null || (survey?.stage === 'open' && !survey.hasAnswered)
+    isAsked = game.student.question.value !== null || isSurveyOnScreen.value
   if (content === null || isAsked) return null
   return hiddenMs === sinceMs ? (
     <aside class="shown-again" aria-label={texts.student.label}>

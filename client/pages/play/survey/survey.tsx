@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { SURVEY_QUESTIONS } from '../../../../shared/lesson/survey/questions.ts'
 import type { SurveyTold } from '../../../../shared/wire/survey.ts'
 import { Button } from '../../../components/controls.tsx'
@@ -8,6 +8,7 @@ import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
 import { surveyWords } from '../../../localized/survey.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
+import { isSurveyOnScreen } from './on-screen.ts'
 import { SurveyForm } from './survey-form.tsx'
 import './survey.css'
 
@@ -26,6 +27,12 @@ export function Survey({ game, told }: { game: Game; told: SurveyTold }) {
 function Occasion({ game, told, occasion }: { game: Game; told: SurveyTold; occasion: string }) {
   const isDone = told.stage === 'open' && told.hasAnswered,
     [isShown, setIsShown] = useState(() => !isDone && keptInTab('survey-put-away') !== occasion)
+  useEffect(() => {
+    isSurveyOnScreen.value = isShown
+    return () => {
+      isSurveyOnScreen.value = false
+    }
+  }, [isShown])
   const title =
     told.stage === 'open' ? `${all.times[told.time]}: ${texts.title(SURVEY_QUESTIONS.length)}` : texts.solved
   const putAway = (): void => {
