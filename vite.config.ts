@@ -228,7 +228,7 @@ export default defineConfig(({ command }) => ({
       command === 'serve'
         ? []
         : [
-            { find: /^phaser$/, replacement: join(client, 'phaser-entry.js') },
+            { find: /^phaser$/, replacement: join(client, 'stage/phaser-entry.js') },
             // Phaser requires this one as CommonJS, as whose value a module's namespace would not do.
             {
               find: /^eventemitter3$/,
