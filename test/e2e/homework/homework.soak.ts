@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { codeOf } from '../../../shared/lesson/homework/code/solution.ts'
+import { sheetsAfter } from '../../../shared/lesson/sheets/ids.ts'
 import { needs } from '../../needs.ts'
-import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
+import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { site } from '../browser.ts'
 import { beginAndSuspect, classWithHomework, endAndWrite, paste, press } from './steps.ts'
 
@@ -61,4 +62,34 @@ describe.skipIf(needs('chromium'))('homework', () => {
       expect.stringContaining('The same round as Ana'),
     ])
   })
+
+  // One loads another design for its reveal; the other is played at L3.
+  test.each(['sharding', 'latency-budget'])(
+    '[HOMEWORK-7] %s needs no file either, in Spanish, with its worksheets',
+    async mission => {
+      const sheets = sheetsAfter(mission).slice(0, 3),
+        { exercise, path } = await classWithHomework(at.served.url, {
+          mission,
+          sheets,
+          level: taskOf(mission).exercise.level,
+        }),
+        ana = await at.visit(`${path}&lang=es`),
+        files: string[] = []
+      await ana.getByLabel('Tu nombre').fill('Ana')
+      await ana.context().setOffline(true)
+      ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
+      await press(ana, 'Empezar la ronda')
+      await press(ana, 'Saltar el resto')
+      const shown = Number(await ana.locator('.reveal .result strong').innerText())
+      await press(ana, 'Seguir con las hojas')
+      for (const place of sheets.keys()) {
+        await ana.getByRole('radio', { name: `Hoja ${place + 1}` }).click()
+        await ana.locator('.ws-form').waitFor()
+      }
+      await press(ana, '¿Sin red? Obtén un código')
+      const code = await ana.getByLabel('Tu código').inputValue()
+      expect(check(code, taskOf(mission, exercise))).toMatchObject({ outcome: { earned: shown } })
+      expect(files).toEqual([])
+    },
+  )
 })
