@@ -44,7 +44,7 @@ export function askWork<T>(
 }
 
 /** Asks until the server has said yes or no, or the time is over. Only for what does no harm when it is done twice. */
-async function insist<T>(asking: () => Promise<Asked<T>>, forMs = TRYING_MS): Promise<Asked<T>> {
+export async function insist<T>(asking: () => Promise<Asked<T>>, forMs = TRYING_MS): Promise<Asked<T>> {
   const untilMs = performance.now() + forMs
   for (let waitMs = WAIT_MS_MIN; ; waitMs = Math.min(2 * waitMs, WAIT_MS_MAX)) {
     const told = await asking()

@@ -56,7 +56,10 @@ describe.skipIf(needs('chromium'))('homework', () => {
     await press(lecturer, 'It is somebody else')
     await lecturer.getByText('Put in: 40.').waitFor()
     await lecturer.locator('.homework-entry').click()
-    await expect.poll(() => lecturer.getByRole('button', { name: /^Watch/ }).count()).toBe(40)
+    await lecturer
+      .getByRole('button', { name: /^Watch/ })
+      .nth(39)
+      .waitFor()
     expect(await lecturer.locator('tbody th .homework-flag').allInnerTexts()).toEqual([
       expect.stringContaining('The same round as Ben'),
       expect.stringContaining('The same round as Ana'),

@@ -11,7 +11,7 @@ import { roundItemOf, sheetItemOf } from '../../../../shared/wire/homework.ts'
 import { itemKey } from '../../../../shared/wire/work.ts'
 import type { ClassWork, Item, PutIn } from '../../../../shared/wire/work.ts'
 import { askPasses } from '../../../link/api/homework.ts'
-import { askClassWork, askPiece, putIn } from '../../../link/api/work.ts'
+import { askClassWork, askPiece, insist, putIn } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/work.ts'
 
 /** The way of one code into the class's work. Nothing that is there is replaced unless the lecturer says so. */
@@ -77,7 +77,7 @@ async function newFor(
   const differing: Piece[] = []
   for (const piece of pieces) {
     const told = held.has(itemKey(piece.item))
-      ? await askPiece(access, { student: student.id, item: piece.item })
+      ? await insist(() => askPiece(access, { student: student.id, item: piece.item }))
       : null
     if (told?.ok !== true || essenceOf(task, told.value.content) !== essenceOf(task, piece.content))
       differing.push(piece)
@@ -102,8 +102,12 @@ export async function put(access: Access, parcel: Parcel, to: Listed | string, p
 
 /** Files a parcel where it is certain whose it is and nothing is lost by it. */
 export async function file(access: Access, parcel: Parcel): Promise<Filed> {
-  // Asked anew for each: the code before may have put a name on the list.
-  const [work, passes] = await Promise.all([askClassWork(access), askPasses(access, parcel.task.exercise.id)])
+  // Asked anew for each: the code before may have put a name on the list. A whole class at once is
+  // told to wait now and then.
+  const [work, passes] = await Promise.all([
+    insist(() => askClassWork(access)),
+    insist(() => askPasses(access, parcel.task.exercise.id)),
+  ])
   if (!work.ok) return { is: 'failed', parcel, reason: work.reason }
   if (!passes.ok) return { is: 'failed', parcel, reason: passes.reason }
   const owner = ownerOf(parcel, work.value.students, passes.value)
