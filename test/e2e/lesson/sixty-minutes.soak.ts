@@ -8,7 +8,7 @@ import type { ClassWork } from '../../../shared/wire/work.ts'
 import { needs } from '../../needs.ts'
 import { openAt } from '../../server/harness/classroom.ts'
 import { ask } from '../../server/harness/shared-class.ts'
-import { barriers } from '../barriers.ts'
+import { barriers } from '../../shots/axe.ts'
 import { site } from '../browser.ts'
 
 /** With `LESSON_SHOTS=FOLDER` a picture of the cockpit, the wall and a student's page is saved there at each step. */
@@ -90,7 +90,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
       for (const student of students) {
         const [page] = await Promise.all([
           student.context().waitForEvent('page'),
-          student.getByRole('link', { name: link }).click(),
+          student.getByRole('dialog').getByRole('link', { name: link }).click(),
         ])
         await page.locator('.ws-form').waitFor()
         await WRITE[sheet](page)
