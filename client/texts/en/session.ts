@@ -121,8 +121,6 @@ export const texts = {
     blank: 'Blank the wall',
     isBlanked: 'The wall is blank. Students still see this.',
     ask: 'Ask on all screens',
-    again: 'Vote again',
-    answered: (count: number, asked: number): string => `${count} of ${asked} have answered`,
     oneScreen: 'One screen',
     oneScreenWords: 'With a projector as a second screen, open the wall there. With one screen only, press W.',
     notesAgain: 'Back to the notes',

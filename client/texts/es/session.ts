@@ -118,8 +118,6 @@ export const texts: Words<typeof english> = {
     blank: 'Muro en negro',
     isBlanked: 'El muro está en negro. Los estudiantes siguen viendo esto.',
     ask: 'Preguntar a todos',
-    again: 'Votar otra vez',
-    answered: (count, asked) => `Han respondido ${count} de ${asked}`,
     oneScreen: 'Una pantalla',
     oneScreenWords: 'Si el proyector es una segunda pantalla, abre el muro allí. Con una sola pantalla, pulsa W.',
     notesAgain: 'Volver a los apuntes',
