@@ -47,6 +47,7 @@ export function tooWide({ path, text }: SourceFile): string[] {
 const filesMax = 15
 /** Folders in which one looks nothing up, or whose files a program finds there. */
 const crowded: ReadonlyMap<string, string> = new Map([
+  ['client', 'one HTML file a page, where the build and the server find it'],
   ['client/texts', 'one file a page, and the same in each language'],
   ['client/texts/en', 'the same'],
   ['client/texts/es', 'the same, and the sentences of the server'],
