@@ -7,7 +7,7 @@ import { eraseClass, eraseNames } from '../ownership/erase.ts'
 import { askerOf, turnAway } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
 import { refuse } from './errors.ts'
-import { BIN_MS, KEEP_LONGER_DAYS, keepWorkDaysOf, linksEndMs } from '../ownership/retention.ts'
+import { BIN_MS, homeworkEndMs, KEEP_LONGER_DAYS, keepWorkDaysOf, linksEndMs } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
 import { recordOf } from '../class/record-store.ts'
 import { WITHOUT_END_MS } from '../store/limits.ts'
@@ -54,9 +54,12 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
     if (row === null) return
     const wanted = parseKeep(request.body)
     if (!wanted.ok) return refuse(response, 400, wanted.reason)
-    // No shorter than a link to its rounds says that it lasts.
+    // No shorter than a link to its rounds says that it lasts, or than its homework may be handed in.
+    const endsMs = [await linksEndMs(store, row.classId), homeworkEndMs(recordOf(row), wallMs())].filter(
+      ms => ms !== null,
+    )
     const untilMs = {
-      usual: await linksEndMs(store, row.classId),
+      usual: endsMs.length === 0 ? null : Math.max(...endsMs),
       year: wallMs() + KEEP_LONGER_DAYS * DAY_MS,
       always: WITHOUT_END_MS,
     } satisfies { [K in Keep]: number | null }
@@ -80,8 +83,10 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
   async function tell(row: ClassRow, response: Response): Promise<void> {
     const keeping = await store.readKeeping(row.classId),
       untilMs = keeping?.keepUntilMs ?? null
-    // So short a time may be there for a link alone, and of a year that was chosen little is left.
-    const isUsual = untilMs === null || untilMs <= wallMs() + SHARE_DAYS_MAX * DAY_MS
+    // So short a time may be there for a link or homework alone, and of a year that was chosen little is left.
+    const isUsual =
+      untilMs === null ||
+      untilMs <= Math.max(wallMs() + SHARE_DAYS_MAX * DAY_MS, homeworkEndMs(recordOf(row), wallMs()) ?? 0)
     const hasWork = (await store.sizeOfWork(row.classId)).handedIn > 0,
       keepDays = hasWork ? keepWorkDaysOf(classes.keepDays) : classes.keepDays,
       usualMs = (keeping?.usedAtMs ?? wallMs()) + keepDays * DAY_MS

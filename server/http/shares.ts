@@ -7,6 +7,7 @@ import { newSecret } from '../infra/secrets.ts'
 import { askerOf, findRecording } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
 import { refuse } from './errors.ts'
+import { keepUntil } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
 import type { NewRecording, Share } from '../store/types.ts'
 
@@ -38,8 +39,7 @@ export function shareRoutes(web: Express, ports: RecordingPorts): void {
       untilMs: wallMs() + wanted.value.days * DAY_MS,
     }
     // The recordings go with their class: it stays for as long as the link says that it lasts.
-    if (((await store.readKeeping(stored.classId))?.keepUntilMs ?? 0) < share.untilMs)
-      await store.keepClass(stored.classId, share.untilMs)
+    await keepUntil(store, stored.classId, share.untilMs)
     await store.createShare(share)
     response.status(201).setHeader('Cache-Control', 'no-store').json(tell(share))
   })

@@ -10,6 +10,7 @@ import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import { hashOf, keysOf, newCode, newSecret } from '../infra/secrets.ts'
 import { journal } from '../infra/journal.ts'
 import { recordOf } from '../class/record-store.ts'
+import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { whoGivesWay } from './giving-way.ts'
 import type { Lease } from './lease.ts'
 import { restoreClass } from './restore.ts'
@@ -52,6 +53,7 @@ export class Classes {
   /** By which they are kept. */
   readonly clock: WallClock
   readonly #store: Store
+  readonly #claiming = new KeyedQueues()
   readonly #parts: ServerParts
   /** On a store that several servers share: this server's lease on its classes. */
   readonly #lease: Lease | null
@@ -176,6 +178,11 @@ export class Classes {
     if (this.#mayRestore(code) && !this.#makeRoom(network)) return FULL
     await this.#restore(code, network)
     return this.isDormant(code) ? COMING_BACK : null
+  }
+
+  /** Runs what claims a class that is not served, one at a time: each claim ends the one before. */
+  inTurn<T>(classId: string, work: () => Promise<T>): Promise<T> {
+    return this.#claiming.run(classId, work)
   }
 
   /** Makes this server the owner of a class that it does not serve any more. */

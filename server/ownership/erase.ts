@@ -25,7 +25,9 @@ export async function eraseClass({ classes, store }: Ports, classId: string): Pr
   // Nothing of the class is written after this, and nobody comes in any more.
   await session?.dispose()
   try {
-    await deleteNow(store, classId, (await classes.claim(classId)).ownerEpoch, classes.clock.nowMs())
+    await classes.inTurn(classId, async () =>
+      deleteNow(store, classId, (await classes.claim(classId)).ownerEpoch, classes.clock.nowMs()),
+    )
     return null
   } finally {
     session?.sendHome()
@@ -46,12 +48,14 @@ export async function eraseNames({ classes, store }: Ports, classId: string): Pr
   try {
     // Nothing of the class is written after this but what stands here.
     await session?.dispose()
-    const { ownerEpoch } = await classes.claim(classId)
-    await store.closeClass(classId, ownerEpoch, classes.clock.nowMs())
-    // In steps, since rounds wait for the same disk; what comes meanwhile goes with the names.
-    let hasWork = true
-    while (hasWork) hasWork = await store.trimWork(classId, ownerEpoch, [])
-    await store.rewrite(classId, ownerEpoch, null, await rewritten(store, classId))
+    await classes.inTurn(classId, async () => {
+      const { ownerEpoch } = await classes.claim(classId)
+      await store.closeClass(classId, ownerEpoch, classes.clock.nowMs())
+      // In steps, since rounds wait for the same disk; what comes meanwhile goes with the names.
+      let hasWork = true
+      while (hasWork) hasWork = await store.trimWork(classId, ownerEpoch, [])
+      await store.rewrite(classId, ownerEpoch, null, await rewritten(store, classId))
+    })
     return null
   } finally {
     session?.sendHome()

@@ -1,3 +1,4 @@
+import type { ClassRecord } from '../../shared/classroom/class-record.ts'
 import { journal } from '../infra/journal.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
@@ -10,6 +11,8 @@ import type { WallClock } from './wall-clock.ts'
 export const KEEP_DAYS_USUAL = 30
 /** The same for a class in which work was handed in: a term, and the weeks in which its marks are asked about. */
 const KEEP_WORK_DAYS = 180
+/** Homework may come so much too late before its class is deleted. */
+const LATE_DAYS = 7
 /** Ten years: who wants to keep more says so class by class. */
 export const KEEP_DAYS_MAX = 3_650
 /** An instructor who keeps a class has it for so much longer, from now on. */
@@ -101,6 +104,20 @@ export async function linksEndMs(store: Store, classId: string): Promise<number 
     (await store.listRecordings(classId)).map(({ recordingId }) => store.listShares(recordingId)),
   )
   return links.flat().reduce<number | null>((last, { untilMs }) => Math.max(last ?? 0, untilMs), null)
+}
+
+/**
+ * Until when a class is kept for its homework, in ms since 1970: a week after the last day, and a year from now at most.
+ * Null without homework. Students who leave it to the last day do not use the class before.
+ */
+export function homeworkEndMs(record: ClassRecord | null, nowMs: number): number | null {
+  const days = record?.exercises?.map(({ dueAtMs }) => dueAtMs) ?? []
+  return days.length === 0 ? null : Math.min(Math.max(...days) + LATE_DAYS * DAY_MS, nowMs + KEEP_LONGER_DAYS * DAY_MS)
+}
+
+/** Keeps a class until then at least, in ms since 1970. */
+export async function keepUntil(store: Store, classId: string, untilMs: number): Promise<void> {
+  if (((await store.readKeeping(classId))?.keepUntilMs ?? 0) < untilMs) await store.keepClass(classId, untilMs)
 }
 
 /** Forgets links that ended long ago. */

@@ -2,11 +2,10 @@ import type { Json } from '../../shared/sim/model/types.ts'
 import { REFUSED } from '../../shared/wire/messages.ts'
 import { CONTENT_BYTES_MAX, itemKey } from '../../shared/wire/work.ts'
 import type { HandedPiece, Item, Marked, PutIn, WantedMark, Write, Written } from '../../shared/wire/work.ts'
-import { SerialQueue } from '../infra/serial-queue.ts'
+import { KeyedQueues } from '../infra/keyed-queues.ts'
 import type { Classes } from '../ownership/classes.ts'
 import type { Store } from '../store/types.ts'
 import { checks } from './checks.ts'
-import type { Offer } from './checks.ts'
 import {
   drafted,
   forInstructor,
@@ -20,7 +19,8 @@ import {
 } from './piece.ts'
 import type { Piece } from './piece.ts'
 import { WorkQuota } from './quota.ts'
-import { notInClass, UNFIT, WorkRefused } from './refusal.ts'
+import { notInClass, tooMuch, UNFIT, WorkRefused } from './refusal.ts'
+import { Replays } from './replays.ts'
 import { namesake, Roll } from './roll.ts'
 import type { Visit } from './roll.ts'
 
@@ -51,8 +51,9 @@ export class Desk {
   readonly #classes: Classes
   readonly #store: Store
   readonly #quota: WorkQuota
-  /** By class and student, while something waits: students share a commit, and none waits for another's check. */
-  readonly #turns = new Map<string, SerialQueue>()
+  /** By class and student: students share a commit, and no sheet waits for another's round. */
+  readonly #turns = new KeyedQueues()
+  readonly #replays = new Replays()
 
   constructor(classes: Classes, store: Store, quota = new WorkQuota(store)) {
     this.roll = new Roll(classes, store)
@@ -67,11 +68,10 @@ export class Desk {
 
   /** A student's draft or hand-in. */
   async write(visit: Visit, student: string, item: Item, write: Write): Promise<Written> {
-    const { code, record } = visit,
+    const { code } = visit,
       { content } = write,
       text = textOf(item, content)
-    if ((this.#turns.get(`${code} ${student}`)?.size ?? 0) >= WAITING_MAX)
-      throw new WorkRefused(REFUSED.tooMany, 'Too much comes at once. Wait a moment.')
+    if (this.#turns.sizeOf(`${code} ${student}`) >= WAITING_MAX) throw tooMuch()
     return this.#inTurn(code, student, async () => {
       const before = await this.read(code, student, item),
         standing = standingOfWrite(before, write, text)
@@ -80,7 +80,7 @@ export class Desk {
       let piece = drafted(before, write, text)
       if (write.handIn && text !== before.content) {
         const nowMs = this.#nowMs,
-          found = await check({ code, record, student, item, content, by: 'student', nowMs })
+          found = await this.#check(visit, item, content)
         piece = handedIn(piece, text, { atMs: nowMs, by: 'student', found })
       }
       await this.#keep(visit, piece, 'counted')
@@ -94,8 +94,11 @@ export class Desk {
       text = textOf(item, content),
       known = 'name' in who ? namesake(record, who.name) : record.students.find(({ id }) => id === who.student)
     if (known === undefined && !('name' in who)) throw notInClass()
+    // A page that stopped waiting for the check asks again, and would stop waiting for each new one.
+    const there = known === undefined ? null : await this.read(code, known.id, item)
+    if (there?.content === text) return handedPiece(there)
     const nowMs = this.#nowMs,
-      found = await check({ code, record, student: known?.id ?? null, item, content, by: 'instructor', nowMs }),
+      found = await this.#check(visit, item, content),
       { id } = known ?? (await this.roll.enrol(visit, 'name' in who ? who.name : '')).student
     return this.#inTurn(code, id, async () => {
       const before = await this.read(code, id, item)
@@ -135,21 +138,19 @@ export class Desk {
     await this.#store.putWork(visit.code, session?.ownerEpoch ?? null, row, this.#nowMs)
   }
 
-  async #inTurn<T>(code: string, student: string, work: () => Promise<T>): Promise<T> {
-    const key = `${code} ${student}`,
-      turns = this.#turns.get(key) ?? new SerialQueue()
-    this.#turns.set(key, turns)
-    try {
-      return await turns.run(work)
-    } finally {
-      if (turns.size === 0) this.#turns.delete(key)
-    }
+  #inTurn<T>(code: string, student: string, work: () => Promise<T>): Promise<T> {
+    return this.#turns.run(`${code} ${student}`, work)
   }
-}
 
-/** What the check of an item's kind found. */
-async function check(offer: Offer): Promise<Json> {
-  const checked = await checks[offer.item.kind]?.(offer)
-  if (checked?.ok === false) throw new WorkRefused(UNFIT, checked.reason)
-  return checked?.found ?? null
+  /** What the check of an item's kind found. */
+  async #check({ code, record, network }: Visit, item: Item, content: Json): Promise<Json> {
+    const checked = await checks[item.kind]({
+      record,
+      item,
+      content,
+      replay: steps => this.#replays.run({ code, network }, steps),
+    })
+    if (!checked.ok) throw new WorkRefused(UNFIT, checked.reason)
+    return checked.found
+  }
 }

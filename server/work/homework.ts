@@ -13,7 +13,6 @@ import { roundItemOf } from '../../shared/wire/homework.ts'
 import type { ExerciseChange, Pass } from '../../shared/wire/homework.ts'
 import { itemKey } from '../../shared/wire/work.ts'
 import type { Item } from '../../shared/wire/work.ts'
-import { runInSlices } from '../infra/time-slices.ts'
 
 /** The exercises in a class's record, and what a round has to pass that is handed in for one. */
 
@@ -59,12 +58,13 @@ export async function checkRound(offer: {
   record: ClassRecord
   item: Item
   content: Json
+  replay: <R>(steps: Iterator<unknown, R>) => Promise<R>
 }): Promise<{ ok: true; found: Found } | { ok: false; reason: string }> {
-  const { record, item, content } = offer,
+  const { record, item, content, replay } = offer,
     exercise = record.exercises?.find(one => itemKey(roundItemOf(one)) === itemKey(item)),
     mission = missionNamed(item.name)
   if (exercise === undefined || mission === undefined) return { ok: false, reason: NO_HOMEWORK }
-  const checked = await runInSlices(checkSteps(typeof content === 'string' ? content : '', [{ exercise, mission }]))
+  const checked = await replay(checkSteps(typeof content === 'string' ? content : '', [{ exercise, mission }]))
   if (checked.ok) return { ok: true, found: foundIn(checked) }
   return {
     ok: false,

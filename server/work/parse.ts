@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '../../shared/classroom/exercises.ts'
 import type { WantedExercise } from '../../shared/classroom/exercises.ts'
+import { STUDENTS_MAX } from '../../shared/classroom/limits.ts'
 import { NAME_LENGTH_MAX } from '../../shared/classroom/names.ts'
 import { LEVELS } from '../../shared/sim/model/types.ts'
 import type { Json } from '../../shared/sim/model/types.ts'
@@ -53,6 +54,11 @@ export const parsePutIn = parser<PutIn>(
 )
 
 export const parseEnrolment = parser(z.strictObject({ name }), 'A place on the list needs a "name".')
+
+export const parseTakeOff = parser(
+  z.strictObject({ students: z.array(word).max(STUDENTS_MAX) }),
+  `Name at most ${STUDENTS_MAX} "students" by their ids.`,
+)
 
 /** In ms since 1970, and before the year 2100. */
 const dueAtMs = z.int().min(0).max(Date.UTC(2100, 0))

@@ -1,13 +1,15 @@
+import { yes } from '../../shared/classroom/class-record.ts'
 import type { Change, ClassRecord, Student } from '../../shared/classroom/class-record.ts'
 import { distinctName } from '../../shared/classroom/distinct-name.ts'
 import { cleanName } from '../../shared/classroom/names.ts'
-import { listStudent, renewToken } from '../../shared/classroom/students.ts'
+import { listStudent, removeStudent, renewToken } from '../../shared/classroom/students.ts'
 import { CLOSED, REFUSED } from '../../shared/wire/messages.ts'
 import type { GivenSeat } from '../../shared/wire/work.ts'
 import type { ClassSession } from '../class/class-session.ts'
+import { seatsOf, seeOff } from '../class/commands/roster.ts'
+import type { Gone } from '../class/commands/roster.ts'
 import { NOT_WRITTEN, recordOf } from '../class/record-store.ts'
 import { hashOf, newSeatToken } from '../infra/secrets.ts'
-import { SerialQueue } from '../infra/serial-queue.ts'
 import { COMING_BACK } from '../ownership/classes.ts'
 import type { Classes } from '../ownership/classes.ts'
 import type { Store } from '../store/types.ts'
@@ -48,8 +50,6 @@ export function namesake({ students }: ClassRecord, rawName: string): Student | 
 export class Roll {
   readonly #classes: Classes
   readonly #store: Store
-  /** Changes to classes that have ended. They are rare, and each claim ends the one before. */
-  readonly #ended = new SerialQueue()
 
   constructor(classes: Classes, store: Store) {
     this.#classes = classes
@@ -91,22 +91,60 @@ export class Roll {
     return { student: studentIn(record, id), token }
   }
 
+  /** Takes students off the list, with their work. An id that is not on it is no mistake. */
+  async takeOff(visit: Visit, ids: readonly string[]): Promise<void> {
+    const session = await this.owner(visit)
+    let gone: readonly Gone[] = []
+    const reckon = (record: ClassRecord): Change => {
+      gone = seatsOf(
+        record,
+        record.students.map(({ id }) => id).filter(id => ids.includes(id)),
+      )
+      return gone.reduce<Change>((now, { id }) => (now.ok ? removeStudent(now.record, id) : now), yes(record))
+    }
+    const kept = await (session?.recordStore.change(reckon) ??
+      this.#changeEnded(visit.code, reckon, async ({ students }, ownerEpoch) => {
+        const listed = students.map(({ id }) => id)
+        let hasMore = true
+        while (hasMore) hasMore = await this.#store.trimWork(visit.code, ownerEpoch, listed)
+      }))
+    if (!kept.ok) throw refusalOf(kept.reason)
+    if (session !== null) await seeOff(session, gone)
+  }
+
   /** Changes the record of a class, open or ended, and gives it once it is on disk. */
   async change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
     const session = await this.owner(visit),
-      kept = await (session?.recordStore.change(reckon) ?? this.#ended.run(() => this.#changeEnded(visit.code, reckon)))
+      kept = await (session?.recordStore.change(reckon) ?? this.#changeEnded(visit.code, reckon))
     if (!kept.ok) throw refusalOf(kept.reason)
     return kept.record
   }
 
-  /** Claimed before it is read: if the names are removed after the read, the write is refused. */
-  async #changeEnded(code: string, reckon: (record: ClassRecord) => Change): Promise<Change> {
-    const { ownerEpoch } = await this.#classes.claim(code),
-      row = await this.#store.readClass(code),
+  /**
+   * Read again once it is claimed: if the names are removed after that, the write is refused. What is refused claims
+   * nothing, or anybody could take a class from another server that deletes it, for ever. `also`: with the same claim.
+   */
+  #changeEnded(
+    code: string,
+    reckon: (record: ClassRecord) => Change,
+    also?: (record: ClassRecord, ownerEpoch: number) => Promise<void>,
+  ): Promise<Change> {
+    return this.#classes.inTurn(code, async () => {
+      const tried = reckon(await this.#recordOf(code))
+      if (!tried.ok) return tried
+      const { ownerEpoch } = await this.#classes.claim(code),
+        change = reckon(await this.#recordOf(code))
+      if (!change.ok) return change
+      await this.#store.updateBody(code, ownerEpoch, change.record, this.#classes.clock.nowMs())
+      await also?.(change.record, ownerEpoch)
+      return change
+    })
+  }
+
+  async #recordOf(code: string): Promise<ClassRecord> {
+    const row = await this.#store.readClass(code),
       record = row === null ? null : recordOf(row)
     if (record === null) throw new WorkRefused(REFUSED.noClass, 'This code has no class.')
-    const change = reckon(record)
-    if (change.ok) await this.#store.updateBody(code, ownerEpoch, change.record, this.#classes.clock.nowMs())
-    return change
+    return record
   }
 }

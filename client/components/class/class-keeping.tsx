@@ -4,6 +4,7 @@ import { KEEPS } from '../../../shared/wire/keeping.ts'
 import type { ClassKeeping as Keeping } from '../../../shared/wire/keeping.ts'
 import type { Asked } from '../../link/api/http.ts'
 import { askKeeping, bringBack, chooseKeeping, eraseClass, eraseNames } from '../../link/api/retention.ts'
+import { forgetTerm } from '../../link/storage/held-classes.ts'
 import { language } from '../../texts/language.ts'
 import { texts as all } from '../../texts/privacy.ts'
 import { Button, Segmented } from '../controls.tsx'
@@ -54,6 +55,7 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
     setBusy(false)
     if (!done.ok) return refuse(done)
     if (what === 'sureAll') return onDeleted()
+    forgetTerm(code)
     take(await askKeeping(code, secret))
     leave()
   }

@@ -8,9 +8,8 @@ import type { Access } from './work.ts'
 
 const pathOf = (id: string): string => `/homework/${encodeURIComponent(id)}`
 
-/** For whoever has its address. */
-export const openExercise = (code: string, id: string): Promise<Asked<OpenedExercise>> =>
-  askWork({ code, key: '' }, pathOf(id))
+/** For whoever has its address: `key` may be empty. With a seat's token, wrong guesses of the network do not count. */
+export const openExercise = (access: Access, id: string): Promise<Asked<OpenedExercise>> => askWork(access, pathOf(id))
 
 /** For a student. */
 export const askOwnPass = (access: Access, id: string): Promise<Asked<OwnPass>> => askWork(access, `${pathOf(id)}/pass`)

@@ -127,3 +127,7 @@ export const putIn = (access: Access, item: Item, body: PutIn): Promise<Asked<Ha
 /** A new token for a student who has lost theirs. The old one opens nothing any more. */
 export const renewSeat = (access: Access, student: string): Promise<Asked<GivenSeat>> =>
   askWork(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
+
+/** Takes students off the list, with all their work. Who is not on it any more is no mistake. */
+export const takeOff = (access: Access, students: readonly string[]): Promise<Asked<object>> =>
+  askWork(access, '/students', { method: 'DELETE', body: { students } })

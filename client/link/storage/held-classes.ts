@@ -37,7 +37,11 @@ export const holdClass = (one: HeldClass): boolean => keep([one, ...allBut(one.c
 /** Under this key the table of the term remembers something of a class, for as long as the class is held. */
 export const termKey = (code: string): string => `netsplit-term-${code}`
 
-export function dropClass(code: string): boolean {
+export function forgetTerm(code: string): void {
   attempt(() => localStorage.removeItem(termKey(code)), undefined)
+}
+
+export function dropClass(code: string): boolean {
+  forgetTerm(code)
   return keep(allBut(code))
 }

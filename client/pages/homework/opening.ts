@@ -27,7 +27,7 @@ export async function open(search: string): Promise<{ ok: true; value: Opened } 
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
   const token = keptSeat(code)?.token ?? '',
     [told, own] = await Promise.all([
-      openExercise(code, id),
+      openExercise({ code, key: token }, id),
       token === '' ? null : askOwnPass({ code, key: token }, id),
     ])
   if (!told.ok) return told

@@ -74,6 +74,11 @@ export const texts = {
     handOn:
       'Give this link to this student alone: whoever opens it has their seat and their work. It is shown only once.',
     link: 'Link to the seat',
+    takeOff: (count: number): string => `Take ${count} off the list`,
+    tickLater: 'Tick all who came later',
+    goes: (pieces: number): string =>
+      `Their drafts, their marks and all that they handed in (${pieces}) are deleted. Nobody can bring that back.`,
+    yesTakeOff: 'Yes, take them off',
     close: 'Close',
   },
 }

@@ -34,7 +34,7 @@ export const texts = {
     withWork: (days: string): string =>
       `Once work was handed in, that is ${days}, so that it lasts a term. Each draft, hand-in and mark is a use.`,
     back: 'For a week whoever opened it can bring it back, and nobody else finds it. Then it is gone for good. A server whose date is in doubt, after long holidays say, waits some days longer.',
-    host: 'Whoever opened the class can delete it at once, take out the names alone, or keep it for longer.',
+    host: 'Whoever opened the class can delete it at once, take out the names alone, or keep it for longer. A class with homework stays until a week after its last day at least.',
     ask: 'Do you want to have yours deleted sooner? Ask your instructor.',
     copies:
       'Files that somebody has saved, and copies that the owner of the server makes of its disk, are not deleted with it.',
@@ -42,7 +42,7 @@ export const texts = {
   who: {
     title: 'Who can see it',
     instructor: 'Your instructors see all names, with what each of you did.',
-    work: 'They see what you hand in, but no draft. No other student sees your work or your marks.',
+    work: 'They see what you hand in, but no draft. They can make a new link to your seat: whoever opens it sees all your work, and your browser loses the seat. No other student sees your work or your marks.',
     you: 'You see your own rounds, with your own name.',
     links:
       'An instructor can make a link to a round, with or without names. It ends after 90 days at the latest, and until then the class is kept. Whoever has the address of a round can watch it without names.',
@@ -57,8 +57,8 @@ export const texts = {
       'what you typed on a worksheet: in a class until the server has it, without a class for good',
       'your homework: the name that you typed, your tries, and what you wrote',
       'the moments that you marked in a replay, with your notes',
-      'if you teach: the keys of your classes, where your lesson stands, and who breaks the network',
-      'if you open the table of the term: its figures, your points, and who is who on your learning platform, as numbers without names. They go with the key of the class',
+      'if you teach: the keys of your classes, where your lesson stands, your session plans, and who breaks the network',
+      'if you open the table of the term: its figures, your points, and who is who on your learning platform, as numbers without names. They go with the key of the class, and when you remove its names here',
       'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the wall',
     ],
     forget: "It stays until you delete the data of this site in your browser's settings.",

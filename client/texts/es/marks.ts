@@ -74,6 +74,10 @@ export const texts: Words<typeof english> = {
     make: 'Crear el enlace',
     handOn: 'Da este enlace solo a esta persona: quien lo abre tiene su puesto y su trabajo. Se muestra una sola vez.',
     link: 'Enlace al puesto',
+    takeOff: count => `Quitar a ${count} de la lista`,
+    tickLater: 'Marcar a quienes llegaron después',
+    goes: pieces => `Se borran sus borradores, sus notas y todas sus entregas (${pieces}). Nadie puede recuperarlos.`,
+    yesTakeOff: 'Sí, quitar de la lista',
     close: 'Cerrar',
   },
 }

@@ -33,7 +33,7 @@ export const texts: Words<typeof english> = {
     withWork: days =>
       `Si se ha entregado algún trabajo son ${days}, para que dure un semestre. Cada borrador, entrega o nota es un uso.`,
     back: 'Durante una semana quien la abrió puede recuperarla, y nadie más la encuentra. Después desaparece para siempre. Un servidor con una fecha dudosa, tras unas vacaciones largas por ejemplo, espera unos días más.',
-    host: 'Quien abrió la clase puede borrarla en el acto, quitar solo los nombres, o guardarla más tiempo.',
+    host: 'Quien abrió la clase puede borrarla en el acto, quitar solo los nombres, o guardarla más tiempo. Una clase con tareas se queda al menos hasta una semana después del último día de entrega.',
     ask: '¿Quieres que lo tuyo se borre antes? Pídelo a quien dirige.',
     copies:
       'Los archivos que alguien haya guardado, y las copias que el dueño del servidor haga de su disco, no se borran con ella.',
@@ -41,7 +41,7 @@ export const texts: Words<typeof english> = {
   who: {
     title: 'Quién puede verlo',
     instructor: 'Quienes dirigen ven todos los nombres, con lo que hizo cada cual.',
-    work: 'Ven lo que entregas, pero ningún borrador. Nadie más de la clase ve tus trabajos ni tus notas.',
+    work: 'Ven lo que entregas, pero ningún borrador. Pueden crear un enlace nuevo a tu puesto: quien lo abre ve todo tu trabajo, y tu navegador pierde el puesto. Nadie más de la clase ve tus trabajos ni tus notas.',
     you: 'Tú ves tus propias rondas, con tu propio nombre.',
     links:
       'Quien dirige puede hacer un enlace a una ronda, con nombres o sin ellos. Caduca a los 90 días como mucho, y hasta entonces se guarda la clase. Quien tenga la dirección de una ronda puede verla sin nombres.',
@@ -56,8 +56,8 @@ export const texts: Words<typeof english> = {
       'lo que escribiste en una ficha: en una clase hasta que lo tenga el servidor, sin clase para siempre',
       'tus tareas: el nombre que escribiste, tus intentos y tus respuestas',
       'los momentos que marcaste en una repetición, con tus notas',
-      'si das clase: las claves de tus clases, por dónde va tu lección, y quién rompe la red',
-      'si abres la tabla del curso: sus cifras, tus puntos, y quién es quién en tu plataforma, como números sin nombres. Se van con la clave de la clase',
+      'si das clase: las claves de tus clases, por dónde va tu lección, tus planes de sesión, y quién rompe la red',
+      'si abres la tabla del curso: sus cifras, tus puntos, y quién es quién en tu plataforma, como números sin nombres. Se van con la clave de la clase, y cuando quitas aquí sus nombres',
       'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del muro',
     ],
     forget: 'Se queda hasta que borres los datos de este sitio en los ajustes del navegador.',

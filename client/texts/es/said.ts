@@ -74,8 +74,8 @@ export const sentences: Sayings = {
     'Esta clase está abierta en {0} páginas con esta clave. Cierra una e inténtalo otra vez.',
   'This class was opened too often. Wait a few seconds, then try again.':
     'Esta clase se abrió demasiadas veces. Espera unos segundos e inténtalo otra vez.',
-  'The list of this class is full. If names are invented, remove the first one and all like it.':
-    'La lista de esta clase está llena. Si hay nombres inventados, quita el primero y todos los parecidos.',
+  'The list of this class is full. If names are invented, remove the first one and all like it. Names that have work you remove in Marks, under Students.':
+    'La lista de esta clase está llena. Si hay nombres inventados, quita el primero y todos los parecidos. Los nombres con trabajos se quitan en Notas, en Estudiantes.',
   '{0} failed because of a mistake in Netsplit. The round stands still; end it to go on.':
     '{0} falló por un error de Netsplit. La ronda está parada; acábala para seguir.',
   '{0} students do not fit into {1} clusters of {2}. Choose larger clusters.':
@@ -176,6 +176,7 @@ export const sentences: Sayings = {
     'En la lista hay un nombre parecido: {0}. Elige a esa persona, o escribe otro nombre.',
   'The name is gone, but the disk did not delete its work. That goes with the next name, or with the class.':
     'El nombre ya no está, pero el disco no borró sus trabajos. Se irán con el próximo nombre, o con la clase.',
+  'Name at most {0} "students" by their ids.': 'Indica como mucho {0} "students" por sus identificadores.',
   'Nothing was handed in for this.': 'Aquí no se ha entregado nada.',
   'Too much comes at once. Wait a moment.': 'Llega demasiado a la vez. Espera un momento.',
   'Your seat is not known in this class. Ask your instructor for a link to it.':

@@ -118,7 +118,7 @@ export class Newcomers {
     this.#stays.set(id, { network, isHere: wants === 'seat', sinceMs: this.#now(), hereMs: 0, hasPlayed: false })
     if (gaveWay === null && kept.record.students.length === STUDENTS_MAX)
       this.#context.connections.tellHost({
-        text: 'The list of this class is full. If names are invented, remove the first one and all like it.',
+        text: 'The list of this class is full. If names are invented, remove the first one and all like it. Names that have work you remove in Marks, under Students.',
         kind: 'warning',
       })
     return { ok: true, id, token, gaveWay }

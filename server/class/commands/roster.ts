@@ -1,7 +1,7 @@
 import { moveStudent, seatOf } from '../../../shared/classroom/seats.ts'
 import type { Place } from '../../../shared/classroom/seats.ts'
 import { removeStudent } from '../../../shared/classroom/students.ts'
-import type { Change, Commanded } from '../../../shared/classroom/class-record.ts'
+import type { Change, ClassRecord, Commanded } from '../../../shared/classroom/class-record.ts'
 import { StoreError } from '../../store/types.ts'
 import { change } from './apply-change.ts'
 import type { ClassContext } from '../context.ts'
@@ -20,20 +20,34 @@ export interface Listed extends ClassContext {
   dismiss(student: string): void
 }
 
+/** A student who is taken off the list, and the seat that they had. */
+export interface Gone {
+  id: string
+  at: Place | null
+}
+
+export const seatsOf = (record: ClassRecord, ids: readonly string[]): Gone[] =>
+  ids.map(id => ({ id, at: seatOf(record, id) }))
+
 /**
  * Takes a student off the list, with their work; in a round a bot plays on. `alike`: with all who look as if the same
  * hand had typed them in.
  */
 export async function remove(context: Listed, by: Commanded, student: string, alike = false): Promise<string | null> {
-  let gone: { id: string; at: Place | null }[] = []
+  let gone: readonly Gone[] = []
   const refusal = await change(context, by, record => {
-    gone = (alike ? context.newcomers.alike(record, student) : [student]).map(id => ({ id, at: seatOf(record, id) }))
+    gone = seatsOf(record, alike ? context.newcomers.alike(record, student) : [student])
     return gone.reduce<Change>(
       (now, { id }) => (now.ok ? removeStudent(now.record, id) : now),
       gone.length === 0 ? removeStudent(record, student) : { ok: true, record },
     )
   })
-  if (refusal !== null) return refusal
+  if (refusal === null) await seeOff(context, gone)
+  return refusal
+}
+
+/** What follows once students are off the list: their lines end, bots take their nodes, and their work is deleted. */
+export async function seeOff(context: Listed, gone: readonly Gone[]): Promise<void> {
   // All lines end before the first wait: a disk that fails must leave nobody in.
   for (const { id } of gone) {
     context.dismiss(id)
@@ -55,7 +69,6 @@ export async function remove(context: Listed, by: Commanded, student: string, al
       kind: 'warning',
     })
   }
-  return null
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Item } from '../../../shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { WindowCounter } from '../../infra/rate-limits.ts'
-import { WorkRefused } from '../../work/refusal.ts'
+import { tooMuch, WorkRefused } from '../../work/refusal.ts'
 import type { Visit } from '../../work/roll.ts'
 import type { Asker } from '../bearer-keys.ts'
 import { refuse, TOO_MANY } from '../errors.ts'
@@ -64,18 +64,22 @@ export function workDoor(ports: RecordingPorts): Door {
       network = networkOf(request.ip),
       nowMs = performance.now()
     if (row === null) return turnAway(ports, row, request, response, '')
-    const asker: Asker | null = role === 'anyone' ? { role } : askerOf(ports, row, request, response)
+    const asker = askerOf(ports, row, request, response)
     if (asker === null) return null
     if (role !== 'anyone' && asker.role !== role) return turnAway(ports, row, request, response, ONLY[role])
     // Without a key, that a request is let in tells that its code has a class.
-    if (role === 'anyone' && ports.failures.isOver(network, nowMs)) throw new WorkRefused(REFUSED.tooMany, TOO_MANY)
+    if (asker.role === 'anyone' && ports.failures.isOver(network, nowMs))
+      throw new WorkRefused(REFUSED.tooMany, TOO_MANY)
     const record = recordOf(row),
       key = `${row.classId} ${asker.role === 'student' ? asker.id : asker.role === 'instructor' ? asker.rank : network}`
     if (record === null)
       throw new WorkRefused(REFUSED.ended, 'The names of this class were removed, and all its work with them.')
-    if (asked[role].isOver(key, nowMs)) throw new WorkRefused(REFUSED.tooMany, 'Too much comes at once. Wait a moment.')
-    asked[role].note(key, nowMs)
-    return { visit: { code: row.classId, open: row.open, record, network }, asker }
+    if (asked[asker.role].isOver(key, nowMs)) throw tooMuch()
+    asked[asker.role].note(key, nowMs)
+    return {
+      visit: { code: row.classId, open: row.open, record, network },
+      asker: role === 'anyone' ? { role } : asker,
+    }
   }
 
   return (role, answer) => async (request, response) => {

@@ -1,15 +1,16 @@
 import type { Express } from 'express'
-import type { ClassRecord } from '../../../shared/classroom/class-record.ts'
+import type { Change, ClassRecord } from '../../../shared/classroom/class-record.ts'
 import type { Exercise } from '../../../shared/classroom/exercises.ts'
 import { isPieceOf } from '../../../shared/wire/homework.ts'
 import type { OpenedExercise, OwnPass, Passes } from '../../../shared/wire/homework.ts'
 import { REFUSED } from '../../../shared/wire/messages.ts'
 import { parseExercise, parseExerciseChange } from '../../work/parse.ts'
-import type { Store } from '../../store/types.ts'
+import { homeworkEndMs, keepUntil } from '../../ownership/retention.ts'
 import { newExerciseId, NO_HOMEWORK, passOf, withChanged, withExercise } from '../../work/homework.ts'
 import { listedForInstructor } from '../../work/piece.ts'
 import { notInClass, UNFIT, WorkRefused } from '../../work/refusal.ts'
-import type { Roll } from '../../work/roll.ts'
+import type { Roll, Visit } from '../../work/roll.ts'
+import type { RecordingPorts } from '../recording-access.ts'
 import type { Door } from './door.ts'
 
 const HOMEWORK = '/api/classes/:code/work/homework'
@@ -21,7 +22,16 @@ function exerciseIn({ exercises }: ClassRecord, id: string): Exercise {
 }
 
 /** The homework that a class is set, open or ended; `client/link/api/homework.ts` is the other end. */
-export function homeworkRoutes(web: Express, only: Door, roll: Roll, store: Store): void {
+export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: RecordingPorts): void {
+  const { store } = ports
+
+  /** Changes the homework of a class, which is kept for as long as that may be handed in. */
+  async function change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
+    const record = await roll.change(visit, reckon)
+    await keepUntil(store, visit.code, homeworkEndMs(record, ports.wallMs()) ?? 0)
+    return record
+  }
+
   web.get(
     `${HOMEWORK}/:exercise`,
     only('anyone', ({ visit: { record }, exercise }): OpenedExercise => ({
@@ -52,15 +62,15 @@ export function homeworkRoutes(web: Express, only: Door, roll: Roll, store: Stor
     only('instructor', async ({ visit, body }) => {
       const wanted = await body(parseExercise),
         id = newExerciseId()
-      return exerciseIn(await roll.change(visit, record => withExercise(record, id, wanted)), id)
+      return exerciseIn(await change(visit, record => withExercise(record, id, wanted)), id)
     }),
   )
 
   web.put(
     `${HOMEWORK}/:exercise`,
     only('instructor', async ({ visit, exercise, body }) => {
-      const change = await body(parseExerciseChange)
-      return exerciseIn(await roll.change(visit, record => withChanged(record, exercise, change)), exercise)
+      const wanted = await body(parseExerciseChange)
+      return exerciseIn(await change(visit, record => withChanged(record, exercise, wanted)), exercise)
     }),
   )
 

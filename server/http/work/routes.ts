@@ -1,7 +1,7 @@
 import type { Express } from 'express'
 import { hasHomework } from '../../../shared/classroom/class-record.ts'
 import { REFUSED } from '../../../shared/wire/messages.ts'
-import { parseEnrolment, parseMark, parsePutIn, parseWrite } from '../../work/parse.ts'
+import { parseEnrolment, parseMark, parsePutIn, parseTakeOff, parseWrite } from '../../work/parse.ts'
 import type { ClassWork, OwnWork, ReadPiece } from '../../../shared/wire/work.ts'
 import { Desk, handedPiece } from '../../work/desk.ts'
 import { contentOf, listedForInstructor, listedForOwner, ownPiece } from '../../work/piece.ts'
@@ -20,7 +20,7 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store } = ports,
     desk = new Desk(classes, store),
     only = workDoor(ports)
-  homeworkRoutes(web, only, desk.roll, store)
+  homeworkRoutes(web, only, desk.roll, ports)
 
   web.post(
     `${WORK}/students`,
@@ -29,6 +29,14 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
       // Who missed the class can still do its homework.
       if (!visit.open && !hasHomework(visit.record)) throw new WorkRefused(REFUSED.ended, 'This class has ended.')
       return desk.roll.enrol(visit, name)
+    }),
+  )
+
+  web.delete(
+    `${WORK}/students`,
+    only('instructor', async ({ visit, body }) => {
+      await desk.roll.takeOff(visit, (await body(parseTakeOff)).students)
+      return {}
     }),
   )
 

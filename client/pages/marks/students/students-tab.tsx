@@ -8,14 +8,22 @@ import { addressOfSeat } from '../../../link/storage/seats.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/marks.ts'
 import type { TabProps } from '../tab.ts'
+import { TakeOff } from './take-off.tsx'
 import './students.css'
 
 const texts = all.students
 type Student = GivenSeat['student']
 
-/** The list of the class, and the way back into it for a student whose browser has forgotten their seat. */
-export function StudentsTab({ access, work }: TabProps) {
-  const [asked, setAsked] = useState<Student | null>(null)
+/** The list of the class: the way back into it for a student whose browser has forgotten their seat, and off it. */
+export function StudentsTab({ access, work, refresh }: TabProps) {
+  const [asked, setAsked] = useState<Student | null>(null),
+    [ticked, setTicked] = useState<readonly string[]>([]),
+    [isTakingOff, setTakingOff] = useState(false)
+  // In the order in which they came.
+  const ids = work.students.map(({ id }) => id),
+    chosen = ids.filter(id => ticked.includes(id))
+  const toggle = (id: string): void =>
+    setTicked(chosen.includes(id) ? chosen.filter(one => one !== id) : [...chosen, id])
   useEffect(followOrigins, [])
   return (
     <div class="marks-plain">
@@ -26,9 +34,12 @@ export function StudentsTab({ access, work }: TabProps) {
           .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))
           .map(student => (
             <li key={student.id}>
-              <b>
-                <bdi>{student.name}</bdi>
-              </b>
+              <label>
+                <input type="checkbox" checked={chosen.includes(student.id)} onChange={() => toggle(student.id)} />{' '}
+                <b>
+                  <bdi>{student.name}</bdi>
+                </b>
+              </label>
               <span class="quiet">{texts.pieces(work.pieces.filter(one => one.student === student.id).length)}</span>
               <Button label={`${texts.giveBack}: ${student.name}`} onClick={() => setAsked(student)}>
                 {texts.giveBack}
@@ -36,6 +47,17 @@ export function StudentsTab({ access, work }: TabProps) {
             </li>
           ))}
       </ul>
+      {chosen.length > 0 && (
+        <p class="marks-students-chosen">
+          <Button onClick={() => setTakingOff(true)}>{texts.takeOff(chosen.length)}</Button>
+          <Button onClick={() => setTicked(ids.slice(ids.findIndex(id => chosen.includes(id))))}>
+            {texts.tickLater}
+          </Button>
+        </p>
+      )}
+      {isTakingOff && (
+        <TakeOff access={access} work={work} refresh={refresh} chosen={chosen} onClose={() => setTakingOff(false)} />
+      )}
       {asked !== null && <GiveBack access={access} student={asked} onClose={() => setAsked(null)} />}
     </div>
   )

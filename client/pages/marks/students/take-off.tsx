@@ -1,0 +1,42 @@
+import { useState } from 'preact/hooks'
+import { Button, Notice, Sheet } from '../../../components/index.ts'
+import { takeOff } from '../../../link/api/work.ts'
+import { texts as all } from '../../../texts/marks.ts'
+import type { TabProps } from '../tab.ts'
+
+const texts = all.students
+
+/** Asks, with every name and the count of their work, before students are taken off the list. `chosen`: their ids. */
+export function TakeOff({
+  access,
+  work,
+  refresh,
+  chosen,
+  onClose,
+}: TabProps & { chosen: string[]; onClose: () => void }) {
+  const [refused, setRefused] = useState(''),
+    [busy, setBusy] = useState(false),
+    names = work.students.filter(({ id }) => chosen.includes(id)).map(({ name }) => name),
+    pieces = work.pieces.filter(({ student }) => chosen.includes(student))
+  const remove = async (): Promise<void> => {
+    if (busy) return
+    setBusy(true)
+    const told = await takeOff(access, chosen)
+    setBusy(false)
+    if (!told.ok) return setRefused(told.reason)
+    onClose()
+    await refresh()
+  }
+  return (
+    <Sheet title={texts.takeOff(names.length)} closeWords={texts.close} onClose={onClose}>
+      <p>{names.join(', ')}</p>
+      <p>{texts.goes(pieces.length)}</p>
+      <div>
+        <Button kind="halt" onClick={() => void remove()}>
+          {texts.yesTakeOff}
+        </Button>
+      </div>
+      {refused !== '' && <Notice kind="error">{refused}</Notice>}
+    </Sheet>
+  )
+}

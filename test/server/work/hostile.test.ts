@@ -1,0 +1,119 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { changeExercise, openExercise, setExercise } from '../../../client/link/api/homework.ts'
+import { askKeeping, chooseKeeping, eraseClass, eraseNames } from '../../../client/link/api/retention.ts'
+import * as api from '../../../client/link/api/work.ts'
+import { Replays } from '../../../server/work/replays.ts'
+import type { WantedExercise } from '../../../shared/classroom/exercises.ts'
+import { sheetItemOf } from '../../../shared/wire/homework.ts'
+import { done, joinAt, serve } from '../harness/classroom.ts'
+import type { Served } from '../harness/classroom.ts'
+import { aSheet } from '../harness/sheet.ts'
+import { classAtWork, ITEM, pagesAsk, sure } from './class-at-work.ts'
+
+const DAY_MS = 86_400_000
+let served: Served
+beforeAll(async () => {
+  served = await serve()
+})
+afterAll(() => served.stop())
+beforeEach(() => pagesAsk(() => served.url))
+
+const wanted: WantedExercise = {
+  mission: 'heartbeat',
+  level: 'L0',
+  nodes: 3,
+  minutes: 2,
+  seed: 7,
+  sheets: [],
+  dueAtMs: 1,
+}
+
+async function withHomework(state: 'open' | 'ended' = 'open') {
+  const { host, students } = await classAtWork(served.url, 2),
+    exercise = await sure(setExercise(host, wanted))
+  if (state === 'ended') {
+    await done((await joinAt(served.url, host.code, { role: 'host', secret: host.key })).command({ kind: 'close' }))
+    await expect.poll(async () => (await sure(api.askClassWork(host))).open).toBe(false)
+  }
+  return { host, ada: students[0]!, eve: students[1]!, exercise }
+}
+
+const isOnDisk = (words: string): boolean =>
+  readdirSync(served.folder).some(file => readFileSync(join(served.folder, file)).includes(words))
+
+test.for([
+  ['its names', eraseNames],
+  ['itself', eraseClass],
+] as const)(
+  '[HOSTILE-1] who keeps asking for a place does not keep an ended class from losing %s',
+  async ([what, erase]) => {
+    const { host, ada } = await withHomework('ended'),
+      words = `to go with ${what}`
+    await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(words)))
+    expect(isOnDisk(words)).toBe(true)
+    const asking = Array.from({ length: 20 }, () => api.enrol(host.code, 'Eve'))
+    await asking[0]
+    await sure(erase(host.code, host.key))
+    await Promise.all(asking)
+    expect(isOnDisk(words)).toBe(false)
+  },
+)
+
+test('[HOSTILE-2] rounds are played again one at a time, and who sends many waits for themselves', async () => {
+  const replays = new Replays(),
+    order: string[] = []
+  function* steps(code: string): Generator<void, void> {
+    order.push(code)
+    // Longer than a slice.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6)
+    yield
+    order.push(code.toLowerCase())
+  }
+  const asked = [...Array.from({ length: 9 }, () => 'A'), 'B', 'C', 'Z'].map(code =>
+    replays.run({ code, network: code === 'Z' ? 'home' : 'school' }, steps(code)),
+  )
+  const refused = (await Promise.allSettled(asked)).filter(({ status }) => status === 'rejected')
+  expect([order.join(''), refused]).toMatchObject([`AaZzBbCc${'Aa'.repeat(7)}`, [{ reason: { status: 429 } }]])
+})
+
+test('[HOSTILE-3] nothing is handed in for an occasion that the class never had: it would be a column of the term', async () => {
+  const { eve, exercise } = await withHomework(),
+    odd = [...['r1', 'hnone', 'whenever'].map(occasion => ({ ...ITEM, occasion })), sheetItemOf(exercise, ITEM.name)]
+  for (const item of odd) expect((await api.pieceWriter(eve, item, 0).handIn(aSheet('text'))).ok).toBe(false)
+})
+
+test.for(['open', 'ended'] as const)(
+  '[HOSTILE-4] an instructor takes invented names off the list of an %s class, with their work',
+  async state => {
+    const { host, ada, eve } = await withHomework(state),
+      words = `invented in an ${state} class`
+    await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet('mine')))
+    await sure(api.pieceWriter(eve, ITEM, 0).save(aSheet(words)))
+    expect(isOnDisk(words)).toBe(true)
+    expect((await api.takeOff(eve, [ada.id])).ok).toBe(false)
+    await sure(api.takeOff(host, [eve.id, 'gone-before']))
+    await sure(api.enrol(host.code, 'Zoe'))
+    const { students, pieces } = await sure(api.askClassWork(host))
+    expect([students.map(({ name }) => name), pieces.length, isOnDisk(words)]).toEqual([['Student 1', 'Zoe'], 1, false])
+  },
+)
+
+test('[HOSTILE-5] a class is not deleted before the last day of its homework', async () => {
+  const { host, exercise } = await withHomework(),
+    dueAtMs = Date.now() + 100 * DAY_MS
+  await sure(changeExercise(host, exercise.id, { dueAtMs }))
+  for (const keeping of [await askKeeping(host.code, host.key), await chooseKeeping(host.code, host.key, 'usual')])
+    expect(keeping).toMatchObject({ value: { keep: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
+  await sure(setExercise(host, { ...wanted, dueAtMs: dueAtMs + DAY_MS }))
+  expect((await sure(askKeeping(host.code, host.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
+})
+
+// The last one: it leaves this network without guesses.
+test('[HOSTILE-6] who has a seat opens their homework, however many keys a neighbour has guessed', async () => {
+  const { ada, exercise } = await withHomework()
+  for (let n = 0; n < 60; n++) await api.askOwnWork({ ...ada, key: 'guess' })
+  expect((await openExercise({ ...ada, key: '' }, exercise.id)).ok).toBe(false)
+  await sure(openExercise(ada, exercise.id))
+})
