@@ -53,7 +53,7 @@ export class Classes {
   /** By which they are kept. */
   readonly clock: WallClock
   readonly #store: Store
-  readonly #claiming = new KeyedQueues()
+  readonly #unserved = new KeyedQueues()
   readonly #parts: ServerParts
   /** On a store that several servers share: this server's lease on its classes. */
   readonly #lease: Lease | null
@@ -180,9 +180,9 @@ export class Classes {
     return this.isDormant(code) ? COMING_BACK : null
   }
 
-  /** Runs what claims a class that is not served, one at a time: each claim ends the one before. */
+  /** Runs the changes to a class that is not served one at a time: each claim ends the one before. */
   inTurn<T>(classId: string, work: () => Promise<T>): Promise<T> {
-    return this.#claiming.run(classId, work)
+    return this.#unserved.run(classId, work)
   }
 
   /** Makes this server the owner of a class that it does not serve any more. */

@@ -129,13 +129,9 @@ export class Desk {
     const row = nextRow(piece),
       refusal = room === 'free' ? null : await this.#quota.admit(visit.code, row, visit.network)
     if (refusal !== null) throw new WorkRefused(REFUSED.full, refusal)
-    const session = await this.roll.owner(visit)
-    if (session !== null) {
-      // No wait between these and the write: who is removed later has their work removed after it is stored.
-      if (!session.record.students.some(({ id }) => id === piece.student)) throw notInClass()
-      session.newcomers.played(piece.student)
-    }
-    await this.#store.putWork(visit.code, session?.ownerEpoch ?? null, row, this.#nowMs)
+    await this.roll.whileListed(visit, piece.student, ownerEpoch =>
+      this.#store.putWork(visit.code, ownerEpoch, row, this.#nowMs),
+    )
   }
 
   #inTurn<T>(code: string, student: string, work: () => Promise<T>): Promise<T> {

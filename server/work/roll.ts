@@ -65,6 +65,20 @@ export class Roll {
     return session
   }
 
+  /** Writes work of a student who is on the list now: who is taken off later has it deleted after it is stored. */
+  async whileListed(visit: Visit, id: string, write: (ownerEpoch: number | null) => Promise<void>): Promise<void> {
+    const session = await this.owner(visit)
+    if (session === null)
+      return this.#classes.inTurn(visit.code, async () => {
+        studentIn(await this.#recordOf(visit.code), id)
+        await write(null)
+      })
+    // No wait between these and the write.
+    studentIn(session.record, id)
+    session.newcomers.played(id)
+    return write(session.ownerEpoch)
+  }
+
   /** Puts a name on the list, without a seat in any cluster. In an open class it gives way as any other new one. */
   async enrol(visit: Visit, name: string): Promise<GivenSeat> {
     const session = await this.owner(visit)

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { askClassWork, markPiece, pieceWriter } from '../../../client/link/api/work.ts'
+import { STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
 import { needs } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { aSheet } from '../../server/harness/sheet.ts'
@@ -52,5 +53,19 @@ describe.skipIf(needs('chromium'))('marking a whole class', () => {
     await expect.poll(() => laptop.evaluate(key => localStorage.getItem(key), `netsplit-seat-${code}`)).not.toBeNull()
     await laptop.goto(`${at.served.url}/sheet?class=${code}&sheet=explain`)
     await laptop.getByText('Well put').waitFor()
+  })
+
+  test('[MARKS-4] a list that invented names have filled is cleared from the first of them on', async () => {
+    pagesAsk(() => at.served.url)
+    const { host } = await classAtWork(at.served.url, STUDENTS_MAX),
+      page = await at.visit(`/marks?class=${host.code}&tab=students#${host.key}`)
+    await page.getByRole('checkbox', { name: 'Student 3', exact: true }).check()
+    await page.getByRole('button', { name: 'Tick all who came later' }).click()
+    await page.screenshot({ path: '/tmp/attack-a.png' })
+    await page.getByRole('button', { name: `Take ${STUDENTS_MAX - 2} off the list` }).click()
+    await page.screenshot({ path: '/tmp/attack-b.png' })
+    await page.getByRole('button', { name: 'Yes, take them off' }).click()
+    await page.getByRole('heading', { name: '2 students', exact: true }).waitFor()
+    expect((await sure(askClassWork(host))).students.map(({ name }) => name)).toEqual(['Student 1', 'Student 2'])
   })
 })

@@ -1,4 +1,7 @@
+import { once } from 'node:events'
 import { readdirSync, readFileSync } from 'node:fs'
+import { request } from 'node:http'
+import type { IncomingMessage } from 'node:http'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { changeExercise, openExercise, setExercise } from '../../../client/link/api/homework.ts'
@@ -7,6 +10,7 @@ import * as api from '../../../client/link/api/work.ts'
 import { Replays } from '../../../server/work/replays.ts'
 import type { WantedExercise } from '../../../shared/classroom/exercises.ts'
 import { sheetItemOf } from '../../../shared/wire/homework.ts'
+import { itemKey } from '../../../shared/wire/work.ts'
 import { done, joinAt, serve } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { aSheet } from '../harness/sheet.ts'
@@ -108,6 +112,18 @@ test('[HOSTILE-5] a class is not deleted before the last day of its homework', a
     expect(keeping).toMatchObject({ value: { keep: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
   await sure(setExercise(host, { ...wanted, dueAtMs: dueAtMs + DAY_MS }))
   expect((await sure(askKeeping(host.code, host.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
+})
+
+test('[HOSTILE-7] a write that is on its way when its student leaves an ended class leaves nothing behind', async () => {
+  const { host, eve } = await withHomework('ended'),
+    words = 'sent slowly',
+    headers = { authorization: `Bearer ${eve.key}`, 'content-type': 'application/json', expect: '100-continue' },
+    slow = request(`${served.url}/api/classes/${eve.code}/work/own/${itemKey(ITEM)}`, { method: 'PUT', headers })
+  await once(slow, 'continue')
+  await sure(api.takeOff(host, [eve.id]))
+  slow.end(JSON.stringify({ base: 0, writer: 'slow', count: 1, content: words, handIn: false }))
+  const [answer] = (await once(slow, 'response')) as [IncomingMessage]
+  expect([answer.resume().statusCode, isOnDisk(words)]).toEqual([422, false])
 })
 
 // The last one: it leaves this network without guesses.
