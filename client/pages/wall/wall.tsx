@@ -98,7 +98,7 @@ function Head({ view, children }: { view: WallView; children?: preact.ComponentC
     <header class="wall-head">
       <span class="wall-mission">
         <Mark sizePx={42} />
-        <b>{scenarios[view.scenario]?.title ?? ''}</b> {round}
+        <b>{scenarios[view.scenario]?.title ?? ''}</b> <span class="wall-round">{round}</span>
       </span>
       {children}
       <span class="wall-code">

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { ASK_LENGTH_MAX, IDEA_LENGTH_MAX } from '../../../shared/lesson/cards/card.ts'
 import type { CardWords } from '../../../shared/lesson/cards/card.ts'
@@ -5,6 +7,7 @@ import { english } from '../../../shared/lesson/cards/deck/en.ts'
 import { spanish } from '../../../shared/lesson/cards/deck/es.ts'
 import { pictureOf } from '../../../shared/lesson/cards/deck/pictures.ts'
 import { CARD_IDS, isCardId } from '../../../shared/lesson/cards/ids.ts'
+import { SHEET_IDS } from '../../../shared/lesson/sheets/ids.ts'
 import { CARD_PARTS, cardPlaces, cardsOfMission, cardsOfPart } from '../../../shared/lesson/cards/registry.ts'
 import { english as englishReading } from '../../../shared/lesson/reading/en.ts'
 import { spanish as spanishReading } from '../../../shared/lesson/reading/es.ts'
@@ -13,6 +16,7 @@ import { readings } from '../../../shared/lesson/reading/list.ts'
 import { sources } from '../../../shared/lesson/reading/sources.ts'
 import { missions } from '../../../shared/scenarios/registry.ts'
 import { OPTION_LENGTH_MAX } from '../../../shared/wire/question.ts'
+import { top } from '../../tools/top.ts'
 
 async function glossaryIn(language: 'en' | 'es') {
   const ofMissions = await Promise.all(
@@ -106,4 +110,27 @@ describe('the glossary', () => {
     expect(lookUp(glossaries.en, '', 'en')).toEqual(glossaries.en)
     expect(lookUp(glossaries.en, '.*(', 'en')).toEqual([])
   })
+})
+
+test('[CURRICULUM-1] each place that CURRICULUM.md names exists, and it names every sheet', () => {
+  const named = [
+      ...readFileSync(join(top, 'CURRICULUM.md'), 'utf8').matchAll(/(?:card|sheet|mission|reading|term) `[^`]+`/g),
+    ].map(([place]) => place),
+    places = (kind: string, ids: readonly string[]): string[] => ids.map(id => `${kind} \`${id}\``),
+    needed = places('sheet', SHEET_IDS),
+    known = [
+      ...needed,
+      ...places('mission', Object.keys(missions)),
+      ...places('card', CARD_IDS),
+      ...places(
+        'reading',
+        readings.map(({ id }) => id),
+      ),
+      ...places(
+        'term',
+        glossaries.en.map(({ term }) => term),
+      ),
+    ]
+  expect(named.filter(place => !known.includes(place))).toEqual([])
+  expect(needed.filter(place => !named.includes(place))).toEqual([])
 })
