@@ -107,7 +107,7 @@ export async function linksEndMs(store: Store, classId: string): Promise<number 
 }
 
 /**
- * Until when a class is kept for its homework, in ms since 1970: a week after the last day, and a year from now at most.
+ * Until when a class is kept for its homework, in ms since 1970: a week after the last day, at most a year from now.
  * Null without homework. Students who leave it to the last day do not use the class before.
  */
 export function homeworkEndMs(record: ClassRecord | null, nowMs: number): number | null {

@@ -37,10 +37,9 @@ const wanted: WantedExercise = {
 async function withHomework(state: 'open' | 'ended' = 'open') {
   const { host, students } = await classAtWork(served.url, 2),
     exercise = await sure(setExercise(host, wanted))
-  if (state === 'ended') {
+  if (state === 'ended')
     await done((await joinAt(served.url, host.code, { role: 'host', secret: host.key })).command({ kind: 'close' }))
-    await expect.poll(async () => (await sure(api.askClassWork(host))).open).toBe(false)
-  }
+  await expect.poll(async () => (await sure(api.askClassWork(host))).open).toBe(state === 'open')
   return { host, ada: students[0]!, eve: students[1]!, exercise }
 }
 
