@@ -28,18 +28,21 @@ const questionsShown = 3
 
 /** After the round: the reveal. Below it the way to the replay of the own cluster, and what to talk about. */
 export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
-  const mission = missionNow(lobby.scenario) ?? undefined,
+  const seat = game.student.seat.value,
+    // The lobby names the next mission as soon as the instructor chooses one.
+    mission = seat?.round === lobby.round ? seat.scenario : (missionNow(lobby.scenario) ?? undefined),
     place = game.place.value,
     recording = game.student.recording.value
   const quality = game.student.quality.value,
-    seat = game.student.seat.value,
     score = game.student.score.value,
     parts = revealParts(),
     cards = useCardLinks(),
     isAsking = game.student.question.value !== null
+  // A page that was loaded after the round was never told its node. The class still says which one it was.
+  const node = seat?.round === lobby.round ? seat.self.id : recording === null ? undefined : place?.node
   const [rematch, setRematch] = useState<SoloChoice | null>(null),
     [picture, setPicture] = useState<'coming' | 'shown' | 'failed'>('coming'),
-    isRevealed = parts !== null && seat?.round === lobby.round && !isAsking && picture !== 'failed',
+    isRevealed = parts !== null && node !== undefined && !isAsking && picture !== 'failed',
     // Par takes a core for seconds: the picture comes first.
     par =
       usePars(recording === null || (isRevealed && picture === 'coming') ? [] : [recording.id]).get(
@@ -58,7 +61,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
         {isRevealed && (
           <parts.ClassReveal
             id={recording?.id ?? null}
-            seat={seat}
+            node={node}
             par={par}
             figures={game.student.figures.value}
             onDone={setPicture}
@@ -109,7 +112,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                 </a>
               </p>
             )}
-            {recording !== null && <ToSheets code={game.code} mission={lobby.scenario} />}
+            {recording !== null && <ToSheets code={game.code} mission={mission?.id ?? lobby.scenario} />}
             {quality !== null && seat !== null && (
               <Decisions
                 told={isRevealed ? { ...quality, missed: [] } : quality}
@@ -143,7 +146,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                   </ol>
                 </Explained>
               )}
-              {cards && <cards.MissionCards mission={lobby.scenario} />}
+              {cards && <cards.MissionCards mission={mission?.id ?? lobby.scenario} />}
               {mission !== undefined && game.student.figures.value !== null && (
                 <MissionFigures scenario={mission} values={game.student.figures.value} over />
               )}

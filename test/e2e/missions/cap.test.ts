@@ -70,5 +70,9 @@ describe.skipIf(needs('chromium'))('cap', () => {
     expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isSure: false }])
     for (const page of [ann, bo]) await page.getByText('Refused, marked or missing answers cost 10.').waitFor()
     await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
+    // The reveal outlives a reload, also when the next mission is chosen already.
+    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+    await ann.reload()
+    await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
   })
 })

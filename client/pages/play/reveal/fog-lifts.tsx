@@ -45,15 +45,19 @@ function* brokenFutures(scenario: Scenario, recording: Recording, atMs: SimMs): 
 
 /** The reveal of a seat; null until it is reckoned. */
 export const useReveal = (
-  scenario: Scenario,
+  scenario: Scenario | null,
   recording: Recording | null,
   seat: number,
   onFailed: () => void,
 ): Reveal | null =>
-  useSteps(() => (recording === null ? null : revealSteps(scenario, recording, seat)), [recording, seat], {
-    sliceMs: REVEAL_SLICE_MS,
-    onFailed,
-  })
+  useSteps(
+    () => (scenario === null || recording === null ? null : revealSteps(scenario, recording, seat)),
+    [scenario, recording, seat],
+    {
+      sliceMs: REVEAL_SLICE_MS,
+      onFailed,
+    },
+  )
 
 /** The room of the picture, while it is reckoned. */
 export const StillFog = () => (

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks'
 import { texts } from '../../../texts/reveal.ts'
 
-import type { Seat } from '../../../model/student/known.ts'
 import { Playing } from '../../solo/playing.tsx'
 import { Button } from '../../../components/controls.tsx'
 import type { FiguresTold } from '../../../../shared/wire/messages.ts'
 import { FogLifts, StillFog, useReveal } from './fog-lifts.tsx'
 import { NODE_IDS } from '../../../../shared/sim/model/types.ts'
+import type { NodeId } from '../../../../shared/sim/model/types.ts'
 import type { Par } from '../../../../shared/report/par.ts'
 import type { SoloChoice } from '../../../solo/solo-game.ts'
 import { startSolo } from '../../../solo/solo-game.ts'
@@ -18,6 +18,7 @@ import { inSlices } from '../../../model/what-if/in-slices.ts'
 import { nodeIds } from '../../../../shared/sim/create.ts'
 import { playableIn } from '../../../../shared/recording/replay.ts'
 import { revealSteps } from '../../../../shared/reveal/reveal.ts'
+import { missionNow } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
 /** What a class's page loads while its round runs, so that the fog lifts at once. */
@@ -25,14 +26,14 @@ import { pathTo } from '../../../link/page/paths.ts'
 /** The reveal of a seat in a class, from the recording with this id; it fails where that cannot be played here. */
 export function ClassReveal({
   id,
-  seat: { scenario, self },
+  node,
   par,
   figures,
   onDone,
   onAgain,
 }: {
   id: string | null
-  seat: Seat
+  node: NodeId
   par: Par | null
   figures: FiguresTold['values'] | null
   onDone: (how: 'shown' | 'failed') => void
@@ -40,13 +41,14 @@ export function ClassReveal({
 }) {
   const recordings = useRecordings(id === null ? [] : [id]),
     recording = recordings?.[0] ?? null,
-    seat = NODE_IDS.indexOf(self.id),
+    seat = NODE_IDS.indexOf(node),
+    scenario = recording === null ? null : missionNow(recording.header.scenario),
     reveal = useReveal(scenario, recording, seat, () => onDone('failed'))
   useEffect(() => {
     if (reveal !== null) onDone('shown')
     else if (id !== null && recordings?.length === 0) onDone('failed')
   }, [reveal, recordings])
-  if (recording === null || reveal === null) return <StillFog />
+  if (recording === null || scenario === null || reveal === null) return <StillFog />
   const { seed, settings } = recording.header
   const again = (): void =>
     onAgain({
