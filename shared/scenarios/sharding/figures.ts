@@ -68,19 +68,28 @@ interface Recovery {
   faults: string[]
   /** Since when nothing is broken; null while something is. */
   calmMs: SimMs | null
-  /** Ranges that were asked for since then and are not answered yet, by when they were first asked. */
-  askedMs: { [range: Range]: SimMs }
+  /** The range for which each customer waits, if that range has not answered since then. */
+  waiting: { [customer: number]: Range }
+  /** How long each range kept somebody waiting before its first answer, counted until `countedMs`. */
+  waitedMs: number[]
+  countedMs: SimMs
   answered: Range[]
-  longestMs: number
 }
 const calmSince = (calmMs: SimMs | null): Omit<Recovery, 'faults'> => ({
   calmMs,
-  askedMs: {},
+  waiting: {},
+  waitedMs: RANGES.map(() => 0),
+  countedMs: 0,
   answered: [],
-  longestMs: 0,
 })
 
-/** Liveness: after the last heal, the longest that any range went from its first request to its first answer. */
+const waitedAt = ({ waiting, waitedMs, countedMs }: Recovery, nowMs: SimMs): number[] =>
+  waitedMs.map((ms, range) => (Object.values(waiting).includes(range) ? ms + nowMs - countedMs : ms))
+
+/**
+ * Liveness: after the last heal, the longest that any range kept customers waiting before its first answer. Time in
+ * which nobody wants a range is not its fault: at L0 the next customer for it may come two minutes later.
+ */
 const recovery: Figure = {
   title: english.figures.recovery,
   unit: 'ms',
@@ -92,19 +101,21 @@ const recovery: Figure = {
       if (state.faults.length === 0) state.calmMs = fact.atMs
     }
     if (state.calmMs === null || state.answered.length === RANGES.length) return
-    if (fact.kind !== 'requested' && fact.kind !== 'replied') return
+    if (fact.kind !== 'requested' && fact.kind !== 'replied' && fact.kind !== 'expired') return
+    state.waitedMs = waitedAt(state, fact.atMs)
+    state.countedMs = fact.atMs
+    delete state.waiting[fact.customer]
+    if (fact.kind === 'expired') return
     const range = rangeOf((fact.kind === 'replied' ? fact.reply : fact.operation) as Operation | Reply)
     if (state.answered.includes(range)) return
-    const askedMs = (state.askedMs[range] ??= fact.atMs)
-    if (fact.kind === 'requested') return
-    state.longestMs = Math.max(state.longestMs, fact.atMs - askedMs)
-    state.answered.push(range)
-    delete state.askedMs[range]
+    if (fact.kind === 'requested') state.waiting[fact.customer] = range
+    else {
+      state.answered.push(range)
+      state.waiting = Object.fromEntries(Object.entries(state.waiting).filter(([, wanted]) => wanted !== range))
+    }
   },
-  value: ({ calmMs, askedMs, answered, longestMs }: Recovery, nowMs) =>
-    calmMs === null || answered.length === 0
-      ? null
-      : Math.max(longestMs, ...Object.values(askedMs).map(ms => nowMs - ms)),
+  value: (state: Recovery, nowMs) =>
+    state.calmMs === null || state.answered.length === 0 ? null : Math.max(...waitedAt(state, nowMs)),
   objective: { atMost: 60_000 },
   shares: [
     { percent: 90, atMost: 30_000 },

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
-import { draws } from '../../../draws.ts'
+import { draws, seedsTo } from '../../../draws.ts'
 import { playGood } from './good.ts'
+import { goodPlan, playWatched } from './rounds.ts'
 
 const ROUNDS = draws({ test: 12, soak: 10_000 })
 
@@ -22,4 +23,15 @@ describe.each(Object.entries(scenarios))('%s', (id, { misconceptions }) => {
       Object.keys(misconceptions).some(rules => misconceptions[rules]!.breaks.length > 0 && isFoundOut(rules)),
     ).toBe(true)
   })
+})
+
+describe('the recovery of sharding', () => {
+  const recoveryMs = (seed: number, rules: string) =>
+    playWatched('sharding', { ...goodPlan(scenarios['sharding']!, seed), rules }).figures['recovery']
+
+  test('seed 610: two minutes in which nobody asks for a range do not count', () =>
+    expect(recoveryMs(610, 'good')).toBeLessThan(30_000))
+
+  test('a range that is lost for good does', () =>
+    expect(seedsTo(12).some(seed => (recoveryMs(seed, 'send-once') ?? 0) > 120_000)).toBe(true))
 })
