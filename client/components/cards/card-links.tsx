@@ -9,10 +9,11 @@ interface CardLinksProps {
   ids: readonly CardId[]
   /** On the page of the cards itself. Elsewhere a card opens in a new tab, so that a round or a class goes on. */
   isHere?: boolean
+  hasGlossary?: boolean
 }
 
 /** A line of links to cards; nothing where there are none. It loads no card. */
-export function CardLinks({ ids, isHere = false }: CardLinksProps) {
+export function CardLinks({ ids, isHere = false, hasGlossary = false }: CardLinksProps) {
   if (ids.length === 0) return null
   return (
     <p class="card-links">
@@ -25,12 +26,19 @@ export function CardLinks({ ids, isHere = false }: CardLinksProps) {
           {cardPlaces[id][language].title}
         </a>
       ))}
+      {hasGlossary && (
+        <a href={pathTo('/cards#terms')} target="_blank" rel="noopener">
+          {texts.glossary}
+        </a>
+      )}
     </p>
   )
 }
 
-/** The cards that are for a mission, by its id. */
-export const MissionCards = ({ mission }: { mission: string }) => <CardLinks ids={cardsOfMission(mission)} />
+/** The cards that are for a mission, by its id, and the glossary. */
+export const MissionCards = ({ mission }: { mission: string }) => (
+  <CardLinks ids={cardsOfMission(mission)} hasGlossary />
+)
 
 /** The cards that explain a term of a mission's glossary. */
 export const TermCards = ({ term }: { term: string }) => <CardLinks ids={cardsOfTerm(term, language)} />

@@ -1,20 +1,31 @@
 import { useEffect, useState } from 'preact/hooks'
-import { exercisePath, roundItemOf } from '../../../shared/wire/homework.ts'
-import { itemKey } from '../../../shared/wire/work.ts'
+import { sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
+import { exercisePath } from '../../../shared/wire/homework.ts'
 import type { OwnWork } from '../../../shared/wire/work.ts'
 import { askOwnWork } from '../../link/api/work.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { sheetPath } from '../../link/page/sheet-address.ts'
+import { keptSeat } from '../../link/storage/seats.ts'
+import { homeworkOf, markedSheets, sheetToDo } from '../../model/sheets/own-work.ts'
+import type { MarkedSheet } from '../../model/sheets/own-work.ts'
 import { texts } from '../../texts/homework.ts'
+import { language } from '../../texts/language.ts'
+import { texts as sheetTexts } from '../../texts/sheet.ts'
 import { exerciseTitle, momentText } from './exercise-words.ts'
 import './open-homework.css'
 
 /** Homework that is set at the end of a lesson is on the students' pages before they leave. In ms. */
 const ASK_EVERY_MS = 20_000
-/** What is past its last day is listed for so long yet, unless it is handed in. In ms. */
-const OVERDUE_MS = 14 * 86_400_000
+/** So many marks are listed; the list of all sheets has the others. */
+const MARKS_MAX = 2
 
-/** The homework that the student with this token can do; nothing where there is none. */
-export function OpenHomework({ code, token }: { code: string; token: string }) {
+interface Seat {
+  code: string
+  token: string
+}
+
+/** The student's work, kept up to date; null until the server has told it. */
+function useOwnWork({ code, token }: Seat): OwnWork | null {
   const [own, setOwn] = useState<OwnWork | null>(null)
   useEffect(() => {
     const ask = async (): Promise<void> => {
@@ -26,20 +37,29 @@ export function OpenHomework({ code, token }: { code: string; token: string }) {
     void ask()
     return () => clearInterval(timer)
   }, [code, token])
-  const handed = new Set(own?.pieces.filter(one => one.handed !== null).map(({ item }) => itemKey(item))),
-    open = (own?.exercises ?? [])
-      .map(exercise => ({
-        exercise,
-        isDone: handed.has(itemKey(roundItemOf(exercise))),
-        lateMs: Date.now() - exercise.dueAtMs,
-      }))
-      .filter(({ isDone, lateMs }) => lateMs <= (isDone ? 0 : OVERDUE_MS))
-  if (open.length === 0) return null
+  return own
+}
+
+/** A seat travels in an address only where the browser does not keep it. */
+const seatPart = ({ code, token }: Seat): string => (keptSeat(code)?.token === token ? '' : location.hash)
+
+/** A sheet of a homework stands beside its round. */
+const pathOf = (seat: Seat, { sheet, occasion }: MarkedSheet): string =>
+  'round' in occasion
+    ? sheetPath({ code: seat.code, sheet, occasion }) + seatPart(seat)
+    : pathTo(exercisePath(seat.code, { id: occasion.homework }))
+
+/** The homework that the student with this token can do, and their latest marks; nothing where there is neither. */
+export function OpenHomework(seat: Seat) {
+  const own = useOwnWork(seat)
+  if (own === null) return null
+  const [open, marked] = [homeworkOf(own, Date.now()), markedSheets(own).slice(0, MARKS_MAX)]
+  if (open.length + marked.length === 0) return null
   return (
-    <ul class="open-homework" aria-label={texts.title}>
+    <ul class="open-homework" aria-label={texts.open.title}>
       {open.map(({ exercise, isDone, lateMs }) => (
         <li key={exercise.id}>
-          <a href={pathTo(exercisePath(code, exercise))} target="_blank" rel="noopener">
+          <a href={pathTo(exercisePath(seat.code, exercise))} target="_blank" rel="noopener">
             {texts.title}: {exerciseTitle(exercise)}
           </a>{' '}
           <small>
@@ -47,6 +67,38 @@ export function OpenHomework({ code, token }: { code: string; token: string }) {
           </small>
         </li>
       ))}
+      {marked.map(one => (
+        <li key={pathOf(seat, one) + one.sheet}>
+          <a href={pathOf(seat, one)} target="_blank" rel="noopener">
+            {sheetTexts.mark.short}: {sheetTitle(one.sheet, language)}
+          </a>{' '}
+          {one.mark.line !== '' && <small>{texts.open.withLine}</small>}
+        </li>
+      ))}
     </ul>
+  )
+}
+
+/**
+ * For the top bar after a round of `mission`, which is in view whatever lies below: the round's worksheet and the next
+ * homework until they are handed in, and the latest mark. No mark is spelled out: neighbours read along.
+ */
+export function WorkKeys({ mission, ...seat }: Seat & { mission: string }) {
+  const own = useOwnWork(seat)
+  if (own === null) return null
+  const sheet = sheetToDo(own, mission),
+    homework = homeworkOf(own, Date.now()).find(({ isDone }) => !isDone),
+    [marked] = markedSheets(own)
+  const key = (words: string, path: string) => (
+    <a href={path} target="_blank" rel="noopener">
+      {words}
+    </a>
+  )
+  return (
+    <span class="work-keys">
+      {sheet !== null && key(sheetTexts.ofRound, sheetPath({ code: seat.code, sheet }) + seatPart(seat))}
+      {homework !== undefined && key(texts.title, pathTo(exercisePath(seat.code, homework.exercise)))}
+      {marked !== undefined && key(sheetTexts.mark.short, pathOf(seat, marked))}
+    </span>
   )
 }

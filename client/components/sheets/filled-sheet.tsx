@@ -6,7 +6,7 @@ import { sheetView } from './views.ts'
 
 /**
  * The body of a worksheet, to be read: what was given beside what was written. `work` is from `readWork`. `isMarking`:
- * the lecturer reads it, and is told what is wrong where a program can tell.
+ * with corrections or good answers, where the sheet has them.
  */
 export function FilledSheet({ work, isMarking = false }: { work: SheetWork; isMarking?: boolean }) {
   const { Paper } = sheetView(work.sheet)

@@ -4,11 +4,8 @@ import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
 
-/** So many sheets are named; the list has the others. */
-const NAMED_MAX = 2
-
 export interface SheetLinksProps {
-  /** The mission that was just played: the sheets that it fills come first. Null for the list alone. */
+  /** The mission that was just played: the sheet that suits it best is named. Null for the list alone. */
   mission: string | null
   /** The address of a sheet, or of the list. */
   pathOf: (sheet?: SheetId) => string
@@ -18,10 +15,10 @@ export interface SheetLinksProps {
 
 /** The ways to the worksheets, each in a new tab. It loads no sheet. */
 export function SheetLinks({ mission, pathOf, onFollow }: SheetLinksProps) {
-  const named = mission === null ? [] : sheetsAfter(mission).slice(0, NAMED_MAX)
+  const named = mission === null ? [] : sheetsAfter(mission).slice(0, 1)
   return (
     <p class="ws-links">
-      {named.length > 0 && <span class="quiet">{texts.sheets}:</span>}
+      {named.length > 0 && <span class="quiet">{texts.ofRound}:</span>}
       {[...named, undefined].map(sheet => (
         // A tab that knows its opener takes along what this one keeps for itself.
         <a key={sheet} href={pathOf(sheet)} target="_blank" rel="opener" onClick={onFollow}>

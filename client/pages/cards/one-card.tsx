@@ -1,4 +1,4 @@
-import { useRef } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { CARD_IDS } from '../../../shared/lesson/cards/ids.ts'
 import type { CardId } from '../../../shared/lesson/cards/ids.ts'
 import { cardPlaces } from '../../../shared/lesson/cards/registry.ts'
@@ -13,6 +13,22 @@ import { hasNotes, toggleNotes, turnTo } from './state.ts'
 
 /** Page Up and Page Down are what a presenter's remote control sends. */
 const STEPS: { readonly [key: string]: number } = { ' ': 1, ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }
+
+/** The answer to a card's question, on request: for whoever reads the cards alone. */
+function Answer({ id }: { id: CardId }) {
+  const [isShown, setShown] = useState(false)
+  useKeys(({ key }) => {
+    if (key.toLowerCase() === 'a') setShown(!isShown)
+  })
+  return (
+    <div class="cards-answer">
+      <Button kind={isShown ? 'plain' : 'primary'} onClick={() => setShown(!isShown)}>
+        {isShown ? texts.one.hideAnswer : texts.one.showAnswer}
+      </Button>
+      <p role="status">{isShown && cardOf(id).answer}</p>
+    </div>
+  )
+}
 
 /** One card as large as the window allows, with or without the lecturer's notes. */
 export function OneCard({ id }: { id: CardId }) {
@@ -50,6 +66,7 @@ export function OneCard({ id }: { id: CardId }) {
           <Readings part={cardPlaces[id].part} />
         </aside>
       )}
+      {!hasNotes.value && <Answer key={id} id={id} />}
       <div class="cards-dock">
         <div>
           <h1>{title}</h1>
@@ -72,7 +89,7 @@ export function OneCard({ id }: { id: CardId }) {
           number={next === undefined ? null : texts.one.space}
           label={next === undefined ? texts.one.last : texts.one.next}
           consequence={next === undefined ? texts.one.isLast : cardOf(next).title}
-          state="hot"
+          state="rest"
           onPress={() => turnTo(next ?? 'all')}
         />
       </div>

@@ -1,10 +1,13 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '../../../shared/classroom/names.ts'
+import { isSheetId, sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
 import { Button } from '../../components/controls.tsx'
-import { momentText, sheetTitles } from '../../components/homework/exercise-words.ts'
+import { momentText } from '../../components/homework/exercise-words.ts'
 import { Notice } from '../../components/slips.tsx'
+import { sheetWords } from '../../localized/sheets.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/homework.ts'
+import { language } from '../../texts/language.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { inOwnWords } from '../../texts/said.ts'
 import type { Homework } from './homework.ts'
@@ -16,7 +19,6 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
     seat = homework.seat.value,
     tries = homework.tries.value,
     role = mission.lesson.roles?.[exercise.role ?? ''],
-    titles = sheetTitles(exercise),
     [refused, setRefused] = useState('')
   const play = (event: Event): void => {
     event.preventDefault()
@@ -42,10 +44,14 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
           </dd>
           <dt>{common.levels[exercise.level]}</dt>
           <dd>{playTexts.levels[exercise.level]}</dd>
-          {titles.map((title, at) => (
+          {exercise.sheets.filter(isSheetId).map((sheet, at) => (
             <>
               <dt>{texts.sheet(at + 1)}</dt>
-              <dd>{title}</dd>
+              <dd>
+                <b>{sheetTitle(sheet, language)}</b>
+                <br />
+                {sheetWords(sheet).takes} {sheetWords(sheet).task}
+              </dd>
             </>
           ))}
         </dl>

@@ -13,7 +13,7 @@ import { Mates } from './mates.tsx'
 import { MissionFigures } from './round/policy.tsx'
 import { QuestionAfter } from './round/question.tsx'
 import { ToSheets } from '../../components/sheets/to-sheets.tsx'
-import { OwnHomework, OwnRounds } from './own-rounds.tsx'
+import { OwnHomework, OwnRounds, OwnWorkKeys } from './own-rounds.tsx'
 import { Scores } from './round/scores.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked } from '../../model/cluster/has-clients.ts'
@@ -52,7 +52,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   if (isRevealed && rematch !== null) return <parts.Rematch choice={rematch} onBack={() => setRematch(null)} />
   return (
     <div class="play">
-      <Top game={game}>
+      <Top game={game} keys={recording !== null && <OwnWorkKeys game={game} mission={lobby.scenario} />}>
         <b>{mission?.title}</b>
         <span>{texts.round(lobby.round)}</span>
         {place !== null && <span class="wide-only">{texts.youWere(place.node, place.cluster)}</span>}

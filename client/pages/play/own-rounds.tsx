@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { OpenHomework } from '../../components/homework/open-homework.tsx'
+import type * as Work from '../../components/homework/open-homework.tsx'
 import { loadAhead } from '../../link/page/updates.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
@@ -16,12 +16,23 @@ import { pathTo } from '../../link/page/paths.ts'
 /** The seat that the page plays stands in its address, in a browser that keeps nothing too. */
 const tokenIn = (code: string): string | null => seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
 
-/** The homework that this student can do. It is no part of the first load, and nothing is shown if it does not come. */
-export function OwnHomework({ game: { code } }: { game: Game }) {
-  const [part, setPart] = useState<{ OpenHomework: typeof OpenHomework } | null>(null),
-    token = tokenIn(code)
+/** What tells of a student's work. It is no part of the first load, and nothing is shown if it does not come. */
+function useWorkPart(): typeof Work | null {
+  const [part, setPart] = useState<typeof Work | null>(null)
   useEffect(() => void loadAhead(async () => setPart(await import('../../components/homework/open-homework.tsx'))), [])
+  return part
+}
+
+/** The homework that this student can do, and their latest marks. */
+export function OwnHomework({ game: { code } }: { game: Game }) {
+  const [part, token] = [useWorkPart(), tokenIn(code)]
   return part === null || token === null ? null : <part.OpenHomework code={code} token={token} />
+}
+
+/** The short ways to this student's work, after a round of `mission`. */
+export function OwnWorkKeys({ game: { code }, mission }: { game: Game; mission: string }) {
+  const [part, token] = [useWorkPart(), tokenIn(code)]
+  return part === null || token === null ? null : <part.WorkKeys code={code} token={token} mission={mission} />
 }
 
 /**

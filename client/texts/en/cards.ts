@@ -20,13 +20,15 @@ export const texts = {
   one: {
     place: (number: number, all: number) => `Card ${number} of ${all}`,
     notes: 'Notes',
+    showAnswer: 'Show the answer',
+    hideAnswer: 'Hide the answer',
     fill: 'Full screen',
     before: 'Back',
     next: 'Next card',
     last: 'All cards',
     isLast: 'This is the last card.',
     space: 'Space',
-    keys: 'Arrows: back and on. N: notes. F: full screen.',
+    keys: 'Arrows: back and on. A: answer. N: notes. F: full screen.',
   },
   print: {
     slides: 'Print, or save as PDF',

@@ -17,6 +17,7 @@ export const texts = {
     lead: 'Each student plays one round alone against bots, as often as they like, and then fills in your worksheets about it.',
     level: 'How much they do',
     sheets: (most: number) => `Worksheets, at most ${most}`,
+    done: 'This class has done it before.',
     seedNote: 'All students meet the same network.',
     set: 'Set it, and show its address',
   },
@@ -51,7 +52,8 @@ export const texts = {
     missing: (names: string) => `Not yet: ${names}`,
   },
   codes: {
-    title: 'Put codes in',
+    title: 'Homework done offline',
+    lead: 'A student without a network gets a code in place of handing in, and sends it to you. Paste it here: it then counts like any other homework.',
     label: 'Codes from students who had no network',
     note: 'Paste whole mails or chats, as many as you like, or drop files on this page. Each code finds its homework.',
     check: 'Check and put in',

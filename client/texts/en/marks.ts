@@ -45,6 +45,7 @@ export const texts = {
     next: 'Next',
     nextKey: 'Right arrow',
     last: 'This is the last one.',
+    model: 'A model sheet',
     side: 'Mark this sheet',
     line: 'A line back, if you like',
     lineGoes: 'Press Enter, then a number: the line goes with the mark.',

@@ -2,6 +2,9 @@ export const texts = {
   seeIt: 'see it',
   seeItAt: (time: string) => `see it: the replay at ${time}, in a new tab`,
   notYours: 'not from your round',
+  noneFound: 'Nothing like that was found, so this is an example.',
+  glossary: 'Glossary',
+  ofRound: 'Your worksheet',
   charsLeft: (left: number) => (left === 0 ? 'The field is full.' : `${left} more characters fit.`),
   rubric: 'What counts',
   levels: { minimum: 'Minimum', target: 'Target', excellent: 'Excellent' },
@@ -63,6 +66,8 @@ export const texts = {
   mark: {
     title: 'Your mark:',
     levels: { 'not-yet': 'Not yet', minimum: 'Minimum', target: 'Target', excellent: 'Excellent' },
+    short: 'Your mark',
+    corrections: 'Corrections',
     earlier: 'for what you handed in before',
   },
   rival: {

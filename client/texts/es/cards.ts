@@ -22,13 +22,15 @@ export const texts: Words<typeof english> = {
   one: {
     place: (number, all) => `Tarjeta ${number} de ${all}`,
     notes: 'Notas',
+    showAnswer: 'Ver la respuesta',
+    hideAnswer: 'Ocultar la respuesta',
     fill: 'Pantalla completa',
     before: 'Atrás',
     next: 'Siguiente',
     last: 'Todas las tarjetas',
     isLast: 'Esta es la última tarjeta.',
     space: 'Espacio',
-    keys: 'Flechas: atrás y adelante. N: notas. F: pantalla completa.',
+    keys: 'Flechas: atrás y adelante. A: respuesta. N: notas. F: pantalla completa.',
   },
   print: {
     slides: 'Imprimir, o guardar como PDF',

@@ -19,6 +19,7 @@ export const texts: Words<typeof english> = {
     lead: 'Cada estudiante juega una ronda a solas contra bots, cuantas veces quiera, y luego rellena tus hojas sobre ella.',
     level: 'Cuánto hacen',
     sheets: most => `Hojas de trabajo, ${most} como máximo`,
+    done: 'Esta clase ya la ha hecho.',
     seedNote: 'Toda la clase se encuentra con la misma red.',
     set: 'Ponerla y ver su dirección',
   },
@@ -54,7 +55,8 @@ export const texts: Words<typeof english> = {
     missing: names => `Faltan: ${names}`,
   },
   codes: {
-    title: 'Añadir códigos',
+    title: 'Tareas hechas sin red',
+    lead: 'Quien no tiene red recibe un código en vez de entregar, y te lo envía. Pégalo aquí: contará como cualquier otra tarea.',
     label: 'Códigos de estudiantes que no tenían red',
     note: 'Pega correos o chats enteros, cuantos quieras, o suelta archivos en esta página. Cada código encuentra su tarea.',
     check: 'Comprobar y añadir',

@@ -46,6 +46,7 @@ export const texts: Words<typeof english> = {
     next: 'Siguiente',
     nextKey: 'Flecha derecha',
     last: 'Esta es la última.',
+    model: 'Una hoja modelo',
     side: 'Poner nota a esta hoja',
     line: 'Un comentario, si quieres',
     lineGoes: 'Pulsa Intro y luego un número: el comentario va con la nota.',

@@ -5,6 +5,9 @@ export const texts: Words<typeof english> = {
   seeIt: 'verlo',
   seeItAt: time => `verlo: la repetición en ${time}, en otra pestaña`,
   notYours: 'no es de tu ronda',
+  noneFound: 'No se encontró nada así, de modo que esto es un ejemplo.',
+  glossary: 'Glosario',
+  ofRound: 'Tu ficha',
   charsLeft: left => (left === 0 ? 'El campo está lleno.' : `Caben ${left} caracteres más.`),
   rubric: 'Qué cuenta',
   levels: { minimum: 'Mínimo', target: 'Objetivo', excellent: 'Excelente' },
@@ -66,6 +69,8 @@ export const texts: Words<typeof english> = {
   mark: {
     title: 'Tu nota:',
     levels: { 'not-yet': 'Todavía no', minimum: 'Mínimo', target: 'Objetivo', excellent: 'Excelente' },
+    short: 'Tu nota',
+    corrections: 'Correcciones',
     earlier: 'de lo que entregaste antes',
   },
   rival: {

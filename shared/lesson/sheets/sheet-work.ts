@@ -92,7 +92,7 @@ export function readWork(value: unknown): ReadWork {
 /** All that can be counted on a sheet. */
 export const countsOf = ({ sheet, given, answers }: SheetWork): Count[] => sheetOf(sheet).count(given, answers)
 
-/** The counts, and for a sheet with one right answer how much is right. For who marks, never for the student. */
+/** The counts, and for a sheet with one right answer how much is right. For who marks. */
 export const markersCountsOf = (work: SheetWork): Count[] => [
   ...countsOf(work),
   ...(sheetOf(work.sheet).check?.(work.given, work.answers) ?? []),

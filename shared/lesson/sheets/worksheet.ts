@@ -36,6 +36,8 @@ export function atLeast<Code extends string>(code: Code, have: number, want: num
 /** What every sheet says, in one language. A sheet adds the words of its own form. Its title stands in `ids.ts`. */
 export interface SheetWords<Answers = unknown, Code extends string = string> {
   task: string
+  /** What the sheet has to do with a round: "From your round it takes ..." */
+  takes: string
   rubric: { readonly [level in RubricLevel]: string }
   /** Each count in a few words, met or not: "2 of 4 rows marked". */
   counts: { readonly [code in Code]: (count: Count) => string }
@@ -65,7 +67,7 @@ export interface Worksheet<Given = unknown, Answers = unknown, Words extends She
   blank(given: Given, question?: number): Answers
   /** Never throws for values of the two shapes, even where they do not belong together. */
   count(given: Given, answers: Answers): Count[]
-  /** Where there is one right answer: how much is right. Only for who marks: a student could try until it says yes. */
+  /** Where there is one right answer: how much is right. Not told before a mark: a student could try until it says yes. */
   check?(given: Given, answers: Answers): Count[]
   /** A page loads one language. */
   words: { readonly [language in 'en' | 'es']: () => Promise<{ words: Words }> }

@@ -35,7 +35,7 @@ describe.skipIf(needs('chromium'))('homework', () => {
     const saving = ana.waitForEvent('download')
     await press(ana, 'Save as a file')
     const saved = await (await saving).path()
-    await press(lecturer, 'Put codes in')
+    await press(lecturer, 'Homework done offline')
     await lecturer.locator('input[type=file]').setInputFiles(saved)
     await press(lecturer, 'Replace the work of Ana')
     await lecturer.getByText('Put in: 1.').waitFor()

@@ -49,7 +49,7 @@ export async function endAndWrite(page: Page, text: string): Promise<void> {
 }
 
 export async function paste(lecturer: Page, text: string): Promise<void> {
-  await press(lecturer, 'Put codes in')
+  await press(lecturer, 'Homework done offline')
   await lecturer.getByLabel('Codes from students').fill(text)
   await press(lecturer, 'Check and put in')
 }

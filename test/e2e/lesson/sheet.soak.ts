@@ -16,9 +16,10 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await holdSeat(play, played)
     await play.goto(`${at.served.url}/play?code=${played.code}`)
     const opening = play.context().waitForEvent('page')
-    await play.getByRole('link', { name: 'Replication or sharding?' }).click()
+    await play.getByRole('link', { name: 'All sheets' }).click()
     const page = await opening,
       text = page.getByLabel('Your explanation')
+    await page.getByRole('link', { name: 'Replication or sharding?' }).click()
     expect(page.url()).not.toContain(played.token)
     let isDown = true
     await page.route('**/work/own/*', route =>
@@ -41,8 +42,9 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
       solo = await at.visit('/solo')
     await takeUp(solo, mission, sit(mission, { seed: 1, seats: [0], durationMs: 120_000 }).recording, 120_000)
     const opening = solo.context().waitForEvent('page')
-    await solo.getByRole('link', { name: 'Replication or sharding?' }).click()
+    await solo.getByRole('link', { name: 'All sheets' }).click()
     const page = await opening
+    await page.getByRole('link', { name: 'Replication or sharding?' }).click()
     await page.getByText('you were A').first().waitFor()
     await solo.goto(`${at.served.url}/sheet?sheet=explain`)
     await solo.getByText('not from your round').first().waitFor()
@@ -50,6 +52,21 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await expect.poll(() => solo.getByLabel('The product').inputValue()).toBe('A shop')
     await solo.getByText('you were A').first().waitFor()
     await page.close()
+  })
+
+  test('[SHEET-PAGE-5] a reload in the middle of a sentence comes back to its end, and one after Enter to the next row', async () => {
+    const page = await at.visit('/sheet?sheet=partition-table'),
+      reload = async (row: number): Promise<void> => {
+        await page.getByText('Saved in this browser only.').waitFor()
+        await page.reload()
+        await page.locator(`.is-hot[data-row="${row}"]`).waitFor()
+      }
+    await page.locator('.is-hot').waitFor()
+    await page.keyboard.type('1Every read')
+    await reload(0)
+    await page.keyboard.type(' meets it.\n')
+    await reload(1)
+    await page.locator('.is-done').getByText('Every read meets it.').waitFor()
   })
 
   test.each(['en', 'es'])(

@@ -9,7 +9,7 @@ export async function sheets(walk: Walk): Promise<void> {
     page = await visit('/sheet')
   await holdSeat(page, played)
   await page.goto(`${url}/play?code=${played.code}`)
-  await page.getByRole('link', { name: 'What the cut left behind' }).focus()
+  await page.getByRole('link', { name: 'Your worksheet' }).waitFor()
   await look('sheet-links', page)
   await page.goto(`${url}${path}&sheet=partition-table&until=${Date.now() + 340_000}`)
   await page.getByText('you were A').first().waitFor()
@@ -44,7 +44,7 @@ export async function sheets(walk: Walk): Promise<void> {
 /** The sheets with a picture, each filled by keyboard from its first field on, until its counts say so. */
 async function drawnSheets({ look, visit }: Walk): Promise<void> {
   const filled = [
-    ['time-budget', '250\tNetwork\t80\t1,000\t\t\tDatabase\t20x0\t200', 'limits: 280 of 250 ms'],
+    ['time-budget', '250\tNetwork\t80\t1,000\t\t\tDatabase\t20x0\t50', 'limits: 280 of 250 ms'],
     ['leader-map', 't\tHeartbeats of two terms.\ta p\to', '1 of 5 say who sees it'],
     ['stamps', '1\t0\t1\t0\t3\t2\t1\t0', '2 of 4 vectors filled in'],
     ['detector', 'trusted\tsuspected\t\t\t\t\tt\ts\tsilent for 18 s\t\ts\tt\ta heartbeat', 'into suspicion and back'],

@@ -16,12 +16,12 @@ const exampleOf = (sheet: SheetId): SheetWork => ({
 })
 
 /** A button that shows a worksheet with good answers. */
-export function Example({ sheet }: { sheet: SheetId }) {
+export function Example({ sheet, label = texts.example }: { sheet: SheetId; label?: string }) {
   const [isOpen, setOpen] = useState(false)
   return (
     <>
       <Button icon="book" onClick={() => setOpen(true)}>
-        {texts.example}
+        {label}
       </Button>
       {isOpen && (
         <Dialog title={texts.exampleTitle} closeWords={texts.close} onClose={() => setOpen(false)}>

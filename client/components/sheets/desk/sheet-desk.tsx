@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks'
 import { sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
 import { isBlank } from '../../../../shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import { pathTo } from '../../../link/page/paths.ts'
 import { sheetWords } from '../../../localized/sheets.ts'
 import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
 import { language } from '../../../texts/language.ts'
@@ -13,6 +14,7 @@ import { Sheet as Dialog } from '../../sheet.tsx'
 import { NotYours } from '../parts/origin.tsx'
 import { Counted, Rubric } from '../rubric.tsx'
 import { SheetForm } from '../sheet-form.tsx'
+import { Corrections } from './corrections.tsx'
 import { Example } from './example.tsx'
 import { handedWords, HandIn } from './hand-in.tsx'
 import { OwnMark, Rival } from './notes.tsx'
@@ -58,10 +60,15 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
         <div class="ws-head">
           <h1>{sheetTitle(work.sheet, language)}</h1>
           <p class="quiet">{sheetWords(work.sheet).task}</p>
-          {work.from === null && <NotYours />}
+          {work.from === null && (
+            <small>
+              <NotYours /> {sheetWords(work.sheet).takes} {texts.noneFound}
+            </small>
+          )}
         </div>
         {children}
         <div role="status">{head !== null && <OwnMark head={head} />}</div>
+        <Corrections keeper={keeper} />
         {rival !== null && <Rival work={rival} onChoose={which => keeper.choose(which)} />}
         <SheetForm key={begun} work={work} onChange={next => keeper.change(next)} />
         <section class="ws-asked" aria-label={texts.rubric}>
@@ -78,6 +85,9 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
             {texts.anew.ask}
           </button>
         )}
+        <a href={pathTo('/cards#terms')} target="_blank" rel="noopener">
+          {texts.glossary}
+        </a>
         <Example sheet={work.sheet} />
         {head !== null && <HandIn keeper={keeper} head={head} />}
       </div>

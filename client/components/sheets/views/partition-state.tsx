@@ -1,6 +1,6 @@
 import { clockText } from '../../../../shared/i18n/format.ts'
 import type { PartitionWords } from '../../../../shared/lesson/sheets/partition-table/en.ts'
-import type { State } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
+import type { Given, State } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { Rift } from '../../stage/rift.tsx'
 import { NotYours, SeeIt, useOwnNode } from '../parts/origin.tsx'
@@ -9,12 +9,17 @@ import { NotYours, SeeIt, useOwnNode } from '../parts/origin.tsx'
 export function GivenState({ state, words }: { state: State; words: PartitionWords }) {
   const node = useOwnNode(),
     own = state.isExample ? null : node,
-    stressed = [state.about.value, state.kind === 'rivals' ? state.other?.value : undefined]
+    isNewest = (value: string | null): boolean => value !== null && value === state.newest
   const side = (copies: State['far']) =>
     copies.map(copy => (
-      <span key={copy.node} class="pt-copy" role="img" aria-label={words.copy(copy.node, copy.value)}>
+      <span
+        key={copy.node}
+        class="pt-copy"
+        role="img"
+        aria-label={words.copy(copy.node, copy.value) + (isNewest(copy.value) ? `, ${words.newest}` : '')}
+      >
         <NodeGlyph letter={copy.node} own={copy.node === own} sizePx={58} />
-        <span class={stressed.includes(copy.value) ? 'mono is-stressed' : 'mono'}>{copy.value ?? '–'}</span>
+        <span class={isNewest(copy.value) ? 'mono is-newest' : 'mono'}>{copy.value ?? '–'}</span>
       </span>
     ))
   return (
@@ -22,7 +27,9 @@ export function GivenState({ state, words }: { state: State; words: PartitionWor
       <div class="pt-picture">
         <p class="pt-when">
           <small class="mono">{clockText(state.atMs, 'm:ss')}</small>
-          <b class="mono">{state.key}</b>
+          <small>
+            {words.valuesOf} <b class="mono">{state.key}</b>
+          </small>
           <small>{`R ${state.read}, W ${state.write}`}</small>
           {state.isExample ? node !== null && <NotYours /> : <SeeIt atMs={state.atMs} />}
         </p>
@@ -39,5 +46,15 @@ export function GivenState({ state, words }: { state: State; words: PartitionWor
           .map((part, at) => (at % 2 === 0 ? part : <b key={at}>{part}</b>))}
       </p>
     </div>
+  )
+}
+
+/** How the pictures are read, and why some rows of a student's own sheet are examples. */
+export function Legend({ given: { states }, words }: { given: Given; words: PartitionWords }) {
+  const own = states.filter(({ isExample }) => !isExample).length
+  return (
+    <small class="pt-legend">
+      {words.legend} {own > 0 && own < states.length && words.tooFew(own)}
+    </small>
   )
 }

@@ -12,14 +12,25 @@ import {
 import type { Answers, Given, Row } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
 import { partitionTable } from '../../../../shared/lesson/sheets/partition-table/sheet.ts'
 import { isWritten } from '../../../../shared/lesson/sheets/prose.ts'
+import { keepTypingRow, keptTypingRow } from '../../../link/storage/typing-place.ts'
 import { useKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'
 import { Lines, TextField, Tick } from '../parts/fields.tsx'
 import { viewOf } from '../parts/view.ts'
 import type { FormProps, PaperProps } from '../parts/view.ts'
-import { GivenState } from './partition-state.tsx'
+import { GivenState, Legend } from './partition-state.tsx'
 
 const isDone = ({ mark, how }: Row): boolean => mark !== null && isWritten(how)
+
+/** A selector for a row, or for a part of it. */
+const inRow = (at: number, part: string): string => `[data-row="${at}"]${part}`
+const FIELD = ' .pt-answer textarea'
+
+/** The row whose sentence a reload broke off; null for none. */
+function brokenOffIn(rows: readonly Row[]): number | null {
+  const at = keptTypingRow()
+  return at !== null && isWritten(rows[at]?.how ?? '') ? at : null
+}
 
 interface AnswerProps {
   row: Row
@@ -80,9 +91,10 @@ function Answer({ row, isHot, words, onMark, onHow, onOpen }: AnswerProps) {
 
 /** One row is hot: 1 or 2 marks it and leads into its field, and Enter leads on to the next that is not done. */
 function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, Answers, PartitionWords>) {
-  const [hot, setHot] = useState(() => rows.findIndex(row => !isDone(row))),
+  const [brokenOff] = useState(() => brokenOffIn(rows)),
+    [hot, setHot] = useState(brokenOff ?? rows.findIndex(row => !isDone(row))),
     /** A selector for where the keyboard goes once it is drawn. */
-    [focus, setFocus] = useState<{ on: string } | null>(null),
+    [focus, setFocus] = useState(brokenOff === null ? null : { on: inRow(brokenOff, FIELD) }),
     table = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     if (focus !== null) table.current?.querySelector<HTMLElement>(focus.on)?.focus()
@@ -90,12 +102,13 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
   const set = (at: number, part: Partial<Row>): void =>
     onChange({ rows: rows.map((row, n) => (n === at ? { ...row, ...part } : row)) })
   const go = (at: number, part: string): void => {
+    keepTypingRow(null)
     setHot(at)
-    setFocus({ on: at < 0 ? '.pt-row:last-of-type' : `[data-row="${at}"]${part}` })
+    setFocus({ on: at < 0 ? '.pt-row:last-of-type' : inRow(at, part) })
   }
   const markRow = (at: number, mark: Row['mark']): void => {
     set(at, { mark })
-    go(at, ' .pt-answer textarea')
+    go(at, FIELD)
   }
   useKeys(event => {
     const mark = MARKS[Number(event.key) - 1]
@@ -112,6 +125,7 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
   }
   return (
     <div class="pt-table" ref={table}>
+      <Legend given={given} words={words} />
       {rows.map((row, at) => {
         const state = given.states[at]
         return (
@@ -154,8 +168,11 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
               isHot={at === hot}
               words={words}
               onMark={mark => markRow(at, mark)}
-              onHow={how => set(at, { how })}
-              onOpen={() => go(at, ' .pt-answer textarea')}
+              onHow={how => {
+                keepTypingRow(at)
+                set(at, { how })
+              }}
+              onOpen={() => go(at, FIELD)}
             />
           </section>
         )
@@ -176,9 +193,15 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
   )
 }
 
-function Paper({ given, answers, words }: PaperProps<Given, Answers, PartitionWords>) {
+function Paper({
+  given,
+  answers,
+  words,
+  isMarking,
+}: PaperProps<Given, Answers, PartitionWords> & { isMarking: boolean }) {
   return (
     <div>
+      <Legend given={given} words={words} />
       {answers.rows.map((row, at) => {
         const state = given.states[at]
         return (
@@ -194,6 +217,11 @@ function Paper({ given, answers, words }: PaperProps<Given, Answers, PartitionWo
                 ))}
               </div>
               <Lines label={words.how} text={row.how} lines={4} />
+              {isMarking && state !== undefined && (
+                <small class="pt-model">
+                  <b>{words.modelTitle}</b> {words.model[state.kind]}
+                </small>
+              )}
             </div>
           </div>
         )

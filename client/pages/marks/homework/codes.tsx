@@ -30,6 +30,7 @@ export function Codes({ tray }: { tray: Tray }) {
   return (
     <section class="homework-codes">
       <h2>{texts.title}</h2>
+      <p class="quiet">{texts.lead}</p>
       <label class="homework-field">
         <span>{texts.label}</span>
         <textarea

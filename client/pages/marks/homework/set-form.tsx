@@ -25,14 +25,22 @@ const WEEK_MS = 7 * 86_400_000
 
 type Choice = Pick<WantedExercise, 'level' | 'sheets' | 'role'> & { mission: Scenario }
 
-function usualChoice(id: string): Choice {
+/** `done`: the sheets that the class has handed in before; none of them is chosen. */
+function usualChoice(id: string, done: ReadonlySet<string>): Choice {
   const mission = scenarios[id] ?? fail(`there is no mission ${id}`)
-  return { mission, level: mission.usualLevel ?? 'L2', sheets: sheetsAfter(id).slice(0, 1) }
+  return {
+    mission,
+    level: mission.usualLevel ?? 'L2',
+    sheets: sheetsAfter(id)
+      .filter(sheet => !done.has(sheet))
+      .slice(0, 1),
+  }
 }
 
 /** Sets an exercise. `onSet` is given its id, once the class's work has it. */
-export function SetForm({ access, refresh, onSet }: TabProps & { onSet: (id: string) => void }) {
-  const [choice, setChoice] = useState(() => usualChoice(stops[0]?.id ?? '')),
+export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (id: string) => void }) {
+  const done = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
+  const [choice, setChoice] = useState(() => usualChoice(stops[0]?.id ?? '', done)),
     [minutes, setMinutes] = useState(3),
     [seedText, setSeedText] = useState(() => String(freshSeed())),
     [day, setDay] = useState(() => dayOf(Date.now() + WEEK_MS)),
@@ -77,7 +85,7 @@ export function SetForm({ access, refresh, onSet }: TabProps & { onSet: (id: str
           <select
             class="field"
             value={mission.id}
-            onChange={event => setChoice(usualChoice(event.currentTarget.value))}
+            onChange={event => setChoice(usualChoice(event.currentTarget.value, done))}
           >
             {stops.map(stop => (
               <option value={stop.id}>
@@ -121,6 +129,7 @@ export function SetForm({ access, refresh, onSet }: TabProps & { onSet: (id: str
               onChange={() => toggle(id)}
             />
             {sheetTitle(id, language)}
+            {done.has(id) && <small>{texts.done}</small>}
           </label>
         ))}
       </fieldset>

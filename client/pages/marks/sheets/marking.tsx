@@ -3,6 +3,7 @@ import { MARK_LEVELS, standingOf } from '../../../../shared/wire/work.ts'
 import type { ClassWork, HandedPiece, MarkLevel, WantedMark } from '../../../../shared/wire/work.ts'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
 import { Button, Notice } from '../../../components/index.ts'
+import { Example } from '../../../components/sheets/desk/example.tsx'
 import { FilledSheet } from '../../../components/sheets/filled-sheet.tsx'
 import { Counted } from '../../../components/sheets/rubric.tsx'
 import type { Access } from '../../../link/api/work.ts'
@@ -149,6 +150,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
         {sheet?.read.ok === true && (
           <>
             <Counted work={sheet.read.work} isMarking />
+            <Example sheet={sheet.read.work.sheet} label={texts.model} />
             <TheirRound from={sheet.read.work.from} />
           </>
         )}

@@ -10,7 +10,7 @@ import type { Game } from '../../../model/student/game.ts'
 const slowMs = 400
 
 /** The bar of real things: it is the same in all phases, and goes on when the node stands still. */
-export function Top({ game, children }: { game: Game; children?: ComponentChildren }) {
+export function Top({ game, keys, children }: { game: Game; keys?: ComponentChildren; children?: ComponentChildren }) {
   const { link, theme } = game
   const rttMs = link.rttMs.value,
     state = link.blocked.value
@@ -26,6 +26,7 @@ export function Top({ game, children }: { game: Game; children?: ComponentChildr
       left={children}
       right={
         <>
+          {keys}
           {!game.alone && (
             <span title={texts.networkNote}>
               <LinkBadge state={state} latencyMs={rttMs} />

@@ -2,16 +2,18 @@ import type { SheetWords } from '../worksheet.ts'
 import type { Answers, Belief, Code, LinkState, PeerState } from './shape.ts'
 
 const common: SheetWords<Answers, Code> = {
-  task: 'Draw what your node can believe about one peer. Write on each arrow what makes your node change its mind.',
+  task: 'What can your node believe about one peer? Name these states. Then say for each arrow what changes its mind.',
+  takes: 'From your round it takes what your node believed about one peer.',
   rubric: {
-    minimum: 'Trusted, suspected, and an arrow each way.',
-    target: 'Each arrow depends only on what the node can know.',
-    excellent: 'A peer that comes back first catches up, or the timeout follows the gaps.',
+    minimum: 'Two states, trusted and suspected, and an arrow each way.',
+    target: 'Three states or more. Each arrow depends only on what the node can know.',
+    excellent: 'A state for a peer that is back but lacks data. Or a timeout that grows when heartbeats are slow.',
   },
   counts: {
     ways: ({ have, isMet }) =>
       isMet ? 'into suspicion and back' : have === 0 ? 'no way into suspicion yet' : 'no way back from suspicion',
-    states: ({ have, want, isMet }) => (isMet ? `${have} states` : `${have} of ${want} states`),
+    states: ({ have, want, isMet }) =>
+      isMet ? `${have} states` : `${have} ${have === 1 ? 'state' : 'states'} (${want} for the target)`,
     loose: ({ have, isMet }) =>
       isMet ? 'each state has a way in and out' : `${have === 0 ? 'no' : 'not each'} state has a way in and out`,
     reasons: ({ have, want }) => (have === 0 ? 'no arrow says when' : `${have} of ${want} arrows say when`),
@@ -53,7 +55,7 @@ export const words = {
   beats: (count: number) => `${count} heartbeats`,
   horizon: (node: string) => `${node} could not see what is below the dashes.`,
   lineStates,
-  states: 'States: three to six',
+  states: 'States: two for the minimum, three or more for the target',
   state: (place: number) => `State ${place}`,
   stateHints: ['such as: trusted', 'such as: suspected'],
   arrows: 'Arrows',
@@ -65,8 +67,8 @@ export const words = {
   addArrow: 'One more arrow',
   arrowsFull: (most: number) => `There is room for ${most} arrows.`,
   removeArrow: 'Remove',
-  drawnHere: 'Name your states: they are drawn here.',
-  drawHere: 'Draw three to six states, and the arrows between them.',
+  drawnHere: 'Type your states. The page draws them here.',
+  drawHere: 'Draw two to six states, and the arrows between them.',
   arrow: (from: string, to: string, when: string) => `From ${from} to ${to}: ${when}`,
   unfinished: 'Arrows that lack an end:',
 }

@@ -1,11 +1,13 @@
 import type { DetectorWords } from './en.ts'
 
 export const words: DetectorWords = {
-  task: 'Dibuja lo que tu nodo puede creer de un compañero. Escribe en cada flecha qué le hace cambiar de opinión.',
+  task: '¿Qué puede creer tu nodo de un compañero? Nombra esos estados. Luego di en cada flecha qué le hace cambiar de opinión.',
+  takes: 'De tu ronda toma lo que tu nodo creía de un compañero.',
   rubric: {
-    minimum: 'De confianza, sospechoso, y una flecha en cada sentido.',
-    target: 'Cada flecha depende solo de lo que el nodo puede saber.',
-    excellent: 'Un compañero que vuelve primero se pone al día, o el tiempo de espera se adapta a los intervalos.',
+    minimum: 'Dos estados, de confianza y sospechoso, y una flecha en cada sentido.',
+    target: 'Tres estados o más. Cada flecha depende solo de lo que el nodo puede saber.',
+    excellent:
+      'Un estado para el compañero que ha vuelto pero le faltan datos. O una espera que crece si los latidos van lentos.',
   },
   counts: {
     ways: ({ have, isMet }) =>
@@ -14,7 +16,8 @@ export const words: DetectorWords = {
         : have === 0
           ? 'falta el camino a la sospecha'
           : 'no se vuelve de la sospecha',
-    states: ({ have, want, isMet }) => (isMet ? `${have} estados` : `${have} de ${want} estados`),
+    states: ({ have, want, isMet }) =>
+      isMet ? `${have} estados` : `${have} ${have === 1 ? 'estado' : 'estados'} (${want} para el objetivo)`,
     loose: ({ have, isMet }) => `${isMet ? 'todo' : have === 0 ? 'ningún' : 'no todo'} estado tiene entrada y salida`,
     reasons: ({ have, want }) =>
       have === 0 ? 'ninguna flecha dice cuándo' : `${have} de ${want} flechas dicen cuándo`,
@@ -50,7 +53,7 @@ export const words: DetectorWords = {
     loses: 'con pérdidas',
     delays: 'con retrasos',
   },
-  states: 'Estados: de tres a seis',
+  states: 'Estados: dos para el mínimo, tres o más para el objetivo',
   state: place => `Estado ${place}`,
   stateHints: ['p. ej.: de confianza', 'p. ej.: sospechoso'],
   arrows: 'Flechas',
@@ -62,8 +65,8 @@ export const words: DetectorWords = {
   addArrow: 'Una flecha más',
   arrowsFull: most => `Caben ${most} flechas.`,
   removeArrow: 'Quitar',
-  drawnHere: 'Pon nombre a tus estados: se dibujan aquí.',
-  drawHere: 'Dibuja de tres a seis estados, y las flechas entre ellos.',
+  drawnHere: 'Escribe tus estados. La página los dibuja aquí.',
+  drawHere: 'Dibuja de dos a seis estados, y las flechas entre ellos.',
   arrow: (from, to, when) => `De ${from} a ${to}: ${when}`,
   unfinished: 'Flechas a las que les falta un extremo:',
 }

@@ -4,6 +4,7 @@ import type { Answers, Code } from './shape.ts'
 
 const common: SheetWords<Answers, Code> = {
   task: 'Explain the difference with a product that you know. Use at most 200 words.',
+  takes: 'From your round it takes what copies or shards did for the customers.',
   rubric: {
     minimum: 'Both terms are right.',
     target: 'Says what each one gives, and what each one costs, in this product.',

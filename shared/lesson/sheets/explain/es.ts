@@ -3,6 +3,7 @@ import type { ExplainWords } from './en.ts'
 
 export const words: ExplainWords = {
   task: 'Explica la diferencia con un producto que conozcas. Usa 200 palabras como mucho.',
+  takes: 'De tu ronda toma lo que las copias o los fragmentos hicieron por los clientes.',
   rubric: {
     minimum: 'Los dos términos están bien usados.',
     target: 'Dice qué da cada uno, y qué cuesta, en este producto.',

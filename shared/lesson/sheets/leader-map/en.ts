@@ -4,6 +4,7 @@ import type { Answers, Code, Reign } from './shape.ts'
 
 const common: SheetWords<Answers, Code> = {
   task: 'Name five ways in which a cluster with a leader can go wrong. For each, name one sign by which a machine could notice.',
+  takes: 'From your round it takes the moments at which a leader went wrong.',
   rubric: {
     minimum: 'Five different ways, each with a sign.',
     target: 'Each sign can be measured, and belongs to this way more than to the others.',

@@ -13,6 +13,7 @@ const claims: { [claim in ClaimId]: string } = {
 
 export const words: LeaderMapWords = {
   task: 'Nombra cinco formas en que puede fallar un clúster con líder. Para cada una, di una señal por la que una máquina podría notarlo.',
+  takes: 'De tu ronda toma los momentos en que falló un líder.',
   rubric: {
     minimum: 'Cinco formas distintas, cada una con su señal.',
     target: 'Cada señal se puede medir, y es más propia de esa forma que de las demás.',

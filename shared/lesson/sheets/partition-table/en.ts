@@ -5,6 +5,7 @@ import type { Answers, Code, Kind, State } from './shape.ts'
 
 const common: SheetWords<Answers, Code> = {
   task: 'Four moments of a cut. Mark each row, and say how you would repair it, or why nobody has to.',
+  takes: 'From your round it takes the writes that were made during a cut.',
   rubric: {
     minimum: 'Four different states, each with a mark.',
     target: 'Each repair would work, and says who does it and when.',
@@ -67,16 +68,37 @@ function tell(state: State, own: string | null): string {
   return sentences[state.kind].map(capital).join(' ')
 }
 
+/** For who marks: what a good answer says of a state of each kind. */
+const model: { [kind in Kind]: string } = {
+  behind:
+    'Safe if R + W > N: every read meets the new value. Read repair or anti-entropy updates the rest after the cut.',
+  'too-few': 'Repair: a read can miss what was promised. A holder sends it to more nodes as soon as it can.',
+  'old-read': 'Repair: the promise is already broken. Spread the newer value, and choose R + W > N.',
+  'half-done':
+    'Repair: some reads see it and others do not. A read that meets it writes it to W nodes before it answers.',
+  rivals: 'Repair: after the cut all nodes keep the higher version, and one write is lost. Or keep both, and merge.',
+  'done-untold': 'The copies are safe. The customer does not know it, and must read before they write again.',
+  'under-way': 'Safe for now: nothing was promised. The coordinator goes on sending until W disks have it.',
+  nowhere: 'Safe: no copy changed, and nothing was promised. The customer tries again.',
+  healed: 'Safe for reads if R + W > N. A holder should now send it to the rest, before a disk is lost.',
+}
+
 export const words = {
   ...common,
   tell,
+  model,
+  modelTitle: 'A good answer:',
+  valuesOf: 'values of',
+  legend: 'Under each node stands the value on its disk. The newest is in a box.',
+  tooFew: (own: number) => `Your round had only ${own} such ${own === 1 ? 'moment' : 'moments'}, so examples fill up.`,
   marks: { safe: 'Safe to leave', repair: 'To be repaired' },
   row: (n: number) => `Row ${n}`,
-  how: 'How, or why not?',
-  howHint: 'How, or why not? One sentence. Enter goes on.',
+  how: 'Your repair, or your reason:',
+  howHint: 'One sentence: why is it safe, or how do you repair it? Then press Enter.',
   change: 'change',
   cut: 'the cut',
   copy: (node: string, value: string | null) => `${node} has ${value ?? 'nothing'}`,
+  newest: 'the newest',
   add: 'Add a state of your own',
   state: 'Your state',
   stateHint: 'Who has what, and what did the customer hear?',

@@ -34,6 +34,7 @@ function tell(state: State, own: string | null): string {
 
 export const words: PartitionWords = {
   task: 'Cuatro momentos de un corte. Marca cada fila, y di cómo la repararías, o por qué no hace falta.',
+  takes: 'De tu ronda toma las escrituras hechas durante un corte.',
   rubric: {
     minimum: 'Cuatro estados distintos, cada uno con su marca.',
     target: 'Cada reparación funcionaría, y dice quién la hace y cuándo.',
@@ -68,10 +69,31 @@ export const words: PartitionWords = {
     ],
   },
   tell,
+  model: {
+    behind:
+      'Puede quedar así si R + W > N: toda lectura da con el valor nuevo. Tras el corte, la reparación en lectura o la antientropía actualiza el resto.',
+    'too-few': 'Reparar: una lectura puede no ver lo prometido. Quien lo tiene lo envía a más nodos en cuanto puede.',
+    'old-read': 'Reparar: la promesa ya se rompió. Difundir el valor más nuevo, y elegir R + W > N.',
+    'half-done':
+      'Reparar: unas lecturas lo ven y otras no. La lectura que da con él lo escribe en W nodos antes de responder.',
+    rivals:
+      'Reparar: tras el corte todos guardan la versión más alta, y se pierde una escritura. O guardar ambas y fusionarlas.',
+    'done-untold': 'Las copias están bien. El cliente no lo sabe, y debe leer antes de volver a escribir.',
+    'under-way':
+      'De momento puede quedar así: no se prometió nada. El coordinador sigue enviando hasta que lo tengan W discos.',
+    nowhere: 'Puede quedar así: no cambió ninguna copia, ni se prometió nada. El cliente lo intenta de nuevo.',
+    healed:
+      'Las lecturas aciertan si R + W > N. Quien lo tiene debería enviarlo ya al resto, antes de que se pierda un disco.',
+  },
+  modelTitle: 'Una buena respuesta:',
+  valuesOf: 'valores de',
+  legend: 'Bajo cada nodo está el valor de su disco. El más nuevo va en un recuadro.',
+  tooFew: own => `Tu ronda solo tuvo ${own} ${own === 1 ? 'momento' : 'momentos'} así; el resto son ejemplos.`,
+  newest: 'el más nuevo',
   marks: { safe: 'Puede quedar así', repair: 'Hay que repararlo' },
   row: n => `Fila ${n}`,
-  how: '¿Cómo, o por qué no?',
-  howHint: '¿Cómo, o por qué no? Una frase. Con Intro sigues.',
+  how: 'Tu reparación, o tu motivo:',
+  howHint: 'Una frase: ¿por qué puede quedar así, o cómo lo reparas? Luego pulsa Intro.',
   change: 'cambiar',
   cut: 'el corte',
   copy: (node, value) => (value === null ? `${node} no tiene nada` : `${node} tiene ${value}`),

@@ -4,7 +4,8 @@ import type { State } from './shape.ts'
 function example(state: Pick<State, 'kind' | 'atMs' | 'key' | 'about'> & Partial<State>, values: number[]): State {
   const copies = ['A', 'B', 'D', 'C', 'E'].map((node, at) => ({ node, value: String(values[at]) }))
   const sides = { far: copies.slice(0, 3), near: copies.slice(3) }
-  return { read: 3, write: 3, ...sides, other: null, isRefused: false, isExample: true, ...state }
+  const newest = (state.other ?? state.about).value
+  return { read: 3, write: 3, ...sides, newest, other: null, isRefused: false, isExample: true, ...state }
 }
 
 /** Four states of four kinds, from a round that nobody played: for whoever has too few of their own. */

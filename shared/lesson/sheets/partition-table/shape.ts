@@ -49,13 +49,15 @@ const stateShape = z.strictObject({
   /** What each disk held: beyond the cut, and on the student's side. */
   far: side,
   near: side,
+  /** The value of the highest version among these copies. */
+  newest: value,
   /** The write that the row is about, and the node that coordinated it. */
   about: operation,
   /** The rival write, or the old read. */
   other: operation.nullable(),
   /** Whether the customer heard "failed", where they did not hear "stored". */
   isRefused: z.boolean(),
-  /** It fills up a round that had too few kinds. */
+  /** It fills up a round that had too few states. */
   isExample: z.boolean(),
 })
 /** The copies of one key at one moment of a cut. */

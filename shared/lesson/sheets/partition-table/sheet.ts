@@ -17,13 +17,13 @@ function interestOf({ about, other, far, near }: State, own: NodeId): number {
 const copiesOf = ({ key, far, near }: State): string => JSON.stringify([key, far, near])
 
 /**
- * One state of each of the first four kinds that happened: no two with the same copies, and each about another write
- * where that can be. Examples of other kinds fill up.
+ * One state of each kind that happened, then a second of each, and so on: no two with the same copies, and each about
+ * another write where that can be. Where the round has too few, examples of other kinds fill up.
  */
 function givenOf(round: OwnRound): Given | null {
   const all = statesOf(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node)),
     own: State[] = []
-  for (const kind of KINDS) {
+  for (const kind of Array.from({ length: ROWS_GIVEN }, () => KINDS).flat()) {
     const ofKind = all.filter(state => state.kind === kind && !own.some(taken => copiesOf(taken) === copiesOf(state))),
       best = ofKind.find(({ about }) => !own.some(taken => taken.about.value === about.value)) ?? ofKind[0]
     if (best !== undefined && own.length < ROWS_GIVEN) own.push(best)
@@ -43,9 +43,9 @@ export const partitionTable: Worksheet<Given, Answers, PartitionWords> = {
   given: givenOf,
   blank: ({ states }) => ({ rows: states.map(() => EMPTY_ROW) }),
   count({ states }, answers) {
-    // Given states differ by their kind; added ones by their words.
+    // Given states all differ; added ones by their words.
     const rows = answers.rows.flatMap((row, at) => {
-        const state = states[at]?.kind ?? (isWritten(row.state) ? `"${row.state.trim().toLowerCase()}"` : null)
+        const state = at < states.length ? at : isWritten(row.state) ? row.state.trim().toLowerCase() : null
         return state === null ? [] : [{ ...row, state }]
       }),
       marked = new Set(rows.flatMap(({ mark, state }) => (mark === null ? [] : [state]))),

@@ -75,7 +75,8 @@ class Watch {
           .filter(node => cut.far.includes(node) === isFar)
           .map(node => ({ node, value: this.copyAt(node, key).value })),
       state = { kind, atMs: this.nowMs, key, read, write, far: side(true), near: side(false), about: { by, value } }
-    this.found.push({ ...state, other: null, isRefused: false, isExample: false, ...more })
+    const newest = this.copies(key).reduce((best, copy) => (isNewer(copy.version, best.version) ? copy : best), NOTHING)
+    this.found.push({ ...state, newest: newest.value, other: null, isRefused: false, isExample: false, ...more })
   }
 
   private asked(request: RequestId, operation: Operation, by: NodeId): void {

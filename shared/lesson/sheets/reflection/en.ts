@@ -4,6 +4,7 @@ import type { Answers, Code, Question } from './shape.ts'
 
 const common: SheetWords<Answers, Code> = {
   task: 'Choose one question. Answer it with one example from your round or your own work, in 50 to 150 words.',
+  takes: 'From your round it takes the worst moment: a broken promise, or a customer who left.',
   rubric: {
     minimum: 'An answer with a reason.',
     target: 'A concrete example, and what the choice costs.',

@@ -3,6 +3,7 @@ import type { ReflectionWords } from './en.ts'
 
 export const words: ReflectionWords = {
   task: 'Elige una pregunta. Respóndela con un ejemplo de tu ronda o de tu propio trabajo, en 50 a 150 palabras.',
+  takes: 'De tu ronda toma el peor momento: una promesa rota, o un cliente que se fue.',
   rubric: {
     minimum: 'Una respuesta con un motivo.',
     target: 'Un ejemplo concreto, y lo que cuesta la decisión.',

@@ -4,6 +4,7 @@ import type { Answers, Code } from './shape.ts'
 
 const common: SheetWords<Answers, Code> = {
   task: 'Give each of the four requests its Lamport clock and its vector. Then mark the pairs that are concurrent.',
+  takes: 'From your round it takes four requests about one order, some of them concurrent.',
   rubric: {
     minimum: 'All clocks grow from cause to effect.',
     target: 'All stamps and pairs are right.',
@@ -28,7 +29,8 @@ export const words = {
   verbs: { create: 'create', pay: 'pay', ship: 'ship', cancel: 'cancel' },
   /** The name of a request whose verb has come before: `nth` is 2, 3 or 4. */
   again: (verb: string, nth: number) => `${['2nd', '3rd', '4th'][nth - 2]} ${verb}`,
-  about: (order: number) => `Four requests on order ${order}. Time runs to the right.`,
+  about: (order: number) =>
+    `A shop gets four requests, all about one purchase (order no. ${order}). Time runs to the right.`,
   stampsIt: 'stamps a request',
   appliesIt: 'applies it',
   rule: 'Both count as events. All counters begin at 0, and only what is drawn here counts.',

@@ -3,6 +3,7 @@ import { EXAMPLE_SOLVED } from './shape.ts'
 
 export const words: StampsWords = {
   task: 'Da a cada una de las cuatro peticiones su reloj de Lamport y su vector. Luego marca los pares que son concurrentes.',
+  takes: 'De tu ronda toma cuatro peticiones sobre un pedido, algunas concurrentes.',
   rubric: {
     minimum: 'Todos los relojes crecen de la causa al efecto.',
     target: 'Todos los sellos y los pares están bien.',
@@ -23,7 +24,8 @@ export const words: StampsWords = {
   },
   verbs: { create: 'crear', pay: 'pagar', ship: 'enviar', cancel: 'anular' },
   again: (verb, nth) => `${nth}.º ${verb}`,
-  about: order => `Cuatro peticiones sobre el pedido ${order}. El tiempo avanza hacia la derecha.`,
+  about: order =>
+    `Una tienda recibe cuatro peticiones, todas sobre una compra (pedido n.º ${order}). El tiempo avanza hacia la derecha.`,
   stampsIt: 'sella una petición',
   appliesIt: 'la aplica',
   rule: 'Las dos cosas cuentan como sucesos. Todos los contadores empiezan en 0, y solo cuenta lo que está dibujado.',

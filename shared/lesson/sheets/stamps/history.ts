@@ -38,6 +38,13 @@ export interface WrittenStamp {
   vector: (number | null)[]
 }
 
+/** Whether any box of a vector is filled in. */
+export const hasVector = ({ vector }: WrittenStamp): boolean => vector.some(count => count !== null)
+
+/** A stamp as it is meant: in a vector that is begun, an empty box is 0. */
+export const withZeros = (stamp: WrittenStamp): WrittenStamp =>
+  hasVector(stamp) ? { ...stamp, vector: stamp.vector.map(count => count ?? 0) } : stamp
+
 /** The place in `events` at which a request is stamped. */
 export const stampedAt = ({ events }: History, request: number): number =>
   events.findIndex(event => event.request === request)

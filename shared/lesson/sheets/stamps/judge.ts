@@ -1,4 +1,4 @@
-import { PAIRS, concurrencyOf, stampsOf } from './history.ts'
+import { PAIRS, concurrencyOf, stampsOf, withZeros } from './history.ts'
 import type { History, WrittenStamp } from './history.ts'
 
 /** What is right: by request its clock and its vector, and each of `PAIRS`. Each is one point. */
@@ -21,7 +21,8 @@ const readingsOf = (written: readonly WrittenStamp[], count: number): (WrittenSt
  * stamps before it, or from the right ones. Pairs earn nothing until one is marked, for an empty sheet has most of
  * them right. `marked`: for each of `PAIRS`.
  */
-export function judge(history: History, written: readonly WrittenStamp[], marked: readonly boolean[]): Judged {
+export function judge(history: History, typed: readonly WrittenStamp[], marked: readonly boolean[]): Judged {
+  const written = typed.map(withZeros)
   const allowed = written.map((_, request) =>
     readingsOf(written, request).flatMap(reading => stampsOf(history, reading)[request] ?? []),
   )

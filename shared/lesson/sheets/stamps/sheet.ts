@@ -3,7 +3,7 @@ import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import type { StampsWords } from './en.ts'
 import { fourRequests } from './four-requests.ts'
-import { PAIRS, REQUESTS } from './history.ts'
+import { PAIRS, REQUESTS, hasVector } from './history.ts'
 import { judge, pointsOf } from './judge.ts'
 import { answersShape, givenShape } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
@@ -11,7 +11,7 @@ import type { Answers, Given } from './shape.ts'
 const events = (...all: (readonly [lane: number, request: number])[]): Given['events'] =>
   all.map(([lane, request]) => ({ lane, request }))
 
-/** Lamport clocks and vectors for four requests. The student is told what is filled in; what is right, the lecturer. */
+/** Lamport clocks and vectors for four requests. What is right, a student is told only with their mark. */
 export const stamps: Worksheet<Given, Answers, StampsWords> = {
   id: 'stamps',
   givenShape,
@@ -38,7 +38,7 @@ export const stamps: Worksheet<Given, Answers, StampsWords> = {
   }),
   count: (_given, { stamps: written, concurrent, note }) => [
     atLeast('clocks', written.filter(({ clock }) => clock !== null).length, REQUESTS, 'minimum'),
-    atLeast('vectors', written.filter(({ vector }) => !vector.includes(null)).length, REQUESTS, 'target'),
+    atLeast('vectors', written.filter(hasVector).length, REQUESTS, 'target'),
     atLeast('pairs', concurrent.filter(isMarked => isMarked).length, 1, 'target'),
     atLeast('note', Number(isWritten(note)), 1, 'excellent'),
   ],

@@ -46,3 +46,10 @@ export const isRareEnough = (lateShare: number): boolean => lateShare <= 1 / LAT
 
 /** A share as "so many in 1,000", to a tenth and rounded up: what does not fit is never told as 10. */
 export const inThousand = (share: number): number => Math.ceil((share - ROUNDING) * 10_000) / 10
+
+/** For a budget that is late too often: it would fit if each of its calls were late once in so many. Else null. */
+export function oneInThatFits(steps: readonly BudgetStep[]): number | null {
+  const { lateShare } = sumsOf(steps)
+  if (lateShare === null || isRareEnough(lateShare)) return null
+  return LATE_ONE_IN * steps.filter(isBegun).reduce((sum, { calls }) => sum + (calls ?? 1), 0)
+}

@@ -3,10 +3,11 @@ import type { SheetWords } from '../worksheet.ts'
 import type { Answers, Code, Step } from './shape.ts'
 
 const common: SheetWords<Answers, Code> = {
-  task: 'Divide one request into steps, and give each step a limit. Find the step that is late most often, and change one thing.',
+  task: 'Plan the time of a real request: its steps, a limit for each, and how often each is late. Then improve the worst step.',
+  takes: "From your round it takes your node's slowest answer to a customer.",
   rubric: {
     minimum: 'Three steps with limits, and one change.',
-    target: 'Both sums fit, and the change acts on the worst step.',
+    target: 'The limits fit the objective, at most 1 of 100 requests is late, and the change acts on the worst step.',
     excellent: 'Says what the change costs, or what happens to the other steps when one step is late.',
   },
   counts: {
@@ -14,7 +15,8 @@ const common: SheetWords<Answers, Code> = {
     change: ({ isMet }) => (isMet ? 'one change' : 'no change yet'),
     limits: ({ have, want }) =>
       want === 0 ? 'no objective yet' : have === 0 ? 'a limit is missing' : `limits: ${have} of ${want} ms`,
-    late: ({ have, want }) => (have === 0 ? '"late once in" is missing' : `late: ${have} in 1,000 (${want} allowed)`),
+    late: ({ have, want }) =>
+      have === 0 ? 'how often is each step late?' : `late: ${have} in 1,000 (${want} allowed)`,
     worst: ({ isMet }) => (isMet ? 'the worst step is found' : 'the worst step is not found yet'),
   },
   example: {
@@ -34,7 +36,7 @@ const common: SheetWords<Answers, Code> = {
 export const words = {
   ...common,
   slowest: (node: string, ms: number) => `The slowest answer of ${node} took ${secondsText(ms)}.`,
-  gameTime: 'These are seconds of the game. A real request has such steps too, in ms.',
+  gameTime: 'This shows what steps are. Do not copy its seconds: your budget is for a real request, in ms.',
   stepKinds: {
     way: (node: string) => `gets to ${node}`,
     wait: (node: string) => `waits at ${node}`,
@@ -44,10 +46,19 @@ export const words = {
   } satisfies { [kind in Step['kind']]: unknown },
   seconds: (ms: number) => secondsText(ms, ms < 100 ? 'hundredths' : 'tenths'),
   objective: '99 of 100 requests within',
-  guess: 'Take any request that you know. Guessed numbers will do.',
-  columns: { name: 'Step', limitMs: 'Limit in ms', lateOneIn: 'Late once in', calls: 'Calls at once', worst: 'Worst' },
+  guess: 'Think of opening a page of a shop. Guess the numbers.',
+  columns: {
+    name: 'Step',
+    limitMs: 'Limit in ms',
+    lateOneIn: 'Late: 1 call in ...',
+    calls: 'Calls at once',
+    worst: 'Worst',
+  },
   ofStep: (column: string, step: number) => `${column}, step ${step}`,
   nameHint: 'The network, a database ...',
+  numberHints: { limitMs: 'e.g. 80', lateOneIn: 'e.g. 1000' },
+  tooOftenLate: (oneIn: number) =>
+    `Too many requests are late. It fits if each step is late for only 1 call in ${oneIn}. A higher limit makes a step late less often.`,
   addStep: 'One more step',
   stepsFull: (most: number) => `A budget has at most ${most} steps.`,
   change: 'One change to the worst step',
@@ -56,6 +67,6 @@ export const words = {
     sumMs > objectiveMs
       ? `${sumMs} ms: ${sumMs - objectiveMs} ms more than the objective.`
       : `${sumMs} of ${objectiveMs} ms are given out.`,
-  why: 'Add the limits, and add calls ÷ "late once in". If both sums fit, the objective holds, whether late steps come together or not. The p99 of the steps cannot simply be added.',
+  why: 'A call is late when it takes longer than its limit. Late calls add up: three steps, each late for 1 call in 100, can make 3 of 100 requests late. Only 1 of 100 may be.',
 }
 export type TimeBudgetWords = typeof words

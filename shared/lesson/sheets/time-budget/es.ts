@@ -2,10 +2,12 @@ import { secondsText } from '../../../i18n/format.ts'
 import type { TimeBudgetWords } from './en.ts'
 
 export const words: TimeBudgetWords = {
-  task: 'Divide una petición en pasos y pon un límite a cada uno. Busca el paso que se retrasa más a menudo y cambia una cosa.',
+  task: 'Planifica el tiempo de una petición real: sus pasos, un límite para cada uno y cuántas veces se retrasa. Luego mejora el peor.',
+  takes: 'De tu ronda toma la respuesta más lenta de tu nodo a un cliente.',
   rubric: {
     minimum: 'Tres pasos con límite, y un cambio.',
-    target: 'Las dos sumas cuadran, y el cambio actúa sobre el peor paso.',
+    target:
+      'Los límites caben en el objetivo, se retrasa 1 de 100 peticiones como mucho, y el cambio actúa sobre el peor paso.',
     excellent: 'Dice qué cuesta el cambio, o qué les pasa a los demás pasos cuando uno se retrasa.',
   },
   counts: {
@@ -14,7 +16,9 @@ export const words: TimeBudgetWords = {
     limits: ({ have, want }) =>
       want === 0 ? 'falta el objetivo' : have === 0 ? 'falta un límite' : `límites: ${have} de ${want} ms`,
     late: ({ have, want }) =>
-      have === 0 ? 'falta «tarde 1 de cada»' : `tarde: ${String(have).replace('.', ',')} de 1000 (se permiten ${want})`,
+      have === 0
+        ? '¿cuántas veces se retrasa cada paso?'
+        : `tarde: ${String(have).replace('.', ',')} de 1000 (se permiten ${want})`,
     worst: ({ isMet }) => (isMet ? 'peor paso encontrado' : 'falta encontrar el peor paso'),
   },
   example: {
@@ -30,7 +34,7 @@ export const words: TimeBudgetWords = {
       'Las cachés causan 3 de cada 7 retrasos. Vaciarlas después de responder. Alguien puede ver el precio antiguo durante un segundo.',
   },
   slowest: (node, ms) => `La respuesta más lenta de ${node} tardó ${secondsText(ms, 'short', ',')}.`,
-  gameTime: 'Son segundos del juego. Una petición real tiene pasos así, en ms.',
+  gameTime: 'Así son los pasos. No copies estos segundos: tu presupuesto es para una petición real, en ms.',
   stepKinds: {
     way: node => `llega hasta ${node}`,
     wait: node => `espera en ${node}`,
@@ -40,16 +44,19 @@ export const words: TimeBudgetWords = {
   },
   seconds: ms => secondsText(ms, ms < 100 ? 'hundredths' : 'tenths', ','),
   objective: '99 de cada 100 peticiones en',
-  guess: 'Toma una petición que conozcas. Basta con estimar los números.',
+  guess: 'Piensa en abrir la página de una tienda. Estima los números.',
   columns: {
     name: 'Paso',
     limitMs: 'Límite en ms',
-    lateOneIn: 'Tarde 1 de cada',
+    lateOneIn: 'Tarde: 1 llamada de cada ...',
     calls: 'Llamadas a la vez',
     worst: 'Peor',
   },
   ofStep: (column, step) => `${column}, paso ${step}`,
   nameHint: 'La red, una base de datos ...',
+  numberHints: { limitMs: 'p. ej. 80', lateOneIn: 'p. ej. 1000' },
+  tooOftenLate: oneIn =>
+    `Se retrasan demasiadas peticiones. Cuadra si cada paso se retrasa solo en 1 llamada de cada ${oneIn}. Con un límite más alto, un paso se retrasa menos veces.`,
   addStep: 'Un paso más',
   stepsFull: most => `Un presupuesto tiene ${most} pasos como mucho.`,
   change: 'Un cambio en el peor paso',
@@ -58,5 +65,5 @@ export const words: TimeBudgetWords = {
     sumMs > objectiveMs
       ? `${sumMs} ms: ${sumMs - objectiveMs} ms más que el objetivo.`
       : `Repartidos ${sumMs} de ${objectiveMs} ms.`,
-  why: 'Suma los límites, y suma llamadas ÷ «tarde 1 de cada». Si las dos sumas cuadran, el objetivo se cumple, coincidan o no los retrasos. Los p99 de los pasos no se pueden sumar sin más.',
+  why: 'Una llamada llega tarde si supera su límite. Los retrasos se suman: tres pasos, cada uno tarde en 1 llamada de 100, pueden retrasar 3 de 100 peticiones. Solo se permite 1 de 100.',
 }

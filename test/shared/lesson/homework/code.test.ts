@@ -15,6 +15,7 @@ import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { drawBetween } from '../../../../shared/sim/engine/random.ts'
 import { assert } from '../../../../shared/sim/model/assert.ts'
 import type { Level } from '../../../../shared/sim/model/types.ts'
+import { draws } from '../../../draws.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 
 const rounds: [string, Level][] = [
@@ -41,11 +42,14 @@ describe.each(rounds)('the code of a round of %s at %s', (id, level) => {
   })
 
   test('is refused with any one letter changed into any other, left out, doubled, or swapped with the next', () => {
-    const letters = code.replaceAll(' ', ''),
+    // The checksum knows no mission: one code meets every other letter at every place, the rest a few at each.
+    const others = `${ALPHABET}U`,
+      tried = id === 'heartbeat' ? others.length : draws({ test: 2, soak: others.length }),
+      letters = code.replaceAll(' ', ''),
       changed = letters.split('').flatMap((letter, at) => {
         const [before, after] = [letters.slice(0, at), letters.slice(at + 1)]
         return [
-          ...`${ALPHABET}U`.split('').map(other => before + other + after),
+          ...Array.from({ length: tried }, (_, n) => before + others.charAt((at + n) % others.length) + after),
           before + after,
           before + after.slice(0, 1) + letter + after.slice(1),
           ...(at === 0 ? [] : [before + letter + letter + after]),

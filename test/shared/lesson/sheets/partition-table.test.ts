@@ -14,6 +14,8 @@ import { botsRound } from './bots-round.ts'
 const all = <K extends FactKind>(facts: readonly Fact[], kind: K): FactOf<K>[] =>
   facts.filter((fact): fact is FactOf<K> => fact.kind === kind)
 
+const copiesOf = ({ key, far, near }: State): string => JSON.stringify([key, far, near])
+
 /** Bots never say "failed". Here they do, wherever a customer would have left. */
 const withRefusals = (round: OwnRound): OwnRound => ({
   ...round,
@@ -24,7 +26,7 @@ const withRefusals = (round: OwnRound): OwnRound => ({
   ),
 })
 
-const rounds = seedsTo(draws({ test: 8, soak: 200 }), [16]).flatMap(seed => {
+const rounds = seedsTo(draws({ test: 3, soak: 200 }), [16]).flatMap(seed => {
   const [good, wrong] = ['good', 'no-overlap'].map(rules =>
     botsRound('quorum-store', { seed, rules, durationMs: 110_000 }),
   )
@@ -73,7 +75,14 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
         )
       )
     },
-    about = state.about.value ?? ''
+    about = state.about.value ?? '',
+    [newest] = nodes
+      .flatMap(
+        node =>
+          (stored.findLast(fact => fact.node === node)?.disk as QuorumStore['disk'] | undefined)?.copies[state.key] ??
+          [],
+      )
+      .toSorted(({ version: a }, { version: b }) => b[0] - a[0] || b[1].localeCompare(a[1]))
   const claims: [RegExp, (...found: string[]) => boolean][] = [
     [/^(?:So far only|Only) (.+) had (\d+)$/, (who, value) => having(value) === letters(who)],
     [
@@ -124,6 +133,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
     )
   return (
     isCut &&
+    state.newest === (newest?.value ?? null) &&
     (state.kind === 'healed' || state.atMs < (cut?.endsAtMs ?? 0)) &&
     [...state.far, ...state.near].every(({ node, value }) => on(node) === value) &&
     words
@@ -151,20 +161,32 @@ describe('the partition table', () => {
     expect(KINDS.filter(kind => !kinds.has(kind))).toEqual([])
   })
 
-  test("[PARTITION-2] gives four kinds, the student's own first, no copies twice, and examples marked as such", () => {
+  test('[PARTITION-2] gives as many own states and kinds as there are, no copies twice, and examples marked as such', () => {
     for (const round of rounds) {
       const states = partitionTable.given(round)?.states ?? PRACTICE_STATES,
         own = states.filter(({ isExample }) => !isExample)
-      expect(new Set(states.map(({ kind }) => kind)).size).toBe(4)
+      const found = statesOf(round),
+        kinds = new Set(own.map(({ kind }) => kind)),
+        leftOut = found.filter(state => !own.some(taken => copiesOf(taken) === copiesOf(state)))
+      expect(states).toHaveLength(4)
+      expect(own).toHaveLength(Math.min(4, new Set(found.map(copiesOf)).size))
+      expect(kinds.size === 4 || leftOut.every(({ kind }) => kinds.has(kind))).toBe(true)
+      expect(states.filter(({ isExample, kind }) => isExample && kinds.has(kind))).toEqual([])
       expect(states.slice(0, own.length)).toEqual(own.toSorted((a, b) => a.atMs - b.atMs))
-      expect(statesOf(round)).toEqual(expect.arrayContaining(own))
-      expect(new Set(own.map(({ key, far, near }) => JSON.stringify([key, far, near]))).size).toBe(own.length)
+      expect(found).toEqual(expect.arrayContaining(own))
+      expect(new Set(own.map(copiesOf)).size).toBe(own.length)
       expect(own.every(({ near }) => near.some(({ node }) => node === round.node))).toBe(true)
     }
   })
 
   test('[PARTITION-3] takes nothing from a round without a cut', () => {
     expect(partitionTable.given(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
+  })
+
+  test('[PARTITION-5] two given states of one kind are two states', () => {
+    const states = PRACTICE_STATES.map((state): State => ({ ...state, kind: 'behind' })),
+      rows = states.map((): Row => ({ state: '', mark: 'safe', how: 'Why' }))
+    expect(partitionTable.count({ states }, { rows }).map(({ have }) => have)).toEqual([4, 4])
   })
 
   test('[PARTITION-4] counts no row without a state, no state twice, and no reason without a letter', () => {

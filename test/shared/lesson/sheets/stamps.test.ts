@@ -50,6 +50,16 @@ describe('stamps are judged so that one slip costs one point', () => {
   test('a second slip costs a second point', () =>
     expect(checked(written(right.with(1, [2, 1, 2, 0]).with(2, [3, 1, 2, 3])))).toEqual({ grow: 1, points: 12 }))
 
+  test('an empty box in a vector that is begun is 0', () => {
+    const whole = written(right),
+      lazy = {
+        ...whole,
+        stamps: whole.stamps.map(one => ({ ...one, vector: one.vector.map(n => (n === 0 ? null : n)) })),
+      }
+    expect(checked(lazy)['points']).toBe(14)
+    expect(stamps.count(example, lazy)).toEqual(stamps.count(example, whole))
+  })
+
   test('an empty sheet earns nothing, though most pairs are rightly unmarked', () =>
     expect(checked(stamps.blank(example))).toEqual({ grow: 0, points: 0 }))
 })

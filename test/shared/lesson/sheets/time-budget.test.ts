@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { oneInThatFits } from '../../../../shared/lesson/sheets/time-budget/budget.ts'
 import { words } from '../../../../shared/lesson/sheets/time-budget/en.ts'
 import { EMPTY_STEP } from '../../../../shared/lesson/sheets/time-budget/shape.ts'
 import type { Answers, BudgetStep } from '../../../../shared/lesson/sheets/time-budget/shape.ts'
@@ -34,6 +35,13 @@ describe('the sums of a budget', () => {
     for (let steps = 3; steps <= 8; steps++)
       expect(counted({ steps: Array.from({ length: steps }, () => step(100 * steps)) })['late']).toEqual([10, true])
     expect(counted({ steps: [step(300), step(300), step(299)] })['late']).toEqual([10.1, false])
+  })
+
+  test('the way out of a budget that is late too often does fit, and counts calls at once', () => {
+    const steps = [step(100), step(100), { ...step(100), calls: 3 }],
+      lateOneIn = oneInThatFits([...steps, EMPTY_STEP]),
+      mended = steps.map(one => ({ ...one, lateOneIn }))
+    expect([lateOneIn, counted({ steps: mended })['late'], oneInThatFits(mended)]).toEqual([500, [10, true], null])
   })
 
   test('a step without a number makes no sum fit, and an empty row is no step', () => {

@@ -1,7 +1,13 @@
 import './stamps.css'
 import type { ComponentChildren } from 'preact'
 import type { StampsWords } from '../../../../../shared/lesson/sheets/stamps/en.ts'
-import { PAIRS, concurrencyOf, stampsOf } from '../../../../../shared/lesson/sheets/stamps/history.ts'
+import {
+  PAIRS,
+  concurrencyOf,
+  hasVector,
+  stampsOf,
+  withZeros,
+} from '../../../../../shared/lesson/sheets/stamps/history.ts'
 import type { WrittenStamp } from '../../../../../shared/lesson/sheets/stamps/history.ts'
 import { judge, pointsOf } from '../../../../../shared/lesson/sheets/stamps/judge.ts'
 import { COUNTER_MAX, NOTE_CHARS_MAX } from '../../../../../shared/lesson/sheets/stamps/shape.ts'
@@ -76,6 +82,7 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
           <td key={lane}>
             <NumberField
               label={words.vectorOf(name, given.nodes[lane] ?? '')}
+              hint={hasVector(stamp) ? '0' : ''}
               value={count}
               most={COUNTER_MAX}
               onInput={value => change({ vector: stamp.vector.with(lane, value) })}
@@ -116,7 +123,7 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
   )
 }
 
-/** For who marks: what should stand in the place of an answer, and whether it has its point all the same. */
+/** With a mark: what should stand in the place of an answer, and whether it has its point all the same. */
 function Correction({ hasPoint, right, words }: { hasPoint: boolean; right: string | number; words: StampsWords }) {
   return (
     <small class={hasPoint ? 'stamps-correction' : 'stamps-correction is-wrong'}>
@@ -141,10 +148,10 @@ function Paper(props: Props & { isMarking: boolean }) {
       )}
     </td>
   )
-  const cells: Cells = ({ clock, vector }, request) => (
+  const cells: Cells = (stamp, request) => (
     <>
-      {cell(clock, right[request]?.clock, judged.clocks[request])}
-      {vector.map((count, lane) => cell(count, right[request]?.vector[lane], judged.vectors[request]))}
+      {cell(stamp.clock, right[request]?.clock, judged.clocks[request])}
+      {withZeros(stamp).vector.map((count, lane) => cell(count, right[request]?.vector[lane], judged.vectors[request]))}
     </>
   )
   const box = (pair: number, name: string) => (

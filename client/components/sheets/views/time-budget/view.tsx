@@ -1,7 +1,7 @@
 import './time-budget.css'
 import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
-import { isBegun } from '../../../../../shared/lesson/sheets/time-budget/budget.ts'
+import { isBegun, oneInThatFits } from '../../../../../shared/lesson/sheets/time-budget/budget.ts'
 import type { TimeBudgetWords } from '../../../../../shared/lesson/sheets/time-budget/en.ts'
 import {
   CALLS_MAX,
@@ -44,7 +44,8 @@ function Steps({ words: { columns }, children }: { words: TimeBudgetWords; child
 
 function Form({ given, answers, words, onChange }: FormProps<Given, Answers, TimeBudgetWords>) {
   const group = useId(),
-    { steps } = answers
+    { steps } = answers,
+    oneIn = oneInThatFits(steps)
   const row = (step: BudgetStep, place: number) => {
     const change = (part: Partial<BudgetStep>) =>
         onChange({ ...answers, steps: steps.with(place, { ...step, ...part }) }),
@@ -66,7 +67,7 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
           <td key={column}>
             <NumberField
               label={labelOf(column)}
-              hint={column === 'calls' ? '1' : ''}
+              hint={column === 'calls' ? '1' : place === 0 ? words.numberHints[column] : ''}
               value={step[column]}
               least={1}
               most={column === 'calls' ? CALLS_MAX : NUMBER_MAX}
@@ -119,6 +120,7 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
           {words.addStep}
         </Button>
       </div>
+      <p role="status">{oneIn !== null && words.tooOftenLate(oneIn)}</p>
       <TextField
         label={words.change}
         hint={words.changeHint}

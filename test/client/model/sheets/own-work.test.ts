@@ -1,0 +1,39 @@
+import { describe, expect, test } from 'vitest'
+import { isMarkedAsItStands, markedSheets, sheetToDo } from '../../../../client/model/sheets/own-work.ts'
+import type { Mark, OwnHead } from '../../../../shared/wire/work.ts'
+
+const handed = { n: 1, atMs: 1, firstAtMs: 1, by: 'student', found: null } as const
+const mark = (atMs: number): Mark => ({ level: 'target', line: '', of: 1, atMs })
+const piece = (name: string, occasion: string, more: Partial<OwnHead> = {}): OwnHead => ({
+  item: { kind: 'sheet', name, occasion },
+  revision: 1,
+  hasDraft: false,
+  handed,
+  mark: null,
+  ...more,
+})
+
+describe("a student's own work", () => {
+  test('the sheet of a round is to do until it is handed in for this round', () => {
+    const toDo = (one: OwnHead) => sheetToDo({ round: 2, pieces: [one] }, 'heartbeat')
+    expect(toDo(piece('detector', 'r1'))).toBe('detector')
+    expect(toDo(piece('detector', 'r2', { handed: null }))).toBe('detector')
+    expect(toDo(piece('detector', 'r2'))).toBeNull()
+  })
+
+  test('marks come latest first, and none of a sheet that there is not', () => {
+    const pieces = [
+      piece('stamps', 'r1', { mark: mark(1) }),
+      piece('detector', 'r1'),
+      piece('explain', 'habc', { mark: mark(2) }),
+      piece('gone', 'r1', { mark: mark(3) }),
+    ]
+    expect(markedSheets({ pieces }).map(({ sheet }) => sheet)).toEqual(['explain', 'stamps'])
+  })
+
+  test('corrections are for what was marked: not before, and not after a change', () => {
+    const marked = { mark: mark(1) },
+      heads = [marked, {}, { ...marked, hasDraft: true }, { ...marked, handed: { ...handed, n: 2 } }]
+    expect(heads.map(more => isMarkedAsItStands(piece('stamps', 'r1', more)))).toEqual([true, false, false, false])
+  })
+})
