@@ -12,6 +12,7 @@ type Name =
   | 'somebody-else'
   | 'survey-draft'
   | 'survey-put-away'
+  | 'typing-row'
 
 /** Keeps a text, or forgets it (null). False when the browser keeps nothing of this size. */
 export function keepInTab(name: Name, text: string | null): boolean {

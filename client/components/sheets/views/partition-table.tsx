@@ -12,7 +12,7 @@ import {
 import type { Answers, Given, Row } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
 import { partitionTable } from '../../../../shared/lesson/sheets/partition-table/sheet.ts'
 import { isWritten } from '../../../../shared/lesson/sheets/prose.ts'
-import { keepTypingRow, keptTypingRow } from '../../../link/storage/typing-place.ts'
+import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
 import { useKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'
 import { Lines, TextField, Tick } from '../parts/fields.tsx'
@@ -28,8 +28,8 @@ const FIELD = ' .pt-answer textarea'
 
 /** The row whose sentence a reload broke off; null for none. */
 function brokenOffIn(rows: readonly Row[]): number | null {
-  const at = keptTypingRow()
-  return at !== null && isWritten(rows[at]?.how ?? '') ? at : null
+  const at = Number(keptInTab('typing-row') ?? -1)
+  return isWritten(rows[at]?.how ?? '') ? at : null
 }
 
 interface AnswerProps {
@@ -102,7 +102,7 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
   const set = (at: number, part: Partial<Row>): void =>
     onChange({ rows: rows.map((row, n) => (n === at ? { ...row, ...part } : row)) })
   const go = (at: number, part: string): void => {
-    keepTypingRow(null)
+    keepInTab('typing-row', null)
     setHot(at)
     setFocus({ on: at < 0 ? '.pt-row:last-of-type' : inRow(at, part) })
   }
@@ -169,7 +169,7 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
               words={words}
               onMark={mark => markRow(at, mark)}
               onHow={how => {
-                keepTypingRow(at)
+                keepInTab('typing-row', String(at))
                 set(at, { how })
               }}
               onOpen={() => go(at, FIELD)}
