@@ -67,7 +67,7 @@ export interface Worksheet<Given = unknown, Answers = unknown, Words extends She
   blank(given: Given, question?: number): Answers
   /** Never throws for values of the two shapes, even where they do not belong together. */
   count(given: Given, answers: Answers): Count[]
-  /** Where there is one right answer: how much is right. Not told before a mark: a student could try until it says yes. */
+  /** Where there is one right answer: how much is right. Only with a mark: a student could try until it says yes. */
   check?(given: Given, answers: Answers): Count[]
   /** A page loads one language. */
   words: { readonly [language in 'en' | 'es']: () => Promise<{ words: Words }> }
