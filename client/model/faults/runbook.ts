@@ -96,3 +96,12 @@ export function dueIn(
 
 /** The first sentence alone, for what comes next. */
 export const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(text)?.[0] ?? text
+
+/** Without the entries about a fault that nobody causes (`isCaused`), and without what is said right after them. */
+export function onlyCaused(due: readonly Due[], isCaused: (entry: RunbookEntry) => boolean): Due[] {
+  let isKept = true
+  return due.filter(({ entry }) => {
+    if (entry.does !== undefined) isKept = isCaused(entry)
+    return isKept
+  })
+}

@@ -55,9 +55,18 @@ function OfClass({ access }: { access: Access }) {
     <div class="marks">
       <TopBar
         left={
-          <h1 class="marks-title">
-            {texts.title} <span class="quiet">{work?.title}</span> <span class="mono quiet">{spaced(access.code)}</span>
-          </h1>
+          <>
+            <a
+              class="marks-back"
+              href={pathTo(`/host#${access.code}${heldClass(access.code) === undefined ? `.${access.key}` : ''}`)}
+            >
+              {texts.toClass}
+            </a>
+            <h1 class="marks-title">
+              {texts.title} <span class="quiet">{work?.title}</span>{' '}
+              <span class="mono quiet">{spaced(access.code)}</span>
+            </h1>
+          </>
         }
         right={
           <Segmented

@@ -9,6 +9,7 @@ import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { texts } from '../../texts/sheet.ts'
+import { BackToClass, useClassNow } from './back-to-class.tsx'
 import { Frame } from './frame.tsx'
 import type { OpenSheet } from './open.ts'
 
@@ -45,22 +46,20 @@ export interface SheetPageProps {
 }
 
 /** One worksheet: on the screen to write in, and the same for the printer. */
-export function SheetPage({
-  sheet: { keeper, fresh },
-  address: { code, untilMs, isHanded = false },
-  name,
-  children,
-}: SheetPageProps) {
+export function SheetPage({ sheet: { keeper, fresh }, address, name, children }: SheetPageProps) {
   const work = keeper.work.value,
-    { from } = work
+    { from } = work,
+    { code, isHanded = false } = address,
+    now = useClassNow(address)
   return (
     <>
       <Frame
+        notice={code !== undefined && <BackToClass code={code} now={now} keeper={keeper} />}
         left={
           <>
             <b>{texts.sheet}</b>
             {from !== null && <span class="sheet-aside">{texts.fromRound(missionName(from.mission))}</span>}
-            {untilMs !== undefined && <TimeLeft untilMs={untilMs} />}
+            {now.untilMs !== null && <TimeLeft untilMs={now.untilMs} />}
           </>
         }
         right={

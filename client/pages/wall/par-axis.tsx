@@ -26,7 +26,7 @@ export function ParAxis({ count, results }: { count: number; results: readonly {
   return (
     <section class="par-axis">
       <h2>
-        {texts.wall.against(count)} <span>{texts.wall.luck}</span>
+        {texts.wall.against(count)} <span>{results.length === 0 ? texts.wall.parComes : texts.wall.luck}</span>
       </h2>
       <div role="img" aria-label={`${texts.wall.against(count)}: ${over.map(signed).join(', ')}`}>
         <i class="par-luck" style={{ left: `${xOf(luck.low)}%`, right: `${100 - xOf(luck.high)}%` }} />

@@ -59,7 +59,7 @@ export function Wall({ link }: { link: WallLink }) {
       {view.question !== null ? (
         <Asking
           question={view.question}
-          head={<Head view={view} />}
+          head={<Head view={view} isOfMission={slide === null || slide.kind === 'result'} />}
           card={slide?.kind === 'card' && isCardId(slide.card) ? <ConceptCard id={slide.card} /> : null}
         />
       ) : slide?.kind === 'code' ? (
@@ -91,14 +91,22 @@ export function Wall({ link }: { link: WallLink }) {
   )
 }
 
-function Head({ view, children }: { view: WallView; children?: preact.ComponentChildren }) {
+interface HeadProps {
+  view: WallView
+  /** Otherwise it has the title of the class: a slide is about no round. */
+  isOfMission?: boolean
+  children?: preact.ComponentChildren
+}
+
+function Head({ view, isOfMission = true, children }: HeadProps) {
   const round =
     view.phase === 'round' || view.phase === 'debrief' ? texts.round(view.round) : texts.nextRound(view.round + 1)
   return (
     <header class="wall-head">
       <span class="wall-mission">
         <Mark sizePx={42} />
-        <b>{scenarios[view.scenario]?.title ?? ''}</b> <span class="wall-round">{round}</span>
+        <b>{isOfMission ? (scenarios[view.scenario]?.title ?? '') : view.title}</b>{' '}
+        {isOfMission && <span class="wall-round">{round}</span>}
       </span>
       {children}
       <span class="wall-code">

@@ -2,6 +2,7 @@
 export const texts = {
   pageTitle: 'Marks, Netsplit',
   title: 'Marks',
+  toClass: 'To the class',
   noKey: {
     title: 'Which class?',
     words:

@@ -102,6 +102,7 @@ export const texts = {
     askBlind: (node: string): string => `You are ${node}. What can you not know at this moment?`,
     against: (count: number): string => (count === 1 ? 'One cluster, against par' : `${count} clusters, against par`),
     luck: 'Par: what good bots get. Inside the dots, the difference is luck.',
+    parComes: 'Bots are playing the same round, to find par. One moment.',
     par: 'par',
     toAnswer: 'The answer',
     toClusters: 'Each cluster',

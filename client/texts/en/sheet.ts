@@ -18,6 +18,14 @@ export const texts = {
   unknown: (name: string) => `There is no worksheet "${name}". These are all that there are.`,
   fromRound: (mission: string) => `from your round: ${mission}`,
   youWere: (node: string) => `you were ${node}`,
+  back: {
+    key: 'Back to the class',
+    handed: 'Your sheet is with your instructor.',
+    goneOn: 'The class has gone on.',
+    question: 'A question is open.',
+    round: 'A round is being played.',
+    kept: 'What you typed is kept. You can finish it later.',
+  },
   left: 'left',
   timeOver: 'The time is over. You can still hand in.',
   alone: {

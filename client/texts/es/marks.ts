@@ -4,6 +4,7 @@ import type { Words } from '../language.ts'
 export const texts: Words<typeof english> = {
   pageTitle: 'Notas, Netsplit',
   title: 'Notas',
+  toClass: 'A la clase',
   noKey: {
     title: '¿Qué clase?',
     words: 'Este navegador no tiene la clave de la clase de esta dirección. Abre la clase con tu enlace y elige Notas.',

@@ -103,6 +103,7 @@ export const texts: Words<typeof english> = {
     askBlind: node => `Eres ${node}. ¿Qué no puedes saber en este momento?`,
     against: count => (count === 1 ? 'Un grupo, frente al par' : `${count} grupos, frente al par`),
     luck: 'Par: lo que logran buenos bots. Entre los puntos, es suerte.',
+    parComes: 'Los bots juegan la misma ronda para hallar el par. Un momento.',
     par: 'par',
     toAnswer: 'La respuesta',
     toClusters: 'Cada grupo',

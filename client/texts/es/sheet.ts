@@ -21,6 +21,14 @@ export const texts: Words<typeof english> = {
   unknown: name => `No hay ninguna ficha «${name}». Estas son todas las que hay.`,
   fromRound: mission => `de tu ronda: ${mission}`,
   youWere: node => `eras ${node}`,
+  back: {
+    key: 'Volver a la clase',
+    handed: 'Tu docente ya tiene tu ficha.',
+    goneOn: 'La clase ha seguido adelante.',
+    question: 'Hay una pregunta abierta.',
+    round: 'Se está jugando una ronda.',
+    kept: 'Lo que has escrito se conserva. Puedes acabarlo más tarde.',
+  },
   left: 'restantes',
   timeOver: 'Se acabó el tiempo. Aún puedes entregar.',
   alone: {

@@ -59,7 +59,9 @@ export type WhenLate = (typeof WHEN_LATE)[number]
 
 /** One press of the space bar. What is no slide leaves the wall to the phase of the class. */
 export type Cue = { late?: WhenLate } & (
-  | Exclude<Slide, { kind: 'demo' | 'sentences' }>
+  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' }>
+  /** `isVoted`: the next press asks the card's question on all screens. */
+  | { kind: 'card'; card: string; isVoted?: boolean }
   | { kind: 'demo' | 'sentences' }
   /** The mission is set up and briefed. */
   | { kind: 'rules' }

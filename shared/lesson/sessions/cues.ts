@@ -16,6 +16,10 @@ export const placesOf = ({ steps }: SessionPlan): CueAt[] =>
 export const isSkipped = ({ plan, shortened }: Way, at: CueAt): boolean =>
   shortened.includes(at.step) && cueAt(plan, at)?.late === 'skip'
 
+/** The cue with which a step begins: its first that is not skipped, or else its first. */
+export const firstCue = (way: Way, step: number): number =>
+  Math.max(0, way.plan.steps[step]?.cues.findIndex((_, cue) => !isSkipped(way, { step, cue })) ?? 0)
+
 /** The places after this one (`by` 1) or before it (-1), the nearest first, without those that are skipped. */
 export function placesFrom(way: Way, from: CueAt, by: 1 | -1): CueAt[] {
   const all = by === 1 ? placesOf(way.plan) : placesOf(way.plan).toReversed()

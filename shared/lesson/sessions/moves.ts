@@ -131,6 +131,8 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
     case 'replay':
     case 'lab':
       return null
+    case 'card':
+      return { kind: 'card', card: slide.card }
     case 'demo':
       return { kind: 'demo', scenario: running.plan.mission.scenario }
     case 'sentences':

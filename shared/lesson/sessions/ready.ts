@@ -13,6 +13,7 @@ export type ScriptId =
   | 'join'
   | 'first-concepts'
   | 'first-round'
+  | 'first-debrief'
   | 'time-concepts'
   | 'pairs'
   | 'sentences'
@@ -40,6 +41,7 @@ const step = (kind: SessionStep['kind'], minutes: number, script: ScriptId, ...c
 })
 const late = (how: WhenLate, cue: Cue): Cue => ({ ...cue, late: how })
 const card = (id: CardId): Cue => ({ kind: 'card', card: id })
+const votedCard = (id: CardId): Cue => ({ kind: 'card', card: id, isVoted: true })
 const spareCard = (id: CardId): Cue => late('skip', card(id))
 const sheet = (id: SheetId, minutes: number): Cue => ({ kind: 'sheet', sheet: id, minutes })
 const result = (part: ResultPart): Cue => ({ kind: 'result', part })
@@ -56,23 +58,17 @@ const lesson: SessionPlan = {
       'concepts',
       10,
       'first-concepts',
-      spareCard('illusions'),
-      card('silence'),
-      card('replication-sharding'),
-      card('quorum'),
+      late('skip', votedCard('illusions')),
+      votedCard('silence'),
+      votedCard('replication-sharding'),
+      votedCard('quorum'),
     ),
-    step(
-      'play',
-      10,
-      'first-round',
-      { kind: 'round', minutes: 4 },
-      late('skip', result('moment')),
-      late('skip', result('answer')),
-      late('short', sheet('partition-table', 5)),
-    ),
+    step('play', 5, 'first-round', { kind: 'round', minutes: 4 }),
+    step('debrief', 4, 'first-debrief', result('moment'), result('answer')),
+    step('worksheet', 5, 'sheet', late('short', sheet('partition-table', 5))),
     step(
       'concepts',
-      15,
+      14,
       'time-concepts',
       card('clocks'),
       card('lamport'),
@@ -80,9 +76,9 @@ const lesson: SessionPlan = {
       card('failures'),
       card('slow-or-dead'),
     ),
-    step('discuss', 10, 'pairs', card('cap'), spareCard('degrade'), { kind: 'blank' }),
+    step('discuss', 8, 'pairs', card('cap'), spareCard('degrade'), { kind: 'blank' }),
     step('close', 5, 'sentences', late('short', { kind: 'sentences' }), sheet('reflection', 3)),
-    step('slack', 5, 'terms', late('skip', { kind: 'terms' }), home('time-budget', 'explain', 'reflection')),
+    step('slack', 4, 'terms', late('skip', { kind: 'terms' }), home('time-budget', 'explain', 'reflection')),
   ],
 }
 

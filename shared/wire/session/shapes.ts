@@ -43,7 +43,7 @@ const slide = z.discriminatedUnion('kind', [
 const late = { late: z.enum(WHEN_LATE).exactOptional() }
 const cue = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['code', 'blank', 'terms', 'sentences', 'demo', 'rules', 'replay', 'lab']), ...late }),
-  card.extend(late),
+  card.extend({ isVoted: z.boolean().exactOptional(), ...late }),
   sheet.extend(late),
   home.extend(late),
   result.extend(late),

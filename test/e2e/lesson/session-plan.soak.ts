@@ -18,6 +18,8 @@ describe.skipIf(needs('chromium'))('a session plan', () => {
     await page.getByRole('button', { name: 'Change: The lesson, 60 minutes' }).click()
     await page.getByLabel('Title').fill('Tuesday')
     await page.getByRole('button', { name: 'Remove: Step 1' }).click()
+    await page.getByRole('button', { name: 'Remove: Step 1' }).click()
+    await page.getByRole('button', { name: 'Put back what was removed' }).click()
     await page.getByLabel('Say').fill('Good morning.')
     await page.getByRole('button', { name: 'Move up: Quorums' }).click()
     await page.getByRole('button', { name: 'Save in this browser' }).click()
@@ -28,6 +30,7 @@ describe.skipIf(needs('chromium'))('a session plan', () => {
 
     const other = await at.visit(`/host${hash}`)
     await other.waitForURL(({ hash: now }) => now === '')
+    await other.getByText('A session plan comes along').waitFor()
     await other.goto(`${at.served.url}/host#${theirs.code}.${theirs.secret}`)
     await other.getByRole('button', { name: 'Start: Tuesday, 55 minutes' }).click()
     await other.getByText('Good morning.').waitFor()
@@ -36,7 +39,16 @@ describe.skipIf(needs('chromium'))('a session plan', () => {
     await other.locator('[data-card=silence]').waitFor()
     await other.keyboard.press('w')
     await other.locator('.one-screen [data-card=silence]').waitFor()
-    await other.keyboard.press('Space')
+    for (const words of [
+      'Ask on all screens',
+      'Show the votes',
+      'Show the answer',
+      'Take the question off',
+      'Quorums',
+    ]) {
+      await other.locator('.one-screen > footer button', { hasText: `Space ${words}` }).waitFor()
+      await other.keyboard.press('Space')
+    }
     await other.locator('.one-screen [data-card=quorum]').waitFor()
     await other.keyboard.press('b')
     await other.locator('.one-screen .slide-blank').waitFor()

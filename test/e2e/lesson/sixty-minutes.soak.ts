@@ -80,19 +80,30 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
     }
     async function cards(step: string, ...ids: string[]): Promise<void> {
       for (const id of ids) {
-        await cockpit.keyboard.press('Space')
+        const skip = cockpit.getByRole('button', { name: 'Skip the vote' })
+        await ((await skip.isVisible()) ? skip.click() : cockpit.keyboard.press('Space'))
         await onScreens(`[data-card="${id}"]`, [cockpit, wall, ...students])
         await standsAt(step)
         await shoot(id)
       }
     }
+    /** The key closes the sheet's tab, maybe before the click is over. */
+    const leave = async (page: Page): Promise<void> => {
+      const key = page.getByRole('button', { name: 'Back to the class' })
+      await key.waitFor()
+      await Promise.all([page.waitForEvent('close'), key.click().catch(() => undefined)])
+    }
+    async function openSheet(student: Page, link: string): Promise<Page> {
+      const [page] = await Promise.all([
+        student.context().waitForEvent('page'),
+        student.getByRole('dialog').getByRole('link', { name: link }).click(),
+      ])
+      await page.locator('.ws-form').waitFor()
+      return page
+    }
     async function handIn(sheet: (typeof DELIVERABLES)[number], link: string): Promise<void> {
       for (const student of students) {
-        const [page] = await Promise.all([
-          student.context().waitForEvent('page'),
-          student.getByRole('dialog').getByRole('link', { name: link }).click(),
-        ])
-        await page.locator('.ws-form').waitFor()
+        const page = await openSheet(student, link)
         await WRITE[sheet](page)
         await page.keyboard.press('Control+Enter')
         const anyway = page.getByRole('button', { name: /^Hand in anyway/ }),
@@ -101,7 +112,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
         if (await anyway.isVisible()) await anyway.click()
         await handed.waitFor()
         if (student === ada) await shoot(sheet, { sheet: page })
-        await page.close()
+        await leave(page)
       }
     }
 
@@ -116,7 +127,11 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
     await shoot('definition')
 
     await cards('Concepts 1', 'illusions')
-    await cockpit.keyboard.press('a')
+    await next('Ask on all screens')
+    await ada.getByRole('button', { name: /late, old, or never come/ }).click()
+    await ben.getByRole('button', { name: /It can only come late/ }).click()
+    await next('Talk, then vote again')
+    await cockpit.getByText('0 of 2 have answered').waitFor()
     for (const student of students) await student.getByRole('button', { name: /late, old, or never come/ }).click()
     await cockpit.getByText('2 of 2 have answered').waitFor()
     await next('Show the votes')
@@ -129,20 +144,29 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
 
     await next(/Play 4 min/)
     await Promise.all([wall, ...students].map(page => page.getByText('Your mission').waitFor()))
+    expect(await cockpit.locator('.runbook-list time').allTextContents()).toEqual(['0:00', '0:55'])
     await shoot('rules')
     await next('Start the round')
     await cockpit.getByRole('button', { name: /^\+1 min/ }).click()
     await wall.locator('.wall-timer', { hasText: /^(5:00|4:[345]\d)$/ }).waitFor()
     await cockpit.getByRole('radio', { name: '4x' }).click()
     await cockpit.getByText('1 fault active').waitFor()
+    await cockpit.getByText('The round ends by itself. Then: The worst moment.').waitFor()
     await shoot('round')
     await cockpit.locator('.stage-head', { hasText: /01:[45]\d/ }).waitFor()
     await cockpit.getByRole('button', { name: 'End', exact: true }).click()
     await cockpit.getByRole('button', { name: 'Really end' }).click()
     await wall.getByRole('button', { name: /^The answer/ }).waitFor()
+    await standsAt('Debrief')
+    const [, asked, answer = ''] = await cockpit
+      .locator('dl.session-moment')
+      .waitFor()
+      .then(() => cockpit.locator('.session-moment dd').allTextContents())
+    await wall.locator('.wall-foot b', { hasText: asked ?? '' }).waitFor()
     await shoot('moment')
     await next('The answer')
     await wall.getByRole('button', { name: /^Each cluster/ }).waitFor()
+    expect(await wall.locator('.wall-foot b').textContent()).toBe(answer)
     await shoot('answer')
     await next(sheetTitle('partition-table', 'en'))
     await wall.getByText('0 handed in').waitFor()
@@ -151,7 +175,19 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
     await shoot('sheet')
     for (const page of [cockpit, wall, ada]) expect(await barriers(page)).toEqual([])
 
-    await cards('Concepts 2', 'clocks', 'lamport')
+    // Ada is still in her sheet when the class goes on.
+    const behind = await openSheet(ada, 'Open the sheet')
+    await behind.getByRole('timer').waitFor()
+    await cards('Concepts 2', 'clocks')
+    await behind.getByText('The class has gone on.').waitFor()
+    expect(await behind.getByRole('timer').count()).toBe(0)
+    await cockpit.keyboard.press('a')
+    await behind.getByText('A question is open.').waitFor()
+    await shoot('called-back', { sheet: behind })
+    await leave(behind)
+    for (const words of ['Show the votes', 'Show the answer', 'Take the question off']) await next(words)
+    await cockpit.locator('.session-next', { hasText: 'Lamport clocks' }).waitFor()
+    await cards('Concepts 2', 'lamport')
     await cockpit.reload()
     await standsAt('Concepts 2')
     await cards('Concepts 2', 'vectors', 'failures', 'slow-or-dead')
@@ -172,17 +208,17 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
     await shoot('home')
     for (const sheet of ['time-budget', 'explain'] as const) await handIn(sheet, sheetTitle(sheet, 'en'))
 
-    await next('Go to the marks')
+    const [marks] = await Promise.all([cockpit.context().waitForEvent('page'), next('Go to the marks')])
     for (const sheet of DELIVERABLES) {
-      const piles = cockpit.locator('.marking-head select')
+      const piles = marks.locator('.marking-head select')
       await piles.selectOption(`sheet.${sheet}.r1`)
       for (const [index, level] of LEVELS.entries()) {
-        await cockpit.locator('.marking-keys .key:not(.key-refused)', { hasText: new RegExp(level, 'i') }).click()
+        await marks.locator('.marking-keys .key:not(.key-refused)', { hasText: new RegExp(level, 'i') }).click()
         await piles
           .locator(':checked', { hasText: index === 0 ? /1 to mark/ : /all marked/ })
           .waitFor({ state: 'attached' })
       }
-      await shoot(`marked-${sheet}`, { cockpit })
+      await shoot(`marked-${sheet}`, { marks })
     }
     const marked = async (): Promise<string[]> =>
       (await ask<ClassWork>(url, `/api/classes/${code}/work`, { keys: [secret] })).body.pieces
@@ -192,12 +228,15 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
       .poll(marked)
       .toEqual(DELIVERABLES.flatMap(sheet => LEVELS.map(level => `${sheet} ${level}`)).toSorted())
 
-    await cockpit.goto(`${url}/marks?class=${code}&tab=term`)
-    const table = cockpit.getByRole('table', { name: 'Table of the term' }).first()
+    await marks.goto(`${url}/marks?class=${code}&tab=term`)
+    const table = marks.getByRole('table', { name: 'Table of the term' }).first()
     for (const sheet of DELIVERABLES) await table.getByRole('columnheader', { name: sheetTitle(sheet, 'en') }).waitFor()
     expect(await table.locator('tbody tr').count()).toBe(students.length)
     for (const level of LEVELS)
       expect(await table.getByRole('link', { name: new RegExp(`^${level}`, 'i') }).count()).toBe(DELIVERABLES.length)
-    await shoot('term', { cockpit })
+    await shoot('term', { marks })
+    await marks.getByRole('link', { name: 'To the class' }).click()
+    await marks.getByRole('button', { name: 'Ask', exact: true }).click()
+    await marks.getByRole('radio', { name: 'Before and after' }).waitFor()
   })
 })

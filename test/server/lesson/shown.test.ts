@@ -16,10 +16,10 @@ test('[SESSION-14] what is shown and where the session stands are the same for a
   await host.first('plan', ({ plan }) => plan?.steps.length === 1)
   await done(host.command({ kind: 'start', chaos: true }))
   await done(host.command({ kind: 'end' }))
-  await host.first('session', ({ running }) => running?.at.step === 2 && running.at.cue === 1)
-  await done(host.command({ kind: 'session-go', step: 2, cue: 3 }))
+  await host.first('session', ({ running }) => running?.at.step === 3 && running.at.cue === 0)
+  await done(host.command({ kind: 'session-go', step: 4, cue: 0 }))
   await until('the sheet', () => students[0]?.lobby.shown.includes('partition-table'))
-  const { running } = await host.first('session', told => told.running?.at.cue === 3)
+  const { running } = await host.first('session', told => told.running?.at.step === 4)
   expect(students[0]?.all('session')).toEqual([])
   await first.stop()
 

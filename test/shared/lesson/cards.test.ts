@@ -36,6 +36,11 @@ describe.each([
 ] as const)('the cards in %s', (language, deck, reading) => {
   const all: CardWords[] = CARD_IDS.map(id => deck[id])
 
+  test('an answer says more than the option that is right', () => {
+    const echoes = all.filter(({ answer, vote }) => answer.length < (vote?.options[vote.right ?? -1]?.length ?? 0) + 20)
+    expect(echoes.map(({ answer }) => answer)).toEqual([])
+  })
+
   test('no line on the wall is longer than the last row can read', () => {
     expect(
       all.flatMap(({ idea }) => idea).filter(line => line.length > IDEA_LENGTH_MAX || line.split(' ').length > 12),

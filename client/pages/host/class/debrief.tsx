@@ -46,6 +46,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
       <main>
         <section class="debrief-main" aria-label={words.what}>
           <h1>{words.round(lobby.round, session.scenario()?.title ?? '')}</h1>
+          {scenario !== null && ids.length > 0 && <OnTheWall lobby={lobby} mission={scenario} ids={ids} />}
           {seen === null ? (
             <p role="status">{common.readback[lobby.readback || 'reading']}</p>
           ) : (
@@ -115,6 +116,13 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
       </main>
     </div>
   )
+}
+
+/** The wall's moment in words, while a session shows it. Finding it needs the simulation. */
+function OnTheWall({ lobby: { shown }, ...props }: { lobby: LobbyView; mission: Scenario; ids: readonly string[] }) {
+  const part = shown?.slide.kind === 'result' && shown.slide.part !== 'clusters' ? shown.slide.part : null,
+    parts = useLoaded(() => (part === null ? undefined : import('../session/wall-words.tsx')), [part === null])
+  return parts && part && <parts.WallWords {...props} part={part} />
 }
 
 /** The mission's own "what if", of the whole class. It needs the simulation, which a cockpit does not load at first. */

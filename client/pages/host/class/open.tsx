@@ -7,6 +7,8 @@ import { holdClass } from '../../../link/storage/held-classes.ts'
 import { readHash } from '../../../link/room/host-link.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as privacy } from '../../../texts/privacy.ts'
+import { texts as sessionTexts } from '../../../texts/session.ts'
+import { linkedSession } from '../session/from-link.ts'
 import { deleted } from './end.tsx'
 import { loaded } from '../faults/plans.ts'
 import { pathTo } from '../../../link/page/paths.ts'
@@ -59,6 +61,7 @@ export function OpenClass() {
             </Button>
           </form>
           <Carried />
+          {linkedSession.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
           {failure !== null && <Notice kind="error">{failure}</Notice>}
           {deleted.value !== null && <Notice kind="info">{privacy.classes.gone(deleted.value)}</Notice>}
           <HeldList Beside={MarksLink} />

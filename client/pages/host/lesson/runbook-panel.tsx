@@ -4,16 +4,24 @@ import { Button } from '../../../components/index.ts'
 import { elapsedAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { already, dueIn, firstSentence } from '../../../model/faults/runbook.ts'
-import type { Already, RunbookEntry } from '../../../model/faults/runbook.ts'
+import { already, dueIn, firstSentence, onlyCaused } from '../../../model/faults/runbook.ts'
+import type { Already, Due, RunbookEntry } from '../../../model/faults/runbook.ts'
 import { texts } from '../../../texts/direct.ts'
 import { RunbookTable } from './runbook-table.tsx'
 import { comingIn } from '../faults/plan-draft.ts'
 import { waitsFor } from '../faults/timeline.tsx'
 import { planRuns } from '../faults/plans.ts'
+import { RoundGuide } from '../session/dock.tsx'
 import { followTime, selectedCluster } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { clockText } from '../../../../shared/i18n/format.ts'
+
+/** Where a session has put faults of its own in place of the mission's, the runbook keeps to them. */
+function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry) => Already | null): readonly Due[] {
+  const faults = session.running.value?.plan.mission.faults ?? 'mission',
+    hasOwn = faults !== 'mission' && planRuns.value && (session.plan.value?.steps.length ?? 0) > 0
+  return hasOwn ? onlyCaused(due, entry => by(entry) !== null) : due
+}
 
 /** The runbook's line that holds at this moment of the round in a cluster, or null. */
 export function runbookNow(session: Session, lobby: LobbyView, cluster = selectedCluster(session)) {
@@ -21,7 +29,8 @@ export function runbookNow(session: Session, lobby: LobbyView, cluster = selecte
     nowMs = elapsedAt(lobby, performance.now()),
     faults = cluster?.above.faults ?? [],
     coming = cluster === null ? [] : comingIn(cluster, lobby.durationMs),
-    due = dueIn(runbook, lobby.durationMs, faults, coming, nowMs),
+    by = (entry: RunbookEntry): Already | null => already(runbook, entry, faults, coming, nowMs),
+    due = fitted(session, dueIn(runbook, lobby.durationMs, faults, coming, nowMs), by),
     now = due.findLast(({ atMs }) => atMs !== null && atMs <= nowMs) ?? null,
     next = due[now === null ? 0 : due.indexOf(now) + 1] ?? null
   return {
@@ -29,7 +38,7 @@ export function runbookNow(session: Session, lobby: LobbyView, cluster = selecte
     entry: now?.entry ?? null,
     next,
     /** Whether what the next line asks for is done already, or comes by itself. */
-    by: (entry: RunbookEntry): Already | null => already(runbook, entry, faults, coming, nowMs),
+    by,
   }
 }
 
@@ -56,6 +65,7 @@ export function Runbook({
     coming = next === null || next.atMs !== null ? null : by(next.entry)
   return (
     <div class="runbook">
+      <RoundGuide session={session} />
       <h2 class="panel-head">
         {texts.minute(Math.floor(nowMs / 60_000))}
         <span>
@@ -104,20 +114,23 @@ export function RunbookList({ session }: { session: Session }) {
     <section class="runbook-list" aria-label={texts.runbook}>
       <h2>{texts.runbook}</h2>
       <ol>
-        {dueIn(runbook, endMs, [], coming, 0).map(({ entry }) => {
-          const by = already(runbook, entry, [], coming, 0)
-          return (
-            <li key={entry.atMs}>
-              <time class="mono">{clockText(entry.atMs, 'm:ss')}</time>
-              <div>
-                <p>
-                  {entry.say} {by !== null && <b>{by.atMs === entry.atMs ? texts.already.itself : alreadyWords(by)}</b>}
-                </p>
-                {entry.ask !== undefined && <p class="quiet">{entry.ask}</p>}
-              </div>
-            </li>
-          )
-        })}
+        {fitted(session, dueIn(runbook, endMs, [], coming, 0), entry => already(runbook, entry, [], coming, 0)).map(
+          ({ entry }) => {
+            const by = already(runbook, entry, [], coming, 0)
+            return (
+              <li key={entry.atMs}>
+                <time class="mono">{clockText(entry.atMs, 'm:ss')}</time>
+                <div>
+                  <p>
+                    {entry.say}{' '}
+                    {by !== null && <b>{by.atMs === entry.atMs ? texts.already.itself : alreadyWords(by)}</b>}
+                  </p>
+                  {entry.ask !== undefined && <p class="quiet">{entry.ask}</p>}
+                </div>
+              </li>
+            )
+          },
+        )}
       </ol>
       {mission !== null && <MissionCards mission={mission.id} />}
     </section>

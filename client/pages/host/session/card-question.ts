@@ -1,8 +1,20 @@
+import { useLayoutEffect } from 'preact/hooks'
 import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
 import { deck } from '../../../localized/cards.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
-import type { InRound } from '../state/session.ts'
+import type { InRound, Session } from '../state/session.ts'
+import { markVoted } from './lead.ts'
+
+/** Puts the question of a card to the class. For one that has no vote, the space bar goes on from now on. */
+export function askCard(session: Session, id: string): void {
+  const running = session.running.peek()
+  if (!isCardId(id)) return
+  const { ask, answer, vote } = deck[id]
+  if (vote === null) return running === null ? undefined : markVoted(running)
+  const right = vote.right === null ? {} : { right: { option: vote.right, why: answer } }
+  void session.command({ kind: 'ask', text: ask, options: vote.options, ...right })
+}
 
 /**
  * What puts the question of the card that is shown to the class, which the key A does too. Null where no card is
@@ -10,15 +22,14 @@ import type { InRound } from '../state/session.ts'
  */
 export function useCardQuestion({ session, lobby }: InRound): (() => void) | null {
   const slide = lobby.shown?.slide,
-    card = slide?.kind === 'card' && isCardId(slide.card) ? deck[slide.card] : null,
-    vote = session.question.value === null ? (card?.vote ?? null) : null
-  const ask =
-    card === null || vote === null
-      ? null
-      : () => {
-          const right = vote.right === null ? {} : { right: { option: vote.right, why: card.answer } }
-          void session.command({ kind: 'ask', text: card.ask, options: vote.options, ...right })
-        }
+    id = slide?.kind === 'card' && isCardId(slide.card) ? slide.card : null,
+    question = session.question.value,
+    ask = id === null || deck[id].vote === null || question !== null ? null : () => askCard(session, id),
+    isVoteDone = id !== null && question?.text === deck[id].ask
+  useLayoutEffect(() => {
+    const running = session.running.peek()
+    if (isVoteDone && running !== null) markVoted(running)
+  }, [id, isVoteDone])
   useKeys(event => {
     if (latinKey(event).toLowerCase() === 'a') ask?.()
   })

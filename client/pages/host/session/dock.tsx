@@ -1,12 +1,12 @@
 import type { RunningSession } from '../../../../shared/classroom/session/plan.ts'
-import { cueAt } from '../../../../shared/lesson/sessions/cues.ts'
+import { cueAt, placesFrom } from '../../../../shared/lesson/sessions/cues.ts'
 import { readyPlans } from '../../../../shared/lesson/sessions/ready.ts'
 import { Button } from '../../../components/index.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { texts } from '../../../texts/session.ts'
 import type { InRound, Session } from '../state/session.ts'
-import { backMove, nextMove } from './lead.ts'
-import { cueName, planNameAndLength, wordsOfStep } from './names.ts'
+import { backMove, nextMove, skipVoteMove } from './lead.ts'
+import { cueName, planNameAndLength, wordsNow } from './names.ts'
 import { SessionStrip, WhenLate } from './strip.tsx'
 import type { Led } from './strip.tsx'
 
@@ -14,7 +14,8 @@ import type { Led } from './strip.tsx'
 export function SessionDock({ session, lobby, hasGuide }: InRound & { hasGuide: boolean }) {
   const running = session.running.value,
     next = nextMove({ session, lobby }),
-    back = backMove({ session, lobby })
+    back = backMove({ session, lobby }),
+    skip = skipVoteMove({ session, lobby })
   if (next === null) return lobby.phase === 'lobby' && lobby.round === 0 ? <Offer session={session} /> : null
   return (
     <footer class="session-dock">
@@ -25,6 +26,11 @@ export function SessionDock({ session, lobby, hasGuide }: InRound & { hasGuide: 
         {back !== null && (
           <Button kind="quiet" icon="left" onClick={back.run}>
             {back.words}
+          </Button>
+        )}
+        {skip !== null && (
+          <Button kind="quiet" onClick={skip.run}>
+            {skip.words}
           </Button>
         )}
         <NextKey words={next.words} onClick={next.run} />
@@ -63,10 +69,9 @@ function Offer({ session }: { session: Session }) {
 /** What is on the wall in this step, what students do, and what to say. */
 export function Guide({ session, running }: Led) {
   const { plan, at } = running,
-    step = plan.steps[at.step],
     cue = cueAt(plan, at)
-  if (step === undefined || cue === undefined) return null
-  const { students, say } = wordsOfStep(step)
+  if (cue === undefined) return null
+  const { students, say } = wordsNow(running)
   return (
     <dl class="session-guide">
       <div class="session-wall">
@@ -83,11 +88,30 @@ export function Guide({ session, running }: Led) {
       )}
       {say !== '' && (
         <div class="session-say">
-          <dt>{texts.guide.say}</dt>
+          <dt>{cue.kind === 'card' ? texts.guide.afterCard : texts.guide.say}</dt>
           <dd>{say}</dd>
         </div>
       )}
     </dl>
+  )
+}
+
+/** In a round, where the dock is not: what to say, and what follows. */
+export function RoundGuide({ session }: { session: Session }) {
+  const running = session.running.value
+  if (running === null) return null
+  const { say } = wordsNow(running),
+    [next] = placesFrom(running, running.at, 1),
+    cue = next && cueAt(running.plan, next)
+  return (
+    <>
+      {say !== '' && (
+        <p class="session-round-say">
+          <b>{texts.guide.say}:</b> {say}
+        </p>
+      )}
+      {cue !== undefined && <p class="quiet">{texts.guide.afterRound(cueName(running.plan, cue))}</p>}
+    </>
   )
 }
 

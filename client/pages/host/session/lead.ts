@@ -1,11 +1,13 @@
 import { signal } from '@preact/signals'
-import type { CueAt } from '../../../../shared/classroom/session/plan.ts'
+import type { CueAt, RunningSession } from '../../../../shared/classroom/session/plan.ts'
 import { cueAt, placesFrom, wasPlayed } from '../../../../shared/lesson/sessions/cues.ts'
 import type { HostCommand } from '../../../../shared/wire/messages.ts'
 import type { AskedQuestion } from '../../../../shared/wire/question.ts'
-import { pathTo } from '../../../link/page/paths.ts'
+import { marksPath } from '../../../components/class/marks-link.tsx'
 import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
 import { texts } from '../../../texts/session.ts'
+import { texts as voteTexts } from '../../../texts/vote.ts'
+import { adviceNow } from '../lesson/ask/vote-state.tsx'
 import type { InRound, Session } from '../state/session.ts'
 import { cueName } from './names.ts'
 
@@ -39,8 +41,30 @@ export async function goTo(session: Session, at: CueAt): Promise<void> {
   await session.command({ kind: 'session-go', ...at })
 }
 
-/** A question goes from its vote to the votes, to its answer if it has one, and off the screens. */
-function afterQuestion(session: Session, { shows, right }: AskedQuestion): Move {
+/** The cues whose vote this page has seen. */
+const voted = signal<readonly string[]>([])
+const cueKey = ({ beganMs, at }: RunningSession): string => `${beganMs} ${at.step} ${at.cue}`
+
+/** From now on the space bar does not ask the question of this cue. */
+export function markVoted(running: RunningSession): void {
+  if (!voted.peek().includes(cueKey(running))) voted.value = [...voted.peek(), cueKey(running)]
+}
+
+/** The card on the wall, where the plan has a vote on it that is still to come; else null. */
+function cardToVoteOn({ session, lobby }: InRound): string | null {
+  const running = session.running.value,
+    slide = lobby.shown?.slide
+  if (running === null || session.question.value !== null || voted.value.includes(cueKey(running))) return null
+  const cue = cueAt(running.plan, running.at)
+  return cue?.kind === 'card' && cue.isVoted === true && slide?.kind === 'card' && slide.card === cue.card
+    ? cue.card
+    : null
+}
+
+/** A question goes from its vote to a second one where that is advised, the votes, its answer, and off the screens. */
+function afterQuestion(session: Session, question: AskedQuestion): Move {
+  const { shows, right } = question
+  if (adviceNow(question)?.next === 'talk') return commanding(session, voteTexts.again, { kind: 'vote-again' })
   if (shows === 'nothing') return commanding(session, texts.next.votes, { kind: 'close-question' })
   return shows === 'votes' && right !== null
     ? commanding(session, texts.next.answer, { kind: 'close-question', shows: 'answer' })
@@ -54,17 +78,41 @@ export function nextMove({ session, lobby }: InRound): Move | null {
   if (lobby.phase === 'round' || (running === null && lobby.shown === undefined)) return null
   if (question !== null) return afterQuestion(session, question)
   if (running === null) return commanding(session, texts.next.takeOff, { kind: 'show', slide: null })
-  const { plan, at } = running
+  const { plan, at } = running,
+    card = cardToVoteOn({ session, lobby })
+  // The cards are no part of what a cockpit loads at first.
+  if (card !== null)
+    return {
+      words: texts.presenter.ask,
+      run: () => void import('./card-question.ts').then(({ askCard }) => askCard(session, card)),
+    }
   if (cueAt(plan, at)?.kind === 'round' && !wasPlayed(running, at))
     return lobby.phase === 'briefing' && lobby.shown === undefined
       ? commanding(session, texts.next.start, { kind: 'start', chaos: true })
       : commanding(session, texts.next.brief, { kind: 'session-go', ...at })
-  const [next] = placesFrom(running, at, 1),
+  return onwards(session, running)
+}
+
+/** Goes on without the vote that the space bar would call; null where it would not. */
+export function skipVoteMove(props: InRound): Move | null {
+  const running = props.session.running.value
+  return running === null || cardToVoteOn(props) === null
+    ? null
+    : { ...onwards(props.session, running), words: texts.next.skipVote }
+}
+
+/** To the next cue, and after the last one to the marks. */
+function onwards(session: Session, running: RunningSession): Move {
+  const { plan, at } = running,
+    [next] = placesFrom(running, at, 1),
     cue = next && cueAt(plan, next)
   if (next !== undefined && cue !== undefined) return { words: cueName(plan, cue), run: () => void goTo(session, next) }
   // The marks have names, which a projector must not show.
   if (isOneScreen.value) return { words: texts.presenter.notesAgain, run: switchScreen }
-  return { words: texts.next.marks, run: () => location.assign(pathTo(`/marks?class=${session.code}`)) }
+  return {
+    words: texts.next.marks,
+    run: () => void open(marksPath(session.code, session.secret), '_blank', 'noreferrer'),
+  }
 }
 
 /** The left arrow; null at the first cue, and in a round. */

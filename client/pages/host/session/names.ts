@@ -1,9 +1,10 @@
-import type { Cue, SessionPlan, SessionStep } from '../../../../shared/classroom/session/plan.ts'
+import type { Cue, RunningSession, SessionPlan, SessionStep } from '../../../../shared/classroom/session/plan.ts'
 import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
 import { cardPlaces } from '../../../../shared/lesson/cards/registry.ts'
 import { minutesOf } from '../../../../shared/lesson/sessions/clock.ts'
-import { shortMinutes } from '../../../../shared/lesson/sessions/cues.ts'
+import { firstCue, shortMinutes } from '../../../../shared/lesson/sessions/cues.ts'
 import { classNumberOf } from '../../../../shared/lesson/sessions/ready.ts'
+import { holdsAt } from '../../../../shared/lesson/sessions/script-cues.ts'
 import { isSheetId, sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
 import { stopOf, wordsOf } from '../../../localized/course.ts'
 import { language } from '../../../texts/language.ts'
@@ -54,6 +55,15 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
 export function wordsOfStep({ script, students, say }: SessionStep): { students: string; say: string } {
   const ready = Object.entries(texts.scripts).find(([id]) => id === script)?.[1]
   return { students: students ?? ready?.[0] ?? '', say: say ?? ready?.[1] ?? '' }
+}
+
+/** The same, as far as it holds at the cue where a session stands. */
+export function wordsNow(running: RunningSession): { students: string; say: string } {
+  const { plan, at } = running,
+    step = plan.steps[at.step]
+  const now = (line: 'students' | 'say'): string =>
+    step !== undefined && holdsAt(step, line, at.cue, firstCue(running, at.step)) ? wordsOfStep(step)[line] : ''
+  return { students: now('students'), say: now('say') }
 }
 
 /** What becomes of these cues in a late session; '' when nothing does. */

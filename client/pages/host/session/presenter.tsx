@@ -2,6 +2,7 @@ import { useEffect, useMemo } from 'preact/hooks'
 import type { Shown } from '../../../../shared/classroom/session/shown.ts'
 import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
 import { CardNotes } from '../../../components/cards/card-notes.tsx'
+import { MarksLink } from '../../../components/class/marks-link.tsx'
 import { Button, Wordmark, spaced } from '../../../components/index.ts'
 import { SlideBox, SlideView } from '../../../components/slides/slide.tsx'
 import type { SlideViewProps } from '../../../components/slides/slide.tsx'
@@ -52,7 +53,11 @@ export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
             ? isCardId(slide.card) && <CardNotes id={slide.card} />
             : running !== null && <Guide session={session} lobby={lobby} running={running} />}
           {slide.kind === 'code' && <Screens session={session} />}
-          {(slide.kind === 'home' || slide.kind === 'sheet') && <p class="quiet">{words.marks}</p>}
+          {(slide.kind === 'home' || slide.kind === 'sheet') && (
+            <p class="quiet">
+              {words.marks} <MarksLink code={session.code} secret={session.secret} kind="link" />
+            </p>
+          )}
         </section>
       </main>
     </div>
@@ -67,6 +72,15 @@ function PresenterBar({ session, lobby }: InRound) {
     <header class="presenter-bar">
       <Wordmark />
       <SessionKey session={session} />
+      <Button
+        kind="quiet"
+        icon="help"
+        onClick={() => {
+          session.sheet.value = 'ask'
+        }}
+      >
+        {voteTexts.key}
+      </Button>
       <h1>
         {running === null
           ? lobby.title

@@ -1,7 +1,14 @@
 import type { RunningSession } from '../../../../shared/classroom/session/plan.ts'
 import { lengthText } from '../../../../shared/i18n/format.ts'
-import { behindMs, LATE_MS, stepLeftMs, stepMinutes, stepToShorten } from '../../../../shared/lesson/sessions/clock.ts'
-import { isSkipped } from '../../../../shared/lesson/sessions/cues.ts'
+import {
+  behindMs,
+  LATE_MS,
+  minutesOf,
+  stepLeftMs,
+  stepMinutes,
+  stepToShorten,
+} from '../../../../shared/lesson/sessions/clock.ts'
+import { firstCue } from '../../../../shared/lesson/sessions/cues.ts'
 import { Button } from '../../../components/index.ts'
 import { texts } from '../../../texts/session.ts'
 import { followTime } from '../state/session.ts'
@@ -44,7 +51,15 @@ export function SessionStrip({ session, lobby }: InRound) {
       {running !== null && (
         <>
           <Steps session={session} lobby={lobby} running={running} />
-          <span class="session-left">{leftWords(session, running)}</span>
+          <span class="session-left">
+            {leftWords(session, running)}{' '}
+            <small>
+              {texts.soFar(
+                Math.max(0, Math.floor((session.serverMs() - running.beganMs) / 60_000)),
+                minutesOf(running.plan),
+              )}
+            </small>
+          </span>
         </>
       )}
     </section>
@@ -56,9 +71,8 @@ function Steps({ session, lobby, running }: Led) {
   const { plan, at, shortened } = running,
     usedShare = 1 - stepLeftMs(running, session.serverMs()) / (Math.max(1, stepMinutes(running, at.step)) * 60_000)
   const go = (step: number): void => {
-    const cue = plan.steps[step]?.cues.findIndex((_, index) => !isSkipped(running, { step, cue: index })) ?? 0
     if (lobby.phase === 'round') session.say(texts.inRound)
-    else void goTo(session, { step, cue: Math.max(0, cue) })
+    else void goTo(session, { step, cue: firstCue(running, step) })
   }
   return (
     <ol>

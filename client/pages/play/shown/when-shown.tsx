@@ -1,10 +1,17 @@
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Game } from '../../../model/student/game.ts'
 
-/** Loads the cards and all that shows them when the instructor first shows something. */
+/** Loads the cards when the instructor first shows something, and the news for worksheets once there can be one. */
 export function WhenShown({ game }: { game: Game }) {
   const lobby = game.link.lobby.value,
     shown = game.link.state.value === 'refused' || lobby?.phase === 'closed' ? undefined : lobby?.shown,
-    part = useLoaded(() => shown && import('./shown.tsx'), [shown === undefined])
-  return part && lobby && shown ? <part.ShownToStudent game={game} lobby={lobby} shown={shown} /> : null
+    part = useLoaded(() => shown && import('./shown.tsx'), [shown === undefined]),
+    hasSheets = shown !== undefined || (lobby?.round ?? 0) > 0,
+    teller = useLoaded(() => (hasSheets ? import('./tell-sheets.ts') : undefined), [hasSheets])
+  return (
+    <>
+      {part && lobby && shown && <part.ShownToStudent game={game} lobby={lobby} shown={shown} />}
+      {teller && lobby && <teller.TellSheets game={game} code={lobby.code} />}
+    </>
+  )
 }

@@ -3,11 +3,12 @@ import { wrongPlan } from '../../../../shared/chaos/validate-plan.ts'
 import { brief, debrief, startRound } from '../../../../shared/classroom/class-phases.ts'
 import { newClass } from '../../../../shared/classroom/class-record.ts'
 import type { Change, ClassRecord } from '../../../../shared/classroom/class-record.ts'
-import type { RunningSession, SessionPlan } from '../../../../shared/classroom/session/plan.ts'
+import type { RunningSession, SessionPlan, SessionStep } from '../../../../shared/classroom/session/plan.ts'
 import { behindMs, minutesOf, stepLeftMs, stepToShorten } from '../../../../shared/lesson/sessions/clock.ts'
 import { cueAt, placesFrom, placesOf } from '../../../../shared/lesson/sessions/cues.ts'
 import { beginSession, blank, followClass, goTo, shorten, show } from '../../../../shared/lesson/sessions/moves.ts'
 import { coursePlans, readyPlans } from '../../../../shared/lesson/sessions/ready.ts'
+import { holdsAt } from '../../../../shared/lesson/sessions/script-cues.ts'
 import { isFilledBy, isSheetId } from '../../../../shared/lesson/sheets/ids.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { stops } from '../../../../shared/scenarios/registry.ts'
@@ -37,7 +38,7 @@ function stepsByHand(first: ClassRecord, rounds: number): number[] {
 
 test('[SESSION-1] the session follows the class: three rounds later it does not stand at the briefing', () => {
   expect(stepsByHand(begun(game), 3)).toEqual([0, 2, 3, 3, 4, 5, 5, 5, 5])
-  expect(stepsByHand(begun(lesson), 2)).toEqual([0, 2, 2, 2, 2, 2])
+  expect(stepsByHand(begun(lesson), 2)).toEqual([0, 2, 3, 3, 3, 3])
 })
 
 test('[SESSION-2] a round that was chosen by hand stays, and the round that begins in it belongs to it', () => {
@@ -49,7 +50,7 @@ test('[SESSION-2] a round that was chosen by hand stays, and the round that begi
 test('[SESSION-3] the time of a step runs from when it began, through all of its cues', () => {
   const playing = started(go(begun(lesson), 2, 0, 15), 16)
   expect(followClass(playing, 17 * 60_000)).toBe(playing)
-  expect(stepLeftMs(sessionOf(go(kept(debrief(playing), 20), 2, 3, 21)), 22 * 60_000)).toBe(3 * 60_000)
+  expect(stepLeftMs(sessionOf(go(kept(debrief(playing), 20), 3, 1, 21)), 22 * 60_000)).toBe(2 * 60_000)
 })
 
 test("[SESSION-4] one key sets up the lesson's round and briefs it; paging back through it afterwards keeps its results", () => {
@@ -79,30 +80,30 @@ test('[SESSION-5] nothing covers a running round', () => {
 })
 
 test('[SESSION-6] a late session says how late it is, and leaving out wins the time back', () => {
-  const late = go(begun(lesson), 3, 0, 29)
-  expect(behindMs(sessionOf(late), 30 * 60_000)).toBe(4 * 60_000)
-  expect(behindMs(sessionOf(late), 46 * 60_000)).toBe(6 * 60_000)
-  expect(stepToShorten(sessionOf(late))).toBe(3)
-  const short = sessionOf(kept(shorten(late, 3, true, at(30))))
-  expect(behindMs(short, 30 * 60_000)).toBe(60_000)
-  expect(stepToShorten(short)).toBe(4)
-  expect(placesFrom(short, { step: 3, cue: 1 }, 1)[0]).toEqual({ step: 3, cue: 3 })
+  const late = go(begun(lesson), 5, 0, 33)
+  expect(behindMs(sessionOf(late), 34 * 60_000)).toBe(4 * 60_000)
+  expect(behindMs(sessionOf(late), 49 * 60_000)).toBe(6 * 60_000)
+  expect(stepToShorten(sessionOf(late))).toBe(5)
+  const short = sessionOf(kept(shorten(late, 5, true, at(34))))
+  expect(behindMs(short, 34 * 60_000)).toBe(60_000)
+  expect(stepToShorten(short)).toBe(6)
+  expect(placesFrom(short, { step: 5, cue: 1 }, 1)[0]).toEqual({ step: 5, cue: 3 })
 })
 
 test('[SESSION-7] what is left out leaves the wall at once, and a sheet that was cut short is for home', () => {
   expect(kept(shorten(go(begun(lesson), 1), 1, true, at(0))).shown?.slide).toEqual({ kind: 'card', card: 'silence' })
-  const short = kept(shorten(go(begun(lesson), 2, 3, 20), 2, true, at(21)))
+  const short = kept(shorten(go(begun(lesson), 4, 0, 20), 4, true, at(21)))
   expect(short.shown).toMatchObject({ slide: { sheet: 'partition-table', minutes: 2 }, sinceMs: 20 * 60_000 })
-  expect(go(short, 6, 1).shown?.slide).toEqual({
+  expect(go(short, 8, 1).shown?.slide).toEqual({
     kind: 'home',
     sheets: ['time-budget', 'explain', 'reflection', 'partition-table'],
   })
-  expect(kept(shorten(short, 2, false, at(21))).shown?.slide).toMatchObject({ minutes: 5 })
+  expect(kept(shorten(short, 4, false, at(21))).shown?.slide).toMatchObject({ minutes: 5 })
   expect(kept(shorten(go(begun(game), 4), 4, true, at(0))).setUp.minutes).toBe(4)
 })
 
 test('[SESSION-8] a blank wall comes back to what it showed, and nothing is shown that does not exist', () => {
-  const writing = go(begun(lesson), 2, 3)
+  const writing = go(begun(lesson), 4)
   expect(kept(blank(kept(blank(writing, true, 5)), false, 9))).toEqual(writing)
   expect(kept(blank(kept(blank(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
   expect(show(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
@@ -143,4 +144,25 @@ test('[SESSION-16] a plan whose round could not be played is refused when it beg
   expect(why({ faults: 'leader-paused' }, 5)).toMatchObject({
     reason: expect.stringContaining('Nobody leads') as string,
   })
+})
+
+test('[SESSION-17] each round of a ready plan has a debrief with minutes of its own, whose results are never left out', () => {
+  for (const { steps } of [lesson, game, ...coursePlans]) {
+    const after = steps.filter((_, index) => steps[index - 1]?.cues.at(-1)?.kind === 'round')
+    expect(new Set(after.map(({ kind }) => kind))).toEqual(new Set(['debrief']))
+    expect(after.flatMap(({ cues }) => cues).filter(cue => cue.kind === 'result' && cue.late !== undefined)).toEqual([])
+  }
+})
+
+test("[SESSION-18] a ready line stands at the cue that it is about, and an instructor's own where the step begins", () => {
+  const where = (step: SessionStep, line: 'students' | 'say', first = 0): number[] =>
+      step.cues.flatMap((_, index) => (holdsAt(step, line, index, first) ? [index] : [])),
+    time = lesson.steps[5] as SessionStep
+  expect([where(time, 'students'), where(time, 'say')]).toEqual([[1], [3]])
+  expect(where({ ...time, cues: time.cues.toReversed() }, 'say')).toEqual([1])
+  expect(where({ ...time, say: 'Hello.' }, 'say', 2)).toEqual([2])
+  for (const step of [lesson, ...coursePlans].flatMap(({ steps }) => steps)) {
+    expect(where(step, 'say')).toHaveLength(1)
+    expect(where(step, 'students')).not.toEqual([])
+  }
 })

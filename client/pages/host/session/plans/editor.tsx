@@ -1,8 +1,9 @@
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { TITLE_LENGTH_MAX } from '../../../../../shared/classroom/limits.ts'
 import { SESSION_FAULTS, STEPS_MAX } from '../../../../../shared/classroom/session/plan.ts'
 import type { SessionMission, SessionPlan } from '../../../../../shared/classroom/session/plan.ts'
 import { minutesOf } from '../../../../../shared/lesson/sessions/clock.ts'
+import { placesOf } from '../../../../../shared/lesson/sessions/cues.ts'
 import { encodeSession, readSession } from '../../../../../shared/lesson/sessions/read-plan.ts'
 import { LEVELS } from '../../../../../shared/sim/model/types.ts'
 import { Button, CopyLink, Notice } from '../../../../components/index.ts'
@@ -37,14 +38,21 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
     ),
     [index, setIndex] = useState(0),
     [told, setTold] = useState<{ text: string } | { link: string } | null>(null),
+    /** The plan before the latest change, where that removed something. */
+    [removedFrom, setRemovedFrom] = useState<{ plan: SessionPlan; index: number } | null>(null),
+    toldBox = useRef<HTMLDivElement>(null),
     { steps } = plan,
     step = steps[index],
     read = readSession(JSON.stringify(plan)),
     refusal = read.ok ? null : sessionErrorWords(read.error)
+  useLayoutEffect(() => {
+    if (told !== null) toldBox.current?.scrollIntoView({ block: 'nearest' })
+  }, [told])
   const change = (part: Partial<SessionPlan>): void => {
     unfinished = { first: JSON.stringify(first), plan: { ...plan, ...part } }
     setPlan(unfinished.plan)
     setTold(null)
+    setRemovedFrom(placesOf(unfinished.plan).length < placesOf(plan).length ? { plan, index } : null)
   }
   const reorder = (next: SessionPlan['steps'], at: number): void => {
     change({ steps: next })
@@ -85,6 +93,11 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
       <div class="plan-row">
         <h3>{words.step(index + 1)}</h3>
         <span class="quiet">{words.total(minutesOf(plan))}</span>
+        {removedFrom !== null && (
+          <Button icon="undo" onClick={() => reorder(removedFrom.plan.steps, removedFrom.index)}>
+            {words.undo}
+          </Button>
+        )}
         <Order name={words.step(index + 1)} list={steps} index={index} onChange={reorder} />
       </div>
       {step !== undefined && (
@@ -114,8 +127,10 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
           {words.back}
         </Button>
       </div>
-      <p role="status">{told !== null && 'text' in told && told.text}</p>
-      {told !== null && 'link' in told && <CopyLink label={words.linkLabel} url={told.link} />}
+      <div ref={toldBox}>
+        <p role="status">{told !== null && 'text' in told && told.text}</p>
+        {told !== null && 'link' in told && <CopyLink label={words.linkLabel} url={told.link} />}
+      </div>
     </div>
   )
 }

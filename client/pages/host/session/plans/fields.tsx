@@ -86,11 +86,10 @@ export function Order<T>({ name, list, index, onChange }: OrderProps<T>) {
       {list.length > 1 && (
         <Button
           kind="quiet"
-          icon="cross"
           label={texts.edit.remove(name)}
           onClick={() => onChange(without(list, index), Math.max(0, index - 1))}
         >
-          {''}
+          {texts.edit.removeKey}
         </Button>
       )}
     </span>

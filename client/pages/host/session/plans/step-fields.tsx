@@ -8,10 +8,11 @@ import {
 } from '../../../../../shared/classroom/session/plan.ts'
 import type { Cue, SessionPlan, SessionStep } from '../../../../../shared/classroom/session/plan.ts'
 import { RESULT_PARTS } from '../../../../../shared/classroom/session/shown.ts'
-import { CARD_IDS } from '../../../../../shared/lesson/cards/ids.ts'
+import { CARD_IDS, isCardId } from '../../../../../shared/lesson/cards/ids.ts'
 import { hasShortForm } from '../../../../../shared/lesson/sessions/cues.ts'
 import { SHEET_IDS } from '../../../../../shared/lesson/sheets/ids.ts'
 import { Button } from '../../../../components/index.ts'
+import { deck } from '../../../../localized/cards.ts'
 import { texts } from '../../../../texts/session.ts'
 import { cardName, cueName, sheetName, wordsOfStep } from '../names.ts'
 import { newCue, replaced } from './edits.ts'
@@ -85,6 +86,16 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
           nameOf={cardName}
           onChange={card => onChange({ ...cue, card })}
         />
+      )}
+      {cue.kind === 'card' && isCardId(cue.card) && deck[cue.card].vote !== null && (
+        <label class="plan-check plan-vote">
+          <input
+            type="checkbox"
+            checked={cue.isVoted === true}
+            onChange={event => onChange({ ...cue, isVoted: event.currentTarget.checked })}
+          />
+          {words.voted}
+        </label>
       )}
       {cue.kind === 'sheet' && (
         <Pick

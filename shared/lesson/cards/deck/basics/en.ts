@@ -28,7 +28,7 @@ export const english = {
     say: 'Think of a band that plays over bad telephone lines. Each player hears the others late, or not at all, and the song must go on.',
     ask: 'A program reads x. Now x is on another machine. What can go wrong?',
     answer:
-      'The value can come late, be old when it comes, or never come. Two answers can also arrive in the wrong order.',
+      'The value can come late, be old when it comes, or never come. The network can delay or lose a message, and x can change while its value travels.',
     vote: {
       options: [
         'It can only come late',

@@ -28,7 +28,7 @@ export const spanish: typeof english = {
     say: 'Piensa en una banda que toca por malas líneas de teléfono. Cada músico oye a los demás tarde, o no los oye, y la canción debe seguir.',
     ask: 'Un programa lee x. Ahora x está en otra máquina. ¿Qué puede salir mal?',
     answer:
-      'El valor puede llegar tarde, ser antiguo al llegar, o no llegar nunca. Dos respuestas también pueden llegar en otro orden.',
+      'El valor puede llegar tarde, ser antiguo al llegar, o no llegar nunca. La red puede retrasar o perder un mensaje, y x puede cambiar mientras su valor viaja.',
     vote: {
       options: [
         'Solo puede llegar tarde',

@@ -29,7 +29,7 @@ export const english = {
     idea: ['Every read group and write group share a copy.', 'That copy knows the last finished write.'],
     say: 'With N copies, a read asks R and a write waits for W. The groups always meet if R + W is more than N.',
     ask: 'Five copies. A write waits for 4. How many must a read ask?',
-    answer: '2, because 2 + 4 is more than 5.',
+    answer: '2. With R + W > N every read meets the last finished write, and 2 + 4 > 5.',
     vote: { options: ['At least 1', 'At least 2', 'At least 3', 'At least 4'], right: 1 },
     heard: [
       { said: 'A quorum is a majority.', reply: 'Often, since 3 and 3 treat both alike. 2 and 4 meet as well.' },

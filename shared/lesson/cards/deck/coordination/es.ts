@@ -30,7 +30,7 @@ export const spanish: typeof english = {
     idea: ['Cada lectura y escritura comparten una copia.', 'Esa copia sabe la última escritura acabada.'],
     say: 'Con N copias, una lectura pregunta a R y una escritura espera a W. Los grupos siempre se tocan si R + W es mayor que N.',
     ask: 'Cinco copias. Una escritura espera a 4. ¿Cuántas hay que leer?',
-    answer: '2, porque 2 + 4 es más que 5.',
+    answer: '2. Con R + W > N cada lectura toca la última escritura acabada, y 2 + 4 > 5.',
     vote: { options: ['Al menos 1', 'Al menos 2', 'Al menos 3', 'Al menos 4'], right: 1 },
     heard: [
       {

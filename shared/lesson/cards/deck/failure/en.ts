@@ -5,7 +5,8 @@ export const english = {
     idea: ['A silent node is dead, or slow,', 'or its messages do not arrive.'],
     say: 'From where you stand, all three look the same.',
     ask: 'You call a friend. No answer. What do you know for sure?',
-    answer: 'Only that no answer has reached you so far.',
+    answer:
+      'Only that no answer has reached you so far. A lost call, a busy friend and a lost answer all look the same from here.',
     vote: {
       options: [
         'The phone is off',

@@ -5,7 +5,8 @@ export const spanish: typeof english = {
     idea: ['Un nodo callado está muerto, o va lento,', 'o sus mensajes no llegan.'],
     say: 'Desde donde estás, los tres casos se ven igual.',
     ask: 'Llamas a una amiga. No contesta. ¿Qué sabes con certeza?',
-    answer: 'Solo que hasta ahora no te ha llegado ninguna respuesta.',
+    answer:
+      'Solo que hasta ahora no te ha llegado ninguna respuesta. Una llamada perdida, un amigo ocupado y una respuesta perdida se ven igual desde aquí.',
     vote: {
       options: [
         'El teléfono está apagado',

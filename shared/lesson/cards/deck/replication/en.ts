@@ -5,7 +5,7 @@ export const english = {
     idea: ['Replication copies the same keys.', 'Sharding splits them.'],
     say: 'Copy, because nodes die. Split, because data grows.',
     ask: 'B dies. Which keys can nobody read?',
-    answer: 'Left: none. Right: 3 and 4.',
+    answer: 'Left: none, because A and C hold every key too. Right: 3 and 4, because only B held them.',
     vote: {
       options: [
         'None, on both sides',

@@ -5,7 +5,7 @@ export const spanish: typeof english = {
     idea: ['La replicación copia las mismas claves.', 'La fragmentación las reparte.'],
     say: 'Copia, porque los nodos mueren. Parte, porque los datos crecen.',
     ask: 'B muere. ¿Qué claves no puede leer nadie?',
-    answer: 'Izquierda: ninguna. Derecha: 3 y 4.',
+    answer: 'Izquierda: ninguna, porque A y C también tienen todas. Derecha: 3 y 4, porque solo las tenía B.',
     vote: {
       options: [
         'Ninguna, en los dos lados',

@@ -1,0 +1,38 @@
+import type { ResultPart } from '../../../../shared/classroom/session/shown.ts'
+import { clockText } from '../../../../shared/i18n/format.ts'
+import { highlightSteps } from '../../../../shared/reveal/highlight.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { useRecordings } from '../../../components/hooks/use-recordings.ts'
+import { useSteps } from '../../../components/hooks/use-steps.ts'
+import { texts as reveal } from '../../../texts/reveal.ts'
+import { texts } from '../../../texts/session.ts'
+import { highlightWords } from '../../wall/highlight.tsx'
+
+interface WallWordsProps {
+  mission: Scenario
+  /** The recordings of the round, in the order of its clusters. */
+  ids: readonly string[]
+  part: Exclude<ResultPart, 'clusters'>
+}
+
+/** What the wall shows and asks after a round, with the answer before the class has it. */
+export function WallWords({ mission, ids, part }: WallWordsProps) {
+  const recordings = useRecordings(ids),
+    highlight = useSteps(() => (recordings?.length ? highlightSteps(mission, recordings) : null), [recordings])
+  if (highlight === null) return recordings?.length === 0 ? null : <p class="session-moment quiet">{reveal.lifting}</p>
+  const { title, promise, question, answer } = highlightWords(highlight, mission)
+  return (
+    <dl class="session-moment">
+      <dt>{texts.presenter.now}</dt>
+      <dd>
+        {title}, {reveal.wall.at(clockText(highlight.map.atMs, 'm:ss'))}. {promise}
+      </dd>
+      <dt>{texts.moment.asks}</dt>
+      <dd>
+        <b>{question}</b>
+      </dd>
+      <dt>{texts.moment[part]}</dt>
+      <dd>{answer}</dd>
+    </dl>
+  )
+}

@@ -1,0 +1,36 @@
+import { effect } from '@preact/signals'
+import { useEffect } from 'preact/hooks'
+import { classTeller } from '../../../link/page/class-tab.ts'
+import type { ClassNews } from '../../../link/page/class-tab.ts'
+import type { Game } from '../../../model/student/game.ts'
+import { isSurveyOnScreen } from '../survey/on-screen.ts'
+
+/** Null where this tab is in no class any more. */
+function newsOf({ link, student }: Game): ClassNews | null {
+  const lobby = link.lobby.value
+  if (lobby === null || lobby.phase === 'closed' || link.state.value === 'refused') return null
+  const { shown } = lobby,
+    slide = shown?.slide,
+    isAsked = student.question.value?.open === true || isSurveyOnScreen.value
+  return {
+    calls: isAsked ? 'question' : lobby.phase === 'round' ? 'round' : null,
+    sheets: slide?.kind === 'sheet' ? [slide.sheet] : slide?.kind === 'home' ? slide.sheets : [],
+    untilMs: shown?.slide.kind === 'sheet' ? shown.sinceMs + shown.slide.minutes * 60_000 : null,
+  }
+}
+
+/** Keeps the tabs of worksheets informed, also while this one is hidden. It draws nothing. */
+export function TellSheets({ game, code }: { game: Game; code: string }): null {
+  useEffect(() => {
+    const teller = classTeller(code),
+      stop = effect(() => teller.tell(newsOf(game))),
+      leave = (): void => teller.tell(null)
+    addEventListener('pagehide', leave)
+    return () => {
+      removeEventListener('pagehide', leave)
+      stop()
+      teller.close()
+    }
+  }, [game, code])
+  return null
+}

@@ -1,0 +1,70 @@
+import { useEffect, useState } from 'preact/hooks'
+import { Button } from '../../components/controls.tsx'
+import { hearClass } from '../../link/page/class-tab.ts'
+import type { ClassNews } from '../../link/page/class-tab.ts'
+import { pathTo } from '../../link/page/paths.ts'
+import type { SheetAddress } from '../../link/page/sheet-address.ts'
+import type { SheetKeeper } from '../../model/sheets/keeper.ts'
+import { texts } from '../../texts/sheet.ts'
+
+/** The way back waits so long for the server to have the draft, in ms. */
+const SAVE_WAIT_MS_MAX = 1_500
+
+/** The class as a sheet's tab knows it. */
+export interface ClassNow {
+  /** Null while no tab of this browser is in the class. */
+  news: ClassNews | null
+  /** The class was shown this sheet, and is no longer. */
+  hasGoneOn: boolean
+  /** The end of the time for this sheet, by the server's clock, in ms since 1970; null for none. */
+  untilMs: number | null
+}
+
+export function useClassNow({ code, sheet, untilMs }: SheetAddress): ClassNow {
+  const [news, setNews] = useState<ClassNews | null>(null),
+    [wasShown, setWasShown] = useState(untilMs !== undefined),
+    isShown = news?.sheets.some(one => one === sheet) === true
+  useEffect(() => (code === undefined ? undefined : hearClass(code, setNews)), [code])
+  useEffect(() => {
+    if (isShown) setWasShown(true)
+  }, [isShown])
+  if (news === null) return { news, hasGoneOn: false, untilMs: untilMs ?? null }
+  return { news, hasGoneOn: wasShown && !isShown, untilMs: isShown ? news.untilMs : null }
+}
+
+interface BackProps {
+  code: string
+  now: ClassNow
+  keeper: SheetKeeper
+}
+
+/** Says when the class wants the student back, or the sheet is handed in during a class, with the way there. */
+export function BackToClass({ code, now: { news, hasGoneOn, untilMs }, keeper }: BackProps) {
+  const head = keeper.head.value,
+    isHanded = head !== null && head.handed !== null && !head.hasDraft && !keeper.isAhead.value,
+    why = news?.calls ?? (hasGoneOn ? 'goneOn' : isHanded && (news !== null || untilMs !== null) ? 'handed' : null)
+  const goBack = async (): Promise<void> => {
+    // A draft that the browser holds need not wait for a slow server.
+    const saved = keeper.save()
+    await (keeper.isInBrowser.value
+      ? Promise.race([saved, new Promise(done => setTimeout(done, SAVE_WAIT_MS_MAX))])
+      : saved)
+    if (news !== null) window.close()
+    // A browser may refuse to close a tab. The seat then moves to this one.
+    if (!window.closed) location.assign(pathTo(`/play?code=${code}`) + location.hash)
+  }
+  return (
+    <div class="sheet-back" role="status">
+      {why !== null && (
+        <p class={why === 'handed' ? undefined : 'is-called'}>
+          <span>
+            <b>{texts.back[why]}</b> {!isHanded && keeper.kept.value !== 'nowhere' && texts.back.kept}
+          </span>
+          <Button kind="primary" icon="left" onClick={() => void goBack()}>
+            {texts.back.key}
+          </Button>
+        </p>
+      )}
+    </div>
+  )
+}
