@@ -38,7 +38,7 @@ export function classTeller(code: string): { tell(news: ClassNews | null): void;
   }
 }
 
-/** For another tab. `hear` gets null when the class's tab is gone, and nothing while there is none. Returns how to stop. */
+/** For another tab. `hear` gets null when the class's tab goes, and nothing without one. Returns how to stop. */
 export function hearClass(code: string, hear: (news: ClassNews | null) => void): () => void {
   const channel = channelOf(code, said => {
     if (said !== 'ask') hear(said)

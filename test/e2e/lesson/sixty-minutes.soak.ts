@@ -142,7 +142,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
     await cockpit.locator('.session-next', { hasText: 'What silence tells' }).waitFor()
     await cards('Concepts 1', 'silence', 'replication-sharding', 'quorum')
 
-    await next(/Play 4 min/)
+    await cockpit.getByRole('button', { name: 'Skip the vote' }).click()
     await Promise.all([wall, ...students].map(page => page.getByText('Your mission').waitFor()))
     expect(await cockpit.locator('.runbook-list time').allTextContents()).toEqual(['0:00', '0:55'])
     await shoot('rules')

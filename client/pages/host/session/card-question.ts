@@ -4,7 +4,7 @@ import { useKeys } from '../../../components/hooks/use-keys.ts'
 import { deck } from '../../../localized/cards.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 import type { InRound, Session } from '../state/session.ts'
-import { markVoted } from './lead.ts'
+import { markVoted } from './votes.ts'
 
 /** Puts the question of a card to the class. For one that has no vote, the space bar goes on from now on. */
 export function askCard(session: Session, id: string): void {

@@ -10,6 +10,7 @@ import { texts as voteTexts } from '../../../texts/vote.ts'
 import { adviceNow } from '../lesson/ask/vote-state.tsx'
 import type { InRound, Session } from '../state/session.ts'
 import { cueName } from './names.ts'
+import { cardToVoteOn } from './votes.ts'
 
 /** What the keys of a session do now, between rounds. */
 
@@ -39,26 +40,6 @@ const commanding = (session: Session, words: string, command: HostCommand): Move
 export async function goTo(session: Session, at: CueAt): Promise<void> {
   if (session.question.peek() !== null) await session.command({ kind: 'dismiss' })
   await session.command({ kind: 'session-go', ...at })
-}
-
-/** The cues whose vote this page has seen. */
-const voted = signal<readonly string[]>([])
-const cueKey = ({ beganMs, at }: RunningSession): string => `${beganMs} ${at.step} ${at.cue}`
-
-/** From now on the space bar does not ask the question of this cue. */
-export function markVoted(running: RunningSession): void {
-  if (!voted.peek().includes(cueKey(running))) voted.value = [...voted.peek(), cueKey(running)]
-}
-
-/** The card on the wall, where the plan has a vote on it that is still to come; else null. */
-function cardToVoteOn({ session, lobby }: InRound): string | null {
-  const running = session.running.value,
-    slide = lobby.shown?.slide
-  if (running === null || session.question.value !== null || voted.value.includes(cueKey(running))) return null
-  const cue = cueAt(running.plan, running.at)
-  return cue?.kind === 'card' && cue.isVoted === true && slide?.kind === 'card' && slide.card === cue.card
-    ? cue.card
-    : null
 }
 
 /** A question goes from its vote to a second one where that is advised, the votes, its answer, and off the screens. */

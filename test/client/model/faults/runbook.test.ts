@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { figureOf } from '../../../../client/model/student/digit-key.ts'
-import { already, dueIn, firstSentence } from '../../../../client/model/faults/runbook.ts'
+import { already, dueIn, firstSentence, onlyCaused } from '../../../../client/model/faults/runbook.ts'
 import type { Due, RunbookEntry } from '../../../../client/model/faults/runbook.ts'
 import { familiesOf } from '../../../../client/components/stage/packet-legend.tsx'
 import { missionSteps } from '../../../../shared/chaos/mission-plan.ts'
@@ -187,4 +187,19 @@ test('[FIGURE-1] a key is its figure by place and by character, and no other key
     ['', '12'],
   ] as const)
     expect(figureOf({ code, key })).toBeNull()
+})
+
+test('a fault that nobody causes leaves the runbook, with what is said right after it', () => {
+  const entries: RunbookEntry[] = [
+    { atMs: 0, say: 'calm' },
+    { atMs: 1, say: 'crash', does: 'crash' },
+    { atMs: 2, say: 'after the crash' },
+    { atMs: 3, say: 'cut', does: 'partition' },
+    { atMs: 4, say: 'after the cut' },
+  ]
+  const kept = onlyCaused(
+    entries.map(entry => ({ entry, atMs: entry.atMs })),
+    ({ does }) => does === 'partition',
+  )
+  expect(kept.map(({ entry }) => entry.say)).toEqual(['calm', 'cut', 'after the cut'])
 })
