@@ -55,11 +55,11 @@ export const texts = {
   /** Of each step: what students do, and what to say. */
   scripts: {
     join: ['Join, and type a name.', 'You will be one node. You know only what reaches you.'],
-    'first-concepts': ['Answer on their screens.', 'Count to ten before I take an answer.'],
+    'first-concepts': ['Answer on their screens.', 'Vote alone first. We talk afterwards.'],
     'first-round': ['One minute of rules, then the round.', 'If the network is cut, watch what the smaller side does.'],
     'first-debrief': [
       'Answer the question on the wall, then see the answer.',
-      'What did the smaller side tell its customers?',
+      'Look at the wall. I count to ten before I take an answer.',
     ],
     'time-concepts': [
       'Stamp the events of the Lamport card on paper.',

@@ -52,11 +52,11 @@ export const texts: Words<typeof english> = {
   },
   scripts: {
     join: ['Se unen y escriben un nombre.', 'Serás un nodo. Solo sabes lo que te llega.'],
-    'first-concepts': ['Responden en sus pantallas.', 'Cuento hasta diez antes de aceptar una respuesta.'],
+    'first-concepts': ['Responden en sus pantallas.', 'Votad primero a solas. Después hablamos.'],
     'first-round': ['Un minuto de reglas y después la ronda.', 'Si se corta la red, mirad qué hace el lado pequeño.'],
     'first-debrief': [
       'Responden a la pregunta del muro y luego ven la respuesta.',
-      '¿Qué dijo el lado pequeño a sus clientes?',
+      'Mirad el muro. Cuento hasta diez antes de aceptar una respuesta.',
     ],
     'time-concepts': [
       'Sellan en papel los eventos de la tarjeta de Lamport.',

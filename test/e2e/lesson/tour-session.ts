@@ -21,6 +21,12 @@ export async function session({ url, look, visit }: Walk): Promise<void> {
   await go(2, 0)
   await cockpit.getByRole('button', { name: 'Next Start the round' }).waitFor()
   await look('session-briefing', cockpit)
+  const wall = await visit(
+    (await cockpit.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
+  )
+  await wall.getByText('Your mission').waitFor()
+  await look('session-wall-rules', wall)
+  await wall.close()
   await cockpit.keyboard.press('Space')
   await cockpit.getByRole('button', { name: /^\+1 min/ }).waitFor()
   await look('session-round', cockpit)
