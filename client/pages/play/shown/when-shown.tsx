@@ -1,3 +1,4 @@
+import { useRef } from 'preact/hooks'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Game } from '../../../model/student/game.ts'
 
@@ -6,8 +7,9 @@ export function WhenShown({ game }: { game: Game }) {
   const lobby = game.link.lobby.value,
     shown = game.link.state.value === 'refused' || lobby?.phase === 'closed' ? undefined : lobby?.shown,
     part = useLoaded(() => shown && import('./shown.tsx'), [shown === undefined]),
-    hasSheets = shown !== undefined || (lobby?.round ?? 0) > 0,
-    teller = useLoaded(() => (hasSheets ? import('./tell-sheets.ts') : undefined), [hasSheets])
+    hasSheets = useRef(false)
+  hasSheets.current ||= shown !== undefined || (lobby?.round ?? 0) > (lobby?.phase === 'round' ? 1 : 0)
+  const teller = useLoaded(() => (hasSheets.current ? import('./tell-sheets.ts') : undefined), [hasSheets.current])
   return (
     <>
       {part && lobby && shown && <part.ShownToStudent game={game} lobby={lobby} shown={shown} />}
