@@ -52,7 +52,7 @@ export function SessionStrip({ session, lobby }: InRound) {
         <>
           <Steps session={session} lobby={lobby} running={running} />
           <span class="session-left">
-            {leftWords(session, running)}{' '}
+            <span>{leftWords(session, running)}</span>{' '}
             <small>
               {texts.soFar(
                 Math.max(0, Math.floor((session.serverMs() - running.beganMs) / 60_000)),
