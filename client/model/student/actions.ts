@@ -180,7 +180,10 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
 
   const hotKeys = [...(letterHot ? hotLetter.choices : []), ...(requestHot ? hotRequest.choices : [])]
   // What does not fit waits until something hot is dealt with: the mission lists its actions in order of weight.
-  const shown = dock.slice(0, Math.max(0, KEYS_MAX - hotKeys.length))
+  // So does a key whose number something hot has.
+  const shown = dock
+    .filter(({ number }) => number === null || hotKeys.every(hot => hot.number !== number))
+    .slice(0, Math.max(0, KEYS_MAX - hotKeys.length))
   for (const choice of [...letters, ...requests].flatMap(one => one.choices))
     if (!hotKeys.includes(choice)) choice.number = null
   const chores = dueChores(scenario, level, self)

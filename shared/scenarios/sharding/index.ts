@@ -46,7 +46,8 @@ export function shardingIn(words: ShardingWords): Scenario<Sharding> {
       help: { letter: 'O', family: 'ask', name: 'OFFER', about: () => '' },
     },
     arrive,
-    actions: { ...givingActions(words.keys), ...deskActions(words.keys), ...letterActions(words.keys) },
+    // Giving comes last: five ranges must not push the map off a screen that is played by hand.
+    actions: { ...deskActions(words.keys), ...letterActions(words.keys), ...givingActions(words.keys) },
     refusals: words.refusals,
     alarms,
     levels,

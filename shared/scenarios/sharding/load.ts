@@ -11,6 +11,10 @@ export const WINDOW_MS = 30_000
 export const lineOf = (self: Node): OpenRequest<Operation>[] =>
   self.requests.filter(({ operation }) => servedFrom(self, rangeOf(operation)) !== undefined)
 
+/** How many customers wait here for a range. */
+export const waitingFor = ({ requests }: Node, range: Range): number =>
+  requests.filter(({ operation }) => rangeOf(operation) === range).length
+
 const lately = ({ memory, clockMs }: Node): Node['memory']['seen'] =>
   memory.seen.filter(({ atMs }) => clockMs - atMs < WINDOW_MS)
 
@@ -21,8 +25,7 @@ export function noteCustomer(self: Node, range: Range, to: NodeId | null): void 
 
 /** How many customers were served here lately for a range, or wait for it. */
 export const askedOf = (self: Node, range: Range): number =>
-  lately(self).filter(one => one.range === range && one.to === null).length +
-  self.requests.filter(({ operation }) => rangeOf(operation) === range).length
+  lately(self).filter(one => one.range === range && one.to === null).length + waitingFor(self, range)
 
 export const sentOnTo = (self: Node, peer: NodeId): number => lately(self).filter(({ to }) => to === peer).length
 

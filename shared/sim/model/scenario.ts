@@ -53,7 +53,8 @@ export interface Out<S extends Shape> {
 export interface ActionSpec<S extends Shape, A extends S['action']> {
   /**
    * Its number key, 1 to 9, for the whole mission; answers that stand in a row take the numbers after it too. Only
-   * verbs that are never on the screen together may share one. Left out where no student is offered the action.
+   * verbs that are never on the screen together may share one, or one of the dock with one of a card, to which it
+   * gives way. Left out where no student is offered the action.
    */
   key?: number
   /** The one role that has it; absent: all. */

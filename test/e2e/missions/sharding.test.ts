@@ -29,10 +29,8 @@ describe.skipIf(needs('chromium'))('a class plays sharding', () => {
     const [a, b] = host.lobby.clusters[0]?.seats[0]?.name === 'Ada' ? pages : pages.toReversed()
     if (a === undefined || b === undefined) throw new Error('two students')
 
-    // What the key offers changes with the customers, so the range is read from the question that follows.
-    const question = b.locator('.now', { hasText: /Give range \d to whom\?/ })
-    await pressFor(b, '2', question)
-    const range = /\d/.exec(await question.innerText())?.[0] ?? ''
+    const range = '2'
+    await pressFor(b, range, b.locator('.now', { hasText: `Give range ${range} to whom?` }))
     await pressFor(b, '4', b.locator('.now', { hasText: `Range ${range} is on its way to A.` }))
 
     await done(host.command({ kind: 'speed', speed: 2 }))

@@ -48,7 +48,7 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
   const shardFor = (self: Node, n: number): Shard | undefined => servedFrom(self, rangeOf(requestOf(self, n).operation))
   return {
     serve: {
-      key: 4,
+      key: 7,
       fields: { request: request() },
       label: () => say.serve,
       consequence: self => say.takes(timeOf(self, 'deskMs')),
@@ -66,7 +66,7 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
         ),
     },
     redirect: {
-      key: 5,
+      key: 7,
       fields: { request: request() },
       label: () => say.redirect,
       consequence: (self, on) => say.to(hopOf(self, on) ?? ''),
@@ -81,7 +81,7 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
       },
     },
     'serve-on': {
-      key: 7,
+      key: 2,
       fields: {},
       label: self => say.serveOn(self.disk.leaving?.shard.range ?? 0),
       consequence: () => say.fromOldCopy,

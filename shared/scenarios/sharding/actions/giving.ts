@@ -2,9 +2,9 @@ import { fail } from '../../../sim/model/assert.ts'
 import { choice, peer } from '../../../sim/model/fields.ts'
 import type { Out } from '../../../sim/model/scenario.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { askedOf, byHeat, hasOffered, hasOneRange, isSilent, needy, sentOnTo, takers } from '../load.ts'
+import { hasOffered, hasOneRange, isSilent, needy, sentOnTo, takers, waitingFor } from '../load.ts'
 import { RANGES, heldOf, noteOwner, ownedBy } from '../state.ts'
-import type { Node, Sharding } from '../types.ts'
+import type { Node, Range, Sharding } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
 import { isHandFree } from './in-hand.ts'
 import type { Specs } from './in-hand.ts'
@@ -15,6 +15,25 @@ const PEER_KEYS_MAX = 5
 /** Each peer in its own place. Where there are too many, the least fitting one has no key. */
 const peerRow = ({ peers, memory: { hand } }: Node): (NodeId | null)[] =>
   peers.map(one => ((hand?.ranked.indexOf(one) ?? 0) < PEER_KEYS_MAX ? one : null))
+
+/** Of six keys one offers help. Each of the others is for two ranges, first for that of its own number. */
+const RANGES_OF_KEYS: readonly (readonly Range[])[] = [
+  [1, 6],
+  [2, 7],
+  [3, 8],
+  [4, 9],
+  [5, 0],
+]
+
+/**
+ * The own ranges on the keys 1 to 5, whatever their customers do. Of two that share a key the second gets a free one;
+ * where a node has more than five, it gets one when another range has gone.
+ */
+function rangeRow(self: Node): (string | null)[] {
+  const own = RANGES_OF_KEYS.map(ranges => ranges.filter(range => heldOf(self, range) !== undefined)),
+    seconds = own.flatMap(ranges => ranges.slice(1))
+  return own.map(([first]) => (first ?? seconds.shift())?.toString() ?? null)
+}
 
 /** The range that waits in the hand for its peer. */
 export function rangeInHand({ memory: { hand } }: Node): number | null {
@@ -39,13 +58,10 @@ export function givingActions(
       key: 1,
       fields: { range: choice(say.range, RANGES.map(String)) },
       label: () => say.pick,
-      row(self) {
-        const ranges = byHeat(self).map(String)
-        return [ranges[0] ?? null, ranges.slice(1).at(-1) ?? null]
-      },
+      row: rangeRow,
       option: (self, range) => ({
         label: say.give(Number(range)),
-        consequence: hasOneRange(self) ? say.onlyOne : say.asked(askedOf(self, Number(range))),
+        consequence: hasOneRange(self) ? say.onlyOne : say.waiting(waitingFor(self, Number(range))),
       }),
       offered: self => isHandFree(self) && self.disk.leaving === null && self.disk.held.length > 0,
       refusal(self, { range }) {
@@ -80,7 +96,7 @@ export function givingActions(
       },
     },
     volunteer: {
-      key: 3,
+      key: 6,
       fields: {},
       label: () => say.volunteer,
       consequence: () => say.toOnePeer,

@@ -85,7 +85,7 @@ export function letterActions(
       },
     },
     tell: {
-      key: 6,
+      key: 9,
       fields: {},
       label: () => say.tell,
       consequence: () => say.toAll,

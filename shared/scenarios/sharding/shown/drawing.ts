@@ -2,7 +2,7 @@ import type { Canvas, Drawing, Mark, Tone } from '../../../sim/model/shown/drawi
 import { box, inkOn, labelled, line, text } from '../../marks.ts'
 import { rangeInHand } from '../actions/giving.ts'
 import { isComing } from '../actions/in-hand.ts'
-import { WINDOW_MS, askedOf, isHotSpot, isSilent, lineOf } from '../load.ts'
+import { WINDOW_MS, askedOf, hasOneRange, hotRange, isHotSpot, isSilent, lineOf, waitingFor } from '../load.ts'
 import { RANGES, heldOf, ownerOf, timeOf } from '../state.ts'
 import type { Range, Self } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
@@ -95,13 +95,22 @@ function leavingMarks(self: Self, grid: Grid, say: Say): Mark[] {
   ]
 }
 
-/** Who waits at the node: in line, and for ranges that it cannot serve; and what a hot spot would need. */
+/** What the move of the range in hand would bring; null where no range is, or the only one. */
+function outlookOf(self: Self, say: Say): string | null {
+  const range = rangeInHand(self)
+  if (range === null || hasOneRange(self)) return null
+  if (range === hotRange(self)) return say.movesCrowd(range)
+  return waitingFor(self, range) === 0 ? say.helpsLater(range) : say.helpsNow(range)
+}
+
+/** Who waits at the node: in line, and for ranges that it cannot serve; and what a move or a hot spot means for them. */
 function deskLines(self: Self, say: Say): string[] {
   const inLine = lineOf(self).length,
     others = self.requests.length - inLine
   return [
     inLine > 0 ? say.desk(inLine, inLine * timeOf(self, 'deskMs')) : null,
-    others > 0 ? say.notHere(others) : inLine === 0 ? say.nobody : isHotSpot(self) ? say.wouldHelp : null,
+    outlookOf(self, say) ??
+      (others > 0 ? say.notHere(others) : inLine === 0 ? say.nobody : isHotSpot(self) ? say.wouldHelp : null),
   ].filter(one => one !== null)
 }
 

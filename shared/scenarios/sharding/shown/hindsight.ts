@@ -4,7 +4,7 @@ import { nodesWhere } from '../../from-above.ts'
 import { rangeInHand } from '../actions/giving.ts'
 import { isLetter } from '../actions/in-hand.ts'
 import { isGoodTaker } from '../allows.ts'
-import { hasOneRange, hotRange, isHotSpot, lineOf } from '../load.ts'
+import { hasOneRange, hotRange, isHotSpot, lineOf, waitingFor } from '../load.ts'
 import { RANGES, heldOf, isNew, ownedBy, ownerOf, servedFrom, takenOf } from '../state.ts'
 import type { Action, Range, Self, Sharding } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
@@ -48,7 +48,10 @@ function review({ did, was }: HindsightWords, self: Self, action: Action, truth:
         gave = { did: did.gave(range, to, own), weight: 7 }
       if (hasOneRange(self)) return { ...gave, was: (isHotSpot(self) ? was.hotSpot : was.onlyOne)(to), fitted: false }
       if (range === hotRange(self) && !isGoodTaker(self, to)) return { ...gave, was: was.hot(to), fitted: false }
-      return { ...gave, was: then, fitted: !isDown && theirs <= own }
+      const fitted = !isDown && theirs <= own
+      // Sound, but it did nothing for those who waited: a move that did is more worth telling.
+      if (fitted && own > 0 && waitingFor(self, range) === 0) return { ...gave, was: was.later(to), fitted, weight: 4 }
+      return { ...gave, was: then, fitted }
     }
     case 'take':
     case 'confirm': {

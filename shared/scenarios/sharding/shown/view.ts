@@ -5,10 +5,20 @@ import { heardView } from '../../last-heard.ts'
 import { rangeInHand } from '../actions/giving.ts'
 import { isComing, isHandFree } from '../actions/in-hand.ts'
 import { endsMove } from '../actions/letters.ts'
-import { askedOf, hasOffered, hasOneRange, hotRange, isCrowded, isHotSpot, isSilent, lineOf } from '../load.ts'
+import {
+  askedOf,
+  hasOffered,
+  hasOneRange,
+  hotRange,
+  isCrowded,
+  isHotSpot,
+  isSilent,
+  lineOf,
+  waitingFor,
+} from '../load.ts'
 import { shouldGive, shouldHelp } from '../rules.ts'
 import { RANGES, newsIn, nextHop, ownedBy, rangeOf, takenOf, timeOf } from '../state.ts'
-import type { Message, Operation, Self, Sharding } from '../types.ts'
+import type { Message, Operation, Range, Self, Sharding } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
 
 type Say = ShardingWords['screen']
@@ -30,12 +40,21 @@ function strainOf(self: Self, say: Say): string | null {
   return self.memory.crowdedAtMs === null ? null : say.wasCrowded
 }
 
+/** The question for a peer, with what the move would do for the line that waits now. */
+function whomOf(self: Self, range: Range, say: Say): string {
+  if (hasOneRange(self)) return say.giveOnlyOne(range)
+  const inLine = lineOf(self).length,
+    going = waitingFor(self, range)
+  if (inLine === 0) return say.giveWhom(range)
+  return `${say.giveWhom(range)} ${going === 0 ? say.lineStays(inLine) : say.lineShrinks(inLine, inLine - going)}`
+}
+
 /** The facts that matter most now; never what to do about them. */
 function nowOf(self: Self, say: Say): Pick<StudentView, 'now' | 'nowAbout'> {
   const { disk, memory, clockMs } = self,
     { hand, ownOffer } = memory
   if (hand?.holds === 'help') return { now: say.helpWhom }
-  if (hand !== null) return { now: (hasOneRange(self) ? say.giveOnlyOne : say.giveWhom)(hand.holds) }
+  if (hand !== null) return { now: whomOf(self, hand.holds, say) }
   if (ownOffer !== null && clockMs - ownOffer.atMs < JUST_OFFERED_MS) return { now: say.offered(ownOffer.to) }
   if (disk.leaving !== null) return { now: say.onItsWay(disk.leaving.shard.range, disk.leaving.to) }
   if (isHotSpot(self)) return { now: say.hotSpot }

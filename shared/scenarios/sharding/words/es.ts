@@ -19,6 +19,8 @@ export const spanish: ShardingWords = {
       ranges.length === 0 ? 'sin rangos' : `${ranges.length === 1 ? 'rango' : 'rangos'} ${ranges.join(' ')}`,
     plate: { ranges: 'Tus rangos', line: 'En cola' },
     giveWhom: range => `¿A quién das el rango ${range}?`,
+    lineStays: inLine => `Tu cola sigue en ${inLine}.`,
+    lineShrinks: (from, to) => `Tu cola baja de ${from} a ${to}.`,
     giveOnlyOne: range => `Solo tienes el rango ${range}. ¿Lo das o vuelves atrás?`,
     hotSpot: 'Dar tu único rango, caliente, solo mueve la cola.',
     keepIt:
@@ -27,7 +29,7 @@ export const spanish: ShardingWords = {
     offered: peer => `Ofreciste ayuda a ${peer}. Quizá envíe un rango.`,
     nothingCame: peer => `Ofreciste ayuda a ${peer}. Aún no llega nada.`,
     helpWhom: '¿A quién ayudas? ¿Quién parece más ocupado?',
-    onItsWay: (range, to) => `El rango ${range} va de camino a ${to}. Sus clientes esperan.`,
+    onItsWay: (range, to) => `El rango ${range} va hacia ${to}. Solo un traslado a la vez.`,
     hot: (range, asked, all) => `El rango ${range} está caliente: ${asked} de ${all} clientes.`,
     crowded: 'Tu ventanilla no da abasto.',
     wasCrowded: 'Tu cola era larga hace un momento.',
@@ -60,6 +62,9 @@ export const spanish: ShardingWords = {
     desk: (waiting, ms) => `Tu ventanilla: ${waiting} en cola, ${secondsText(ms)}`,
     nobody: 'Nadie espera en tu ventanilla',
     notHere: count => `${count} ${count === 1 ? 'espera' : 'esperan'} por un rango que no atiendes`,
+    helpsLater: range => `Nadie espera por el rango ${range}: darlo solo ayuda después`,
+    helpsNow: range => `Los clientes del rango ${range} esperan hasta que llegue`,
+    movesCrowd: range => `El rango ${range} está caliente: puede llenar otra ventanilla`,
     wouldHelp: 'Solo ayudaría copiarlo o partirlo más',
     summary: own =>
       own.length === 0
@@ -69,9 +74,9 @@ export const spanish: ShardingWords = {
   keys: {
     range: 'Rango',
     pick: 'Dar un rango',
-    give: range => `Dar rango ${range}`,
+    give: range => `Dar el ${range}`,
     onlyOne: 'tu único rango',
-    asked: count => (count === 0 ? 'nadie lo pide' : `pedido ${times(count)}`),
+    waiting: count => `${count} en cola`,
     handOver: 'Entregarlo',
     to: peer => `a ${peer}`,
     owns: (ranges, hasOffered) => (hasOffered ? 'se ofrece' : rangeCount(ranges)),
@@ -133,7 +138,7 @@ export const spanish: ShardingWords = {
     forget: 'Tira tu copia cuando el nuevo dueño tenga el rango.',
     serve: time => `Atiende al primero de la cola, uno cada ${time('deskMs')}.`,
     redirect: 'Reenvía a los clientes al dueño de su rango.',
-    pick: 'Si tu cola es larga, o te ofrece ayuda alguien con mucho menos, da tu rango más frío.',
+    pick: 'Si tu cola es larga, o te ofrece ayuda alguien con mucho menos, da un rango frío. Si nadie espera por ese rango, solo ayuda después.',
     give: 'Dáselo a quien ofreció ayuda o, si no, a quien menos trabajo tenga.',
     volunteer: time => `Si nadie tuvo que esperar en tu ventanilla durante ${time('calmMs')}, ofrece ayuda.`,
     offer: 'Ayuda a quien más rangos tiene y a quien más clientes reenvías.',

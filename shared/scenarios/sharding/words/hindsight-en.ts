@@ -38,6 +38,8 @@ export const hindsight = {
     onlyOne: (to: string): string => `It was your only range: the work only moved to ${to}.`,
     hotSpot: (to: string): string => `It was your only range: the line only moved to ${to}.`,
     hot: (to: string): string => `It was hot, and took its line to ${to}. Give a cool one.`,
+    later: (to: string): string =>
+      `Nobody waited for that range, so your line stayed. ${to} had room for later customers.`,
     neededMore: 'It needed a copy or a split.',
     line: (node: string, count: number): string => `At ${node}, ${waited(count)}.`,
     free: (node: string): string => `The desk of ${node} was free.`,

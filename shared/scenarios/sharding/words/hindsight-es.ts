@@ -37,6 +37,7 @@ export const hindsight: HindsightWords = {
     onlyOne: to => `Era tu único rango: el trabajo solo pasó a ${to}.`,
     hotSpot: to => `Era tu único rango: la cola solo pasó a ${to}.`,
     hot: to => `Estaba caliente y se llevó su cola a ${to}. Da uno frío.`,
+    later: to => `Nadie esperaba por ese rango: tu cola siguió igual. ${to} tenía sitio para los siguientes.`,
     neededMore: 'Había que copiarlo o partirlo.',
     line: (node, count) => `En ${node} ${waited(count)}.`,
     free: node => `La ventanilla de ${node} estaba libre.`,

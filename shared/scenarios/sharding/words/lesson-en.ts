@@ -6,10 +6,10 @@ export const lesson: Lesson = {
   ruleCard: {
     title: 'Rules of the ranges',
     rules: [
-      { strong: 'Long line? Give a cool range', rest: 'to a peer with room. A hot one takes its line along.' },
+      { strong: 'Long line? Give a cool range', rest: 'to a peer with room. A hot range only moves the crowd.' },
       { strong: 'Free desk? Offer help', rest: 'to the peer that seems busiest.' },
       { strong: 'Take over only a new epoch.', rest: 'To an old copy just say “have”.' },
-      { strong: 'One owner a range.', rest: 'What has left, you serve no more.' },
+      { strong: 'Each range has one owner.', rest: 'Do not serve a range that you gave away.' },
       { strong: 'A desk serves one', rest: time => `customer in ${time('deskMs')}.` },
     ],
   },

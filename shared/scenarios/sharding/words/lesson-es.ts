@@ -6,10 +6,10 @@ export const lesson: Lesson = {
   ruleCard: {
     title: 'Reglas de los rangos',
     rules: [
-      { strong: '¿Cola larga? Da un rango frío', rest: 'a quien tenga sitio. El caliente se lleva su cola.' },
+      { strong: '¿Cola larga? Da un rango frío', rest: 'a quien tenga sitio. Uno caliente solo mueve la cola.' },
       { strong: '¿Sin cola? Ofrece ayuda', rest: 'a quien parezca más ocupado.' },
       { strong: 'Asume solo una época nueva.', rest: 'A una copia vieja, di solo «lo tengo».' },
-      { strong: 'Un dueño por rango.', rest: 'Lo que salió, ya no lo atiendes.' },
+      { strong: 'Un dueño por rango.', rest: 'No atiendas un rango que ya diste.' },
       { strong: 'Una ventanilla atiende', rest: time => `a un cliente en ${time('deskMs')}.` },
     ],
   },

@@ -15,11 +15,7 @@ describe('two presses make a sentence', () => {
   test('[SHARD-10] first a range, then a peer, each under its own number; Back takes it back', () => {
     const { keys, act } = students(),
       first = keys(B)
-    expect(first).toEqual([
-      expect.stringMatching(/^1 Give range \d$/),
-      expect.stringMatching(/^2 Give range \d$/),
-      '3 Offer help',
-    ])
+    expect(first).toEqual(['1 Give 1', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
     act(B, { kind: 'pick', range: '3' })
     expect(keys(B)).toEqual(['3 Back', '4 to A', '5 to C', '6 to D', '7 to E'])
     act(B, { kind: 'put-back' })
@@ -28,7 +24,7 @@ describe('two presses make a sentence', () => {
 
   test('[SHARD-11] the node without a range can offer help, and of six peers one gives way to Back', () => {
     const { keys, act } = students(7)
-    expect(keys(6)).toEqual(['3 Offer help'])
+    expect(keys(6)).toEqual(['6 Offer help'])
     act(6, { kind: 'volunteer' })
     expect(keys(6)).toHaveLength(6)
     expect(keys(6)).toEqual(expect.arrayContaining(['3 Back', '5 to B']))
@@ -39,7 +35,41 @@ describe('two presses make a sentence', () => {
     act(E, { kind: 'volunteer' })
     give(3)
     wait(7_000)
-    expect(keys(E)).toEqual(['3 Offer help', '8 Take over', '9 Only say “have”'])
+    expect(keys(E)).toEqual(['6 Offer help', '8 Take over', '9 Only say “have”'])
+  })
+})
+
+describe('the key of a range', () => {
+  test('[SHARD-17] stays while customers come and go, and when another range has gone', () => {
+    const { keys, give, wait, answer } = students(),
+      first = keys(B)
+    for (let looks = 0; looks < 10; looks++) {
+      wait(3_000)
+      expect(keys(B)).toEqual(first)
+    }
+    give(3)
+    wait(7_000)
+    answer('take')
+    wait(7_000)
+    expect(keys(B)).toEqual(first.filter(key => key !== '3 Give 3'))
+  })
+
+  test('[SHARD-18] is a free one where two ranges would share it; a sixth range waits for one', () => {
+    const { keys, give, wait, answer } = students(4)
+    expect(keys(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
+    give(4, 'D')
+    wait(7_000)
+    answer('take', 3)
+    wait(7_000)
+    expect(keys(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 7', '5 Give 5', '6 Offer help'])
+  })
+
+  test('[SHARD-19] does not push the map off a screen played by hand, where no number means two things', () => {
+    const { keys, give, wait } = students(5, 3, 'student', 'L0')
+    expect(keys(B)).toContain('9 Send your map')
+    give(3)
+    wait(15_000)
+    expect(keys(E).filter(key => key.startsWith('9'))).toEqual(['9 Only say “have”'])
   })
 })
 

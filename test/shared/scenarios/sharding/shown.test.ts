@@ -3,7 +3,7 @@ import { deskOf } from '../../../../client/model/student/actions.ts'
 import { hintsOf } from '../../../../client/model/student/hint.ts'
 import { undealtOf } from '../../../../client/solo/solo-game.ts'
 import { truthOf } from '../../../../shared/reveal/truth.ts'
-import { lineOf } from '../../../../shared/scenarios/sharding/load.ts'
+import { lineOf, waitingFor } from '../../../../shared/scenarios/sharding/load.ts'
 import { CANVASES } from '../../../../shared/sim/model/shown/drawing.ts'
 import { A, B, E, NOTHING_PICKED, sharding, students } from './students.ts'
 
@@ -78,6 +78,32 @@ test('[SHARD-33] where the own map was behind, the end gives both counts', () =>
     offer = { kind: 'offer', to: 'B' }
   give(3)
   expect(sharding.hindsight!.review(self(A), offer, truthOf(sim))?.was).toContain('B owned 4 ranges (your map said 5)')
+})
+
+test('[SHARD-35] before and after a move it is said what it does for the line, and why no second one can be made', () => {
+  const cluster = students(),
+    { sim, self, act } = cluster,
+    ranges = [1, 2, 3, 4, 5],
+    toE = { kind: 'give', to: 'E' }
+  waitUntil(cluster, () => lineOf(self(B)).length === 4)
+  const idle = ranges.find(range => waitingFor(self(B), range) === 0)!,
+    wanted = ranges.find(range => waitingFor(self(B), range) === 1)!
+  act(B, { kind: 'pick', range: String(wanted) })
+  expect(screenOf(cluster, B).now).toBe(`Give range ${wanted} to whom? Your line goes from 4 to 3.`)
+  const relief = sharding.hindsight!.review(self(B), toE, truthOf(sim))!
+
+  act(B, { kind: 'put-back' })
+  act(B, { kind: 'pick', range: String(idle) })
+  expect(screenOf(cluster, B)).toMatchObject({
+    now: `Give range ${idle} to whom? Your line stays at 4.`,
+    drawn: expect.stringContaining('helps only later'),
+  })
+  const noRelief = sharding.hindsight!.review(self(B), toE, truthOf(sim))!
+  expect(noRelief.was).toContain('your line stayed')
+  expect(noRelief.weight).toBeLessThan(relief.weight)
+
+  act(B, toE)
+  expect(screenOf(cluster, B).now).toContain('One move at a time')
 })
 
 test('[SHARD-34] who practises alone has most ranges, in a cluster of any size', () => {

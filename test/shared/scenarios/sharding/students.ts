@@ -6,7 +6,7 @@ import type { Self } from '../../../../shared/scenarios/sharding/types.ts'
 import { nodeIds } from '../../../../shared/sim/create.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { RecordedAction } from '../../../../shared/sim/model/inputs.ts'
-import type { PlayedBy } from '../../../../shared/sim/model/types.ts'
+import type { Level, PlayedBy } from '../../../../shared/sim/model/types.ts'
 import { start } from '../../../../shared/sim/simulation.ts'
 
 export const sharding = scenarios['sharding']!,
@@ -15,14 +15,14 @@ export const sharding = scenarios['sharding']!,
   B = 1,
   E = 4
 
-/** A cluster of students at L2, twenty seconds into a round in which none has pressed a key. `others`: all but A. */
-export function students(nodes = 5, seed = 3, others: PlayedBy = 'student') {
+/** A cluster of students, twenty seconds into a round in which none has pressed a key. `others`: all but A. */
+export function students(nodes = 5, seed = 3, others: PlayedBy = 'student', level: Level = 'L2') {
   const facts: Fact[] = [],
     playedBy = nodeIds(nodes).map((_, seat) => (seat === A ? 'student' : others)),
     sim = start(
       { scenario: sharding, faults, sink: fact => facts.push(fact) },
       seed,
-      settingsFor(sharding, seed, nodes, 300_000, 'L2', playedBy),
+      settingsFor(sharding, seed, nodes, 300_000, level, playedBy),
     )
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms),
     act = (seat: number, action: RecordedAction): void =>
@@ -35,17 +35,17 @@ export function students(nodes = 5, seed = 3, others: PlayedBy = 'student') {
     act,
     self: (seat: number) => sim.self(seat) as Self,
     keys(seat: number): string[] {
-      const { dock, cards } = deskOf(sharding, sim.self(seat), 'L2', NOTHING_PICKED, null)
+      const { dock, cards } = deskOf(sharding, sim.self(seat), level, NOTHING_PICKED, null)
       return [...dock, ...cards.flatMap(card => card.choices)].map(({ number, label }) => `${number} ${label}`)
     },
-    give(range: number): void {
+    give(range: number, to = 'E'): void {
       act(B, { kind: 'pick', range: String(range) })
-      act(B, { kind: 'give', to: 'E' })
+      act(B, { kind: 'give', to })
     },
-    /** E answers the last copy that it got. */
-    answer(kind: 'take' | 'confirm'): void {
+    /** The node at a seat answers the last copy that it got. */
+    answer(kind: 'take' | 'confirm', seat = E): void {
       const copy = facts.findLast(one => one.kind === 'delivered' && one.body.kind === 'move')
-      act(E, { kind, letter: copy?.kind === 'delivered' ? copy.message : '' })
+      act(seat, { kind, letter: copy?.kind === 'delivered' ? copy.message : '' })
     },
     fail(type: 'power-cut' | 'crash', node: string): void {
       sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: type, type, params: { nodes: [node] }, durationMs: 2_000 })
