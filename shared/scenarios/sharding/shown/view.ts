@@ -46,7 +46,7 @@ function whomOf(self: Self, range: Range, say: Say): string {
   const inLine = lineOf(self).length,
     going = waitingFor(self, range)
   if (inLine === 0) return say.giveWhom(range)
-  return `${say.giveWhom(range)} ${going === 0 ? say.lineStays(inLine) : say.lineShrinks(inLine, inLine - going)}`
+  return `${say.giveWhom(range)} ${going === 0 ? say.lineStays(inLine) : say.lineShrinks(inLine - going)}`
 }
 
 /** The facts that matter most now; never what to do about them. */

@@ -22,8 +22,8 @@ const screen = {
     ranges.length === 0 ? 'no range' : `${ranges.length === 1 ? 'range' : 'ranges'} ${ranges.join(' ')}`,
   plate: { ranges: 'Your ranges', line: 'In line' },
   giveWhom: (range: number): string => `Give range ${range} to whom?`,
-  lineStays: (inLine: number): string => `Your line stays at ${inLine}.`,
-  lineShrinks: (from: number, to: number): string => `Your line goes from ${from} to ${to}.`,
+  lineStays: (inLine: number): string => `Line stays at ${inLine}.`,
+  lineShrinks: (inLine: number): string => `Line drops to ${inLine}.`,
   giveOnlyOne: (range: number): string => `Range ${range} is all you have. Give it, or go back?`,
   hotSpot: 'Your only range is hot. A move only moves the line.',
   keepIt:

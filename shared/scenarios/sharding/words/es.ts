@@ -19,8 +19,8 @@ export const spanish: ShardingWords = {
       ranges.length === 0 ? 'sin rangos' : `${ranges.length === 1 ? 'rango' : 'rangos'} ${ranges.join(' ')}`,
     plate: { ranges: 'Tus rangos', line: 'En cola' },
     giveWhom: range => `¿A quién das el rango ${range}?`,
-    lineStays: inLine => `Tu cola sigue en ${inLine}.`,
-    lineShrinks: (from, to) => `Tu cola baja de ${from} a ${to}.`,
+    lineStays: inLine => `Cola: sigue en ${inLine}.`,
+    lineShrinks: inLine => `Cola: baja a ${inLine}.`,
     giveOnlyOne: range => `Solo tienes el rango ${range}. ¿Lo das o vuelves atrás?`,
     hotSpot: 'Dar tu único rango, caliente, solo mueve la cola.',
     keepIt:
@@ -74,7 +74,7 @@ export const spanish: ShardingWords = {
   keys: {
     range: 'Rango',
     pick: 'Dar un rango',
-    give: range => `Dar el ${range}`,
+    give: range => `Dar ${range}`,
     onlyOne: 'tu único rango',
     waiting: count => `${count} en cola`,
     handOver: 'Entregarlo',

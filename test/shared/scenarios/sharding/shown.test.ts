@@ -89,13 +89,13 @@ test('[SHARD-35] before and after a move it is said what it does for the line, a
   const idle = ranges.find(range => waitingFor(self(B), range) === 0)!,
     wanted = ranges.find(range => waitingFor(self(B), range) === 1)!
   act(B, { kind: 'pick', range: String(wanted) })
-  expect(screenOf(cluster, B).now).toBe(`Give range ${wanted} to whom? Your line goes from 4 to 3.`)
+  expect(screenOf(cluster, B).now).toBe(`Give range ${wanted} to whom? Line drops to 3.`)
   const relief = sharding.hindsight!.review(self(B), toE, truthOf(sim))!
 
   act(B, { kind: 'put-back' })
   act(B, { kind: 'pick', range: String(idle) })
   expect(screenOf(cluster, B)).toMatchObject({
-    now: `Give range ${idle} to whom? Your line stays at 4.`,
+    now: `Give range ${idle} to whom? Line stays at 4.`,
     drawn: expect.stringContaining('helps only later'),
   })
   const noRelief = sharding.hindsight!.review(self(B), toE, truthOf(sim))!
