@@ -103,7 +103,7 @@ function outlookOf(self: Self, say: Say): string | null {
   return waitingFor(self, range) === 0 ? say.helpsLater(range) : say.helpsNow(range)
 }
 
-/** Who waits at the node: in line, and for ranges that it cannot serve; and what a move or a hot spot means for them. */
+/** Who waits at the node: in line, and for ranges that it cannot serve; and what a move or a hot spot means. */
 function deskLines(self: Self, say: Say): string[] {
   const inLine = lineOf(self).length,
     others = self.requests.length - inLine
