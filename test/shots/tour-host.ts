@@ -49,7 +49,9 @@ export async function hostRound({ cockpit, wall, host, look }: Class): Promise<v
 
 /** What lies over the cockpit: a node's menu, the students, the links; and the session's timer. */
 export async function hostSheets({ cockpit, host, wall, look }: Class): Promise<void> {
-  await cockpit.getByRole('button', { name: /50 minutes of play/ }).click()
+  await cockpit.getByRole('button', { name: 'Session', exact: true }).click()
+  await cockpit.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
+  await cockpit.locator('.session-strip [aria-current="step"]').waitFor()
   await look('host-session', cockpit, true)
   const node = cockpit
     .getByRole('list', { name: /as a list/ })

@@ -135,7 +135,9 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
 
   test("[COCKPIT-4] the longest name of a mission, a plan and the session's steps leave every key on the page, to be hit as if it were 44 px high", async () => {
     const { page } = await inRound({ scenario: 'quorum-store', chaos: true })
-    await page.getByRole('button', { name: /50 minutes of play/ }).click()
+    await page.getByRole('button', { name: 'Session', exact: true }).click()
+    await page.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
+    await page.locator('.session-strip [aria-current="step"]').waitFor()
     for (const language of ['en', 'es']) {
       const url = new URL(page.url())
       url.searchParams.set('lang', language)
