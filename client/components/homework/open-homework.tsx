@@ -1,8 +1,6 @@
-import { useEffect, useState } from 'preact/hooks'
 import { sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
 import { exercisePath } from '../../../shared/wire/homework.ts'
 import type { OwnWork } from '../../../shared/wire/work.ts'
-import { askOwnWork } from '../../link/api/work.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { keptSeat } from '../../link/storage/seats.ts'
@@ -14,30 +12,12 @@ import { texts as sheetTexts } from '../../texts/sheet.ts'
 import { exerciseTitle, momentText } from './exercise-words.ts'
 import './open-homework.css'
 
-/** Homework that is set at the end of a lesson is on the students' pages before they leave. In ms. */
-const ASK_EVERY_MS = 20_000
 /** So many marks are listed; the list of all sheets has the others. */
 const MARKS_MAX = 2
 
 interface Seat {
   code: string
   token: string
-}
-
-/** The student's work, kept up to date; null until the server has told it. */
-function useOwnWork({ code, token }: Seat): OwnWork | null {
-  const [own, setOwn] = useState<OwnWork | null>(null)
-  useEffect(() => {
-    const ask = async (): Promise<void> => {
-      const told = await askOwnWork({ code, key: token })
-      if (told.ok) setOwn(told.value)
-      else if (told.passing !== true) clearInterval(timer)
-    }
-    const timer = setInterval(() => document.hidden || void ask(), ASK_EVERY_MS)
-    void ask()
-    return () => clearInterval(timer)
-  }, [code, token])
-  return own
 }
 
 /** A seat travels in an address only where the browser does not keep it. */
@@ -50,9 +30,7 @@ const pathOf = (seat: Seat, { sheet, occasion }: MarkedSheet): string =>
     : pathTo(exercisePath(seat.code, { id: occasion.homework }))
 
 /** The homework that the student with this token can do, and their latest marks; nothing where there is neither. */
-export function OpenHomework(seat: Seat) {
-  const own = useOwnWork(seat)
-  if (own === null) return null
+export function OpenHomework({ own, ...seat }: Seat & { own: OwnWork }) {
   const [open, marked] = [homeworkOf(own, Date.now()), markedSheets(own).slice(0, MARKS_MAX)]
   if (open.length + marked.length === 0) return null
   return (
@@ -83,9 +61,7 @@ export function OpenHomework(seat: Seat) {
  * For the top bar after a round of `mission`, which is in view whatever lies below: the round's worksheet and the next
  * homework until they are handed in, and the latest mark. No mark is spelled out: neighbours read along.
  */
-export function WorkKeys({ mission, ...seat }: Seat & { mission: string }) {
-  const own = useOwnWork(seat)
-  if (own === null) return null
+export function WorkKeys({ own, mission, ...seat }: Seat & { own: OwnWork; mission: string }) {
   const sheet = sheetToDo(own, mission),
     homework = homeworkOf(own, Date.now()).find(({ isDone }) => !isDone),
     [marked] = markedSheets(own)

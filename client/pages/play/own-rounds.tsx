@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import type { OwnWork } from '../../../shared/wire/work.ts'
 import type * as Work from '../../components/homework/open-homework.tsx'
 import { loadAhead } from '../../link/page/updates.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
@@ -16,23 +17,56 @@ import { pathTo } from '../../link/page/paths.ts'
 /** The seat that the page plays stands in its address, in a browser that keeps nothing too. */
 const tokenIn = (code: string): string | null => seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
 
-/** What tells of a student's work. It is no part of the first load, and nothing is shown if it does not come. */
-function useWorkPart(): typeof Work | null {
+/** Homework that is set at the end of a lesson is on the students' pages before they leave. In ms. */
+const ASK_EVERY_MS = 20_000
+
+/** The student's work, kept up to date; null until the server has told it. */
+function useOwnWork(code: string, token: string | null): OwnWork | null {
+  const [own, setOwn] = useState<OwnWork | null>(null)
+  useEffect(() => {
+    if (token === null) return
+    const ask = (): void =>
+      void loadAhead(async () => {
+        const { askOwnWork } = await import('../../link/api/work.ts')
+        void askOwnWork({ code, key: token }).then(told => {
+          if (told.ok) setOwn(told.value)
+          else if (told.passing !== true) clearInterval(timer)
+        })
+      })
+    const timer = setInterval(() => document.hidden || ask(), ASK_EVERY_MS)
+    ask()
+    return () => clearInterval(timer)
+  }, [code, token])
+  return own
+}
+
+/** What shows a student's work. It is loaded once it `isWanted`, and nothing is shown if it does not come. */
+function useWorkPart(isWanted: boolean): typeof Work | null {
   const [part, setPart] = useState<typeof Work | null>(null)
-  useEffect(() => void loadAhead(async () => setPart(await import('../../components/homework/open-homework.tsx'))), [])
+  useEffect(() => {
+    if (isWanted) void loadAhead(async () => setPart(await import('../../components/homework/open-homework.tsx')))
+  }, [isWanted])
   return part
 }
 
 /** The homework that this student can do, and their latest marks. */
 export function OwnHomework({ game: { code } }: { game: Game }) {
-  const [part, token] = [useWorkPart(), tokenIn(code)]
-  return part === null || token === null ? null : <part.OpenHomework code={code} token={token} />
+  const token = tokenIn(code),
+    own = useOwnWork(code, token),
+    part = useWorkPart(own !== null && own.exercises.length + own.pieces.length > 0)
+  return part === null || own === null || token === null ? null : (
+    <part.OpenHomework code={code} token={token} own={own} />
+  )
 }
 
 /** The short ways to this student's work, after a round of `mission`. */
 export function OwnWorkKeys({ game: { code }, mission }: { game: Game; mission: string }) {
-  const [part, token] = [useWorkPart(), tokenIn(code)]
-  return part === null || token === null ? null : <part.WorkKeys code={code} token={token} mission={mission} />
+  const token = tokenIn(code),
+    own = useOwnWork(code, token),
+    part = useWorkPart(true)
+  return part === null || own === null || token === null ? null : (
+    <part.WorkKeys code={code} token={token} own={own} mission={mission} />
+  )
 }
 
 /**
