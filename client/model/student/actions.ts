@@ -105,7 +105,7 @@ function choicesOf(
       number: spec.key === undefined ? null : spec.key + at,
       label,
       consequence: does,
-      action: { ...action, [name]: word },
+      action: { ...action, [name]: field?.type === 'integer' ? Number(word) : word },
       asks: [],
       inRow: spec.row === undefined,
     }),

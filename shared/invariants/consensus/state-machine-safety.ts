@@ -1,5 +1,6 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Claim, Folds, Judge } from '../../sim/model/claim.ts'
+import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import type { Applied } from './logs.ts'
 import { foldsOf } from '../common/observed.ts'
@@ -11,18 +12,26 @@ interface State {
   first: { [index: string]: { command: Json; node: NodeId; fact: FactNo } }
 }
 
+/** A node may carry out several commands in one step, such as its whole log after a crash. */
+type Applies = Shows<Applied | Applied[]>
+
+const eachOf = <T>(applies: Applies, take: (state: T, one: Applied, fact: Fact, judge: Judge) => void): Folds<T> =>
+  foldsOf(applies, (state, shown, fact, judge) => {
+    for (const one of Array.isArray(shown) ? shown : [shown]) take(state, one, fact, judge)
+  })
+
 /**
  * Raft's State Machine Safety: no two nodes ever apply different commands at one index (Ongaro and Ousterhout, 2014,
- * figure 3), nor does one node after a crash. `applies`: commands carried out. Constant time a fact.
+ * figure 3), nor does one node after a crash. `applies`: commands carried out. Constant time for each of them.
  */
-export const stateMachineSafety = (applies: Shows<Applied>, own: OwnWords = {}): Claim<State> => ({
+export const stateMachineSafety = (applies: Applies, own: OwnWords = {}): Claim<State> => ({
   words: 'All nodes apply the same command at the same index.',
   severity: 'severe',
   concept: 'replicated state machine',
   prevention: 'Apply only what is committed, in the order of the log.',
   ...own,
   init: () => ({ first: {} }),
-  folds: foldsOf(applies, (state, { node, index, command }, fact, judge) => {
+  folds: eachOf<State>(applies, (state, { node, index, command }, fact, judge) => {
     const first = (state.first[index] ??= { command, node, fact: fact.n })
     if (sameJson(first.command, command)) return
     judge.breach(`entry ${index} ${node}`, [first.fact, fact.n], {
@@ -36,7 +45,7 @@ export const stateMachineSafety = (applies: Shows<Applied>, own: OwnWords = {}):
   // A command is carried out where one was before: at another node, or again after a crash.
   trials: trials<{ applied: { [index: string]: true } }>({
     init: () => ({ applied: {} }),
-    folds: foldsOf(applies, (state, { index }) => {
+    folds: eachOf(applies, (state, { index }) => {
       if (state.applied[index] === true) state.tried++
       state.applied[index] = true
     }),

@@ -1,6 +1,7 @@
-import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import { most, usualLimits } from '../usual/limits.ts'
+import { onLeader } from '../voting/on-leader.ts'
 
 /**
  * What random plans may do here: everything but bending clocks, on which leases rest, and lies, which votes are not
@@ -12,13 +13,6 @@ export const chaosLimits: ChaosLimits = {
   rate: { ...most(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
   'slow-node': { ...most(60_000), params: { workMs: [100, 8_000] } },
 }
-
-/** A fault that hits the leader, once somebody has led for so long: with nobody to aim at it waits. */
-const onLeader = (step: Omit<PlannedFault, 'do' | 'when'> & { lateMs: number }, ledMs: number): MissionStep => ({
-  do: 'fault',
-  ...step,
-  when: { kind: 'leader', forMs: ledMs },
-})
 
 /**
  * The leader is cut off with a minority. The next one crashes, the third stands still, the fourth is cut off alone.

@@ -1,7 +1,8 @@
 import type { HindsightWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
 import type { DiaryLine } from '../../sim/model/shown/screen.ts'
-import { holdsLease, majority, otherVote } from './state.ts'
+import { majority, otherVote } from '../voting/ballots.ts'
+import { holdsLease } from './state.ts'
 import { letterOf } from './actions.ts'
 
 /** What a bot notes of its own play. */

@@ -8,7 +8,8 @@ import { claims } from './claims/index.ts'
 import { figures, leading } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { knowsLeader, levels, mayGrant, rules } from './rules.ts'
-import { arrive, holdsLease, majority, mustWait, standAtMs, state, timings } from './state.ts'
+import { ballotMessages, majority } from '../voting/ballots.ts'
+import { arrive, holdsLease, mustWait, standAtMs, state, timings } from './state.ts'
 import { tellingIn } from './view.ts'
 import type { Action, Election, Self } from './types.ts'
 import { english } from './words/en.ts'
@@ -40,14 +41,7 @@ const base: Omit<
   ...usualPace,
   state,
   messages: {
-    'ask-vote': { letter: 'R', family: 'ask', name: 'REQUEST_VOTE', about: message => `${message.term}` },
-    vote: {
-      letter: 'V',
-      family: 'answer',
-      name: 'VOTE',
-      about: message => `${message.term}`,
-      hollow: message => !message.granted,
-    },
+    ...ballotMessages,
     beat: { letter: 'H', family: 'beat', name: 'HEARTBEAT', about: message => `${message.term}.${message.beat}` },
     'beat-ack': { letter: 'K', family: 'answer', name: 'ACK', about: message => `${message.term}.${message.beat}` },
   },

@@ -1,6 +1,7 @@
 import type { Rule } from '../../sim/model/scenario.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
-import { holdsLease, majority, mustWait, timeoutOf, timing } from './state.ts'
+import { majority } from '../voting/ballots.ts'
+import { holdsLease, mustWait, timeoutOf, timing } from './state.ts'
 import type { Action, Election, Message, Self } from './types.ts'
 import { english } from './words/en.ts'
 

@@ -1,5 +1,6 @@
 import type { Dice } from '../../sim/model/scenario.ts'
-import type { ClockMs, Letter, Level, NodeId, Timings } from '../../sim/model/types.ts'
+import type { ClockMs, Level, NodeId, Timings } from '../../sim/model/types.ts'
+import { latestOfMajority, majority } from '../voting/ballots.ts'
 import type { Election, Message, Self } from './types.ts'
 
 /**
@@ -85,11 +86,6 @@ export const timeoutOf = (self: Self): number =>
   (self.disk.term === 0 && self.memory.leader === null ? self.memory.firstTimeoutMs : null) ??
   self.memory.timeoutMs
 
-/** How many nodes are more than half of the cluster. */
-export function majority(self: Self): number {
-  return ((self.peers.length + 1) >> 1) + 1
-}
-
 /**
  * Until when a voter must wait on its own clock: `waitMs` after it heard a leader or woke up; -Infinity when it need
  * not.
@@ -110,18 +106,6 @@ export function mustWait(self: Self): boolean {
  */
 export function standAtMs(self: Self): ClockMs {
   return Math.max(self.memory.waitsSinceMs + timeoutOf(self), waitEndsAtMs(self))
-}
-
-/** The latest time that enough peers to make a majority with the leader have acknowledged; null while too few have. */
-export function latestOfMajority(acks: { readonly [peer: NodeId]: number }, majority: number): number | null {
-  let best: number | null = null
-  for (const peer in acks) {
-    const at = acks[peer] as number
-    let asLate = 0
-    for (const other in acks) if ((acks[other] as number) >= at) asLate++
-    if (asLate >= majority - 1 && (best === null || at > best)) best = at
-  }
-  return best
 }
 
 /**
@@ -159,7 +143,3 @@ export function takeTerm(self: Self, term: number): void {
   self.disk.votedFor = null
   if (self.memory.role !== 'follower') becomeFollower(self)
 }
-
-/** The node that has the vote for which a letter asks, if that is another than its sender. */
-export const otherVote = ({ disk }: Self, { from, message }: Letter<Message>): NodeId | null =>
-  message.term === disk.term && disk.votedFor !== from ? disk.votedFor : null

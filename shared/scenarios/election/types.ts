@@ -1,6 +1,5 @@
 import type { ClockMs, NodeId, Self as AnySelf } from '../../sim/model/types.ts'
-
-export type Role = 'follower' | 'candidate' | 'leader'
+import type { AskVote, Role, Vote } from '../voting/ballots.ts'
 
 export interface Election {
   disk: {
@@ -46,8 +45,8 @@ export interface Election {
 }
 
 export type Message =
-  | { kind: 'ask-vote'; term: number }
-  | { kind: 'vote'; term: number; granted: boolean }
+  | AskVote
+  | Vote
   | { kind: 'beat'; term: number; beat: number }
   /**
    * `of`: the term of the heartbeat, where that is over. Numbers come again once a leader has crashed: one of a reign

@@ -1,14 +1,13 @@
 import type { Badge, PeerView, StudentView, Told } from '../../sim/model/shown/screen.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import type { Letter, NodeId, OpenRequest } from '../../sim/model/types.ts'
-import { holdsLease, leaseEndsAtMs, majority, timeoutOf } from './state.ts'
+import { FILL, majority } from '../voting/ballots.ts'
+import { holdsLease, leaseEndsAtMs, timeoutOf } from './state.ts'
 import type { Election, Message, Self } from './types.ts'
 import type { ElectionWords } from './words/en.ts'
 import { secondsText } from '../../i18n/format.ts'
 
 type Say = ElectionWords['screen']
-
-const FILL = { follower: 'empty', candidate: 'third', leader: 'full' } as const
 
 /** What a peer was last heard to be: nothing is known of it beyond its last word. */
 function peerView(self: Self, peer: NodeId, say: Say): PeerView {

@@ -91,8 +91,8 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    */
   option?(self: Self<S>, word: string): { label: string; consequence: string }
   /**
-   * For an action that asks for a peer, or for one word of many: those that have a key now, in a row from `key` on.
-   * Null leaves a number free. Absent: a word of few has its key always, and a peer is picked on the stage.
+   * For an action that asks for a peer, a whole number or one word of many: those that have a key now, in a row from
+   * `key` on. Null leaves a number free. Absent: a word of few has its key always, and a peer is picked on the stage.
    */
   row?(self: Self<S>): readonly (string | null)[]
   /** Whether the button is on the screen now. Keeps a screen at six; never a check. */
@@ -101,6 +101,11 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
   refusal?(self: Self<S>, action: A): S['refusal'] | null
   /** A slip that breaks the protocol: shown at L1 and above, a second press does it all the same. */
   warning?(self: Self<S>, action: A): string | null
+  /**
+   * What its fact tells besides its fields, from the state just before it is performed, e.g. the term of the entry that
+   * is committed. Claims read facts alone, and a witness of a few facts must be enough for them.
+   */
+  noted?(self: Self<S>, action: A): { readonly [name: string]: Json }
   perform(self: Self<S>, action: A, out: Out<S>): void
 }
 

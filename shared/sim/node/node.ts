@@ -46,7 +46,7 @@ export function perform(run: Run, seat: number, action: Shape['action'], rule: s
     atMs: 0,
     kind: 'acted',
     node: self.id,
-    action,
+    action: spec.noted === undefined ? action : { ...action, ...spec.noted(self, action) },
     rule,
     message: place < 0 ? null : (node.origins[place]?.message ?? null),
     request: action.request === undefined ? null : (node.requestIds[action.request] ?? null),

@@ -1,7 +1,8 @@
 import { electionSafety, oneVote, quorumToLead } from '../../../invariants/index.ts'
 import type { Claim } from '../../../sim/model/claim.ts'
 import { leaderReturns } from './leader-returns.ts'
-import { leads, votes, votesAsked, votesHeard } from './shown.ts'
+import { votes, votesAsked } from '../../voting/shown.ts'
+import { leads, votesHeard } from './shown.ts'
 import { stepsDown } from './steps-down.ts'
 import { noStaleServe, termMonotonic } from './terms.ts'
 

@@ -1,7 +1,7 @@
 import type { ClusterInfo } from '../../../sim/model/claim.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
-import { latestOfMajority } from '../state.ts'
+import { latestOfMajority } from '../../voting/ballots.ts'
 import { roleFolds } from './roles.ts'
 import type { RoleChange, Roles } from './roles.ts'
 import { bodyOf } from './shown.ts'

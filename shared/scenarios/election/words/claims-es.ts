@@ -1,5 +1,6 @@
 import type { ClaimWords } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
+import { votingClaims } from '../../voting/claims-es.ts'
 import type { ClaimId } from '../claims/index.ts'
 import { inSeconds } from '../../../i18n/format.ts'
 
@@ -9,17 +10,7 @@ const voters = (said: Json | undefined): string =>
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
 export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
-  'one-vote': {
-    words: 'Cada nodo vota como mucho por un candidato en cada mandato, también tras una caída.',
-    prevention: 'Escribe el voto en el disco antes de enviarlo, y míralo antes de votar otra vez.',
-    sentence: v =>
-      `${v['node']} votó por ${v['first']} en el mandato ${v['term']}, y luego por ${v['second']} en el mismo mandato.`,
-  },
-  'election-safety': {
-    words: 'Como mucho un nodo manda en cada mandato.',
-    prevention: 'Manda solo con una mayoría de votos; dos mayorías comparten siempre un nodo, y ese nodo vota una vez.',
-    sentence: v => `${v['first']} y ${v['second']} mandaron los dos en el mandato ${v['term']}.`,
-  },
+  ...votingClaims,
   'term-monotonic': {
     words: 'El mandato del que habla un nodo nunca retrocede.',
     prevention: 'Escribe el mandato en el disco antes de hablar de él.',

@@ -1,0 +1,84 @@
+import { durable, letter } from '../../../sim/model/fields.ts'
+import type { Out } from '../../../sim/model/scenario.ts'
+import { isLetter, letterOf } from '../../usual/in-hand.ts'
+import type { On } from '../../usual/in-hand.ts'
+import { backFrom, conflictIn, endOf, fits } from '../log.ts'
+import { commitUpTo, isLeader } from '../state.ts'
+import type { Append, AppendLetter, ReplicatedLog, Self } from '../types.ts'
+import type { LogWords } from '../words/en.ts'
+import { write } from './specs.ts'
+import type { Specs } from './specs.ts'
+
+const isOpen = (on: On<ReplicatedLog>): on is AppendLetter => isLetter(on, 'append') && !on.handled
+
+/** How many entries a log keeps when it is made to end as a letter does. */
+export const keptBy = ({ disk: { log } }: Self, append: Append): number =>
+  Math.min(log.length, (conflictIn(log, append) ?? endOf(append) + 1) - 1)
+
+function cutOff(self: Self, { from, message }: AppendLetter): void {
+  const { disk, memory } = self,
+    kept = keptBy(self, message),
+    terms = disk.log.splice(kept).map(({ term }) => term)
+  if (terms.length === 0) return
+  memory.lost = { index: kept + 1, terms, atMs: self.clockMs, by: from }
+  memory.commit = Math.min(memory.commit, kept)
+  for (const [peer, match] of Object.entries(memory.match)) memory.match[peer] = Math.min(match, kept)
+}
+
+function accept(self: Self, { from, message }: AppendLetter, isDurable: boolean, out: Out<ReplicatedLog>): void {
+  const { disk, memory } = self,
+    known = Math.max(0, disk.log.length - message.prev.index)
+  for (const command of message.commands.slice(known)) write(disk, message.of, command)
+  // What lies beyond the letter may be left over from another leader: the commit index says nothing of it.
+  const same = Math.min(endOf(message), disk.log.length)
+  commitUpTo(self, Math.min(message.commit, same))
+  if (!isLeader(self)) memory.match[from] = Math.max(memory.match[from] ?? 0, same)
+  if (isDurable) out.sync()
+  out.send(from, { kind: 'ok', term: message.term, match: endOf(message) })
+}
+
+/** What a node does with a leader's letter. None of the three looks whether it is right to. */
+export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse' | 'cut'> {
+  const misfit = ({ disk }: Self, append: Append): string | null =>
+    append.term < disk.term ? say.termOver(append.term) : fits(disk.log, append) ? null : say.misfit(append.prev)
+  return {
+    take: {
+      key: 1,
+      fields: { letter: letter('append'), durable: durable() },
+      label: () => say.take,
+      offered: (_self, on) => isOpen(on),
+      warning(self, action) {
+        const { message } = letterOf(self, action.letter, 'append'),
+          conflict = conflictIn(self.disk.log, message)
+        return misfit(self, message) ?? (conflict === null ? null : say.keepsOther(conflict))
+      },
+      perform: (self, action, out) => accept(self, letterOf(self, action.letter, 'append'), action.durable, out),
+    },
+    refuse: {
+      key: 2,
+      fields: { letter: letter('append') },
+      label: () => say.refuse,
+      offered: (_self, on) => isOpen(on),
+      perform(self, action, out) {
+        const { from, message } = letterOf(self, action.letter, 'append'),
+          { term, log } = self.disk
+        out.sync()
+        out.send(from, { kind: 'no', term, prev: message.prev.index, back: backFrom(log, message) })
+      },
+    },
+    cut: {
+      key: 3,
+      fields: { letter: letter('append'), durable: durable() },
+      label: () => say.cut,
+      consequence: (self, on) => (isOpen(on) ? say.drops(keptBy(self, on.message) + 1, self.disk.log.length) : ''),
+      offered: (self, on) =>
+        isOpen(on) && on.message.commands.length > 0 && keptBy(self, on.message) < self.disk.log.length,
+      warning: (self, action) => misfit(self, letterOf(self, action.letter, 'append').message),
+      perform(self, action, out) {
+        const sent = letterOf(self, action.letter, 'append')
+        cutOff(self, sent)
+        accept(self, sent, action.durable, out)
+      },
+    },
+  }
+}

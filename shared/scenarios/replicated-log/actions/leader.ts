@@ -1,0 +1,148 @@
+import { placeOf } from '../../../sim/engine/inbox.ts'
+import { fail } from '../../../sim/model/assert.ts'
+import { integer, letter, request } from '../../../sim/model/fields.ts'
+import type { Out } from '../../../sim/model/scenario.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import { isLetter, isRequest, requestOf } from '../../usual/in-hand.ts'
+import type { On } from '../../usual/in-hand.ts'
+import { majority } from '../../voting/ballots.ts'
+import { indexOf, runAfter, termAt } from '../log.ts'
+import { commitUpTo, copiedUpTo, copiesOf, hasWon, isLeader, votesOf } from '../state.ts'
+import type { Command, ReplicatedLog, Self } from '../types.ts'
+import type { LogWords } from '../words/en.ts'
+import { write } from './specs.ts'
+import type { Specs } from './specs.ts'
+
+/** Entries that have a key to commit them. */
+const COMMIT_KEYS = 3
+/** More entries than a round of a day can have. */
+const INDEX_MAX = 1_000_000
+
+/**
+ * Sends a peer what it has not been sent, without waiting for its answer to the letter before. A letter has entries of
+ * one term only, so a peer that is behind gets the older terms first.
+ */
+function replicate({ disk: { term, log }, memory }: Self, to: NodeId, out: Out<ReplicatedLog>): void {
+  const index = Math.min(memory.sent[to] ?? log.length, log.length),
+    run = runAfter(log, index)
+  memory.sent[to] = index + run.length
+  out.send(to, {
+    kind: 'append',
+    term,
+    prev: { index, term: termAt(log, index) ?? 0 },
+    of: run[0]?.term ?? term,
+    commands: run.map(({ command }) => command),
+    commit: memory.commit,
+  })
+}
+
+function replicateToAll(self: Self, out: Out<ReplicatedLog>): void {
+  self.memory.spokeAtMs = self.clockMs
+  for (const to of self.peers) replicate(self, to, out)
+}
+
+/** The leader counts its own copy, so its disk has the entry before anybody hears of it. */
+function append(self: Self, command: Command, out: Out<ReplicatedLog>): void {
+  write(self.disk, self.disk.term, command)
+  out.sync()
+  replicateToAll(self, out)
+}
+
+/**
+ * Whether a peer's answer calls for the next letter at once. After a no that leads no further back, the next heartbeat
+ * tries again: or else a follower that always says no would be asked without end.
+ */
+export function callsForMore(self: Self, on: On<ReplicatedLog>): boolean {
+  if (!isLetter(on, 'ok') && !isLetter(on, 'no')) return false
+  const { from, message } = on,
+    sent = self.memory.sent[from] ?? Infinity
+  if (on.handled || message.term !== self.disk.term || sent >= self.disk.log.length) return false
+  return message.kind === 'ok' ? message.match === sent : message.back < message.prev
+}
+
+/** The entries that have a key: all that wait, or of many those around the last one that a majority has. */
+function toCommit(self: Self): number[] {
+  const last = self.disk.log.length,
+    first = Math.max(self.memory.commit + 1, Math.min(copiedUpTo(self) - 1, last - COMMIT_KEYS + 1))
+  return Array.from({ length: Math.min(COMMIT_KEYS, last - first + 1) }, (_, n) => first + n)
+}
+
+/** The verbs of a leader. */
+export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' | 'append' | 'beat' | 'catch-up'> {
+  const refusal = (self: Self): { code: 'not-leading' } | null => (isLeader(self) ? null : { code: 'not-leading' }),
+    noted = ({ disk }: Self): { term: number } => ({ term: disk.term })
+  return {
+    commit: {
+      key: 4,
+      fields: { index: integer(say.entry, '', 1, INDEX_MAX, 1) },
+      label: () => say.commit,
+      row: self => toCommit(self).map(String),
+      option: (self, word) => ({
+        label: say.commitUpTo(Number(word)),
+        consequence: say.standing(
+          termAt(self.disk.log, Number(word)) ?? 0,
+          copiesOf(self, Number(word)),
+          self.peers.length + 1,
+        ),
+      }),
+      offered: self => isLeader(self) && self.memory.commit < self.disk.log.length,
+      refusal(self, { index }) {
+        const [least, most] = [self.memory.commit + 1, self.disk.log.length]
+        return refusal(self) ?? (index < least || index > most ? { code: 'no-such-entry', least, most } : null)
+      },
+      // An entry of an older term that a majority has gets no warning: it is the trap of the paper's figure 8.
+      warning: (self, { index }) =>
+        index > copiedUpTo(self) ? say.fewCopies(index, copiesOf(self, index), self.peers.length + 1) : null,
+      noted: ({ disk }, { index }) => ({ term: termAt(disk.log, index) }),
+      perform: (self, { index }) => commitUpTo(self, index),
+    },
+    lead: {
+      key: 5,
+      fields: {},
+      label: () => say.lead,
+      consequence: self => say.leadWith(votesOf(self), majority(self)),
+      offered: self => self.memory.role === 'candidate',
+      refusal: self => (self.memory.role === 'candidate' ? null : { code: 'not-standing' }),
+      warning: self => (hasWon(self) ? null : say.leadWithout(votesOf(self), majority(self))),
+      noted,
+      // With an empty entry of its own term it can commit what it has inherited, though no customer comes (section 8).
+      perform(self, _action, out) {
+        const { memory } = self
+        memory.role = 'leader'
+        memory.leader = self.id
+        memory.match = {}
+        memory.sent = Object.fromEntries(self.peers.map(peer => [peer, self.disk.log.length]))
+        append(self, null, out)
+      },
+    },
+    append: {
+      key: 7,
+      fields: { request: request() },
+      label: () => say.append,
+      consequence: self => say.asEntry(self.disk.log.length + 1),
+      offered: (self, on) => isLeader(self) && isRequest(on) && indexOf(self.disk.log, on.operation) === null,
+      refusal,
+      perform: (self, action, out) => append(self, requestOf(self, action.request).operation, out),
+    },
+    beat: {
+      key: 9,
+      fields: {},
+      label: () => say.beat,
+      offered: isLeader,
+      refusal,
+      noted,
+      perform: (self, _action, out) => replicateToAll(self, out),
+    },
+    'catch-up': {
+      key: 1,
+      fields: { letter: letter('ok', 'no') },
+      label: () => say.catchUp,
+      offered: callsForMore,
+      refusal,
+      perform(self, action, out) {
+        const { from } = self.inbox[placeOf(self.inbox, action.letter)] ?? fail('refused before')
+        replicate(self, from, out)
+      },
+    },
+  }
+}

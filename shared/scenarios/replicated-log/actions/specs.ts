@@ -1,0 +1,9 @@
+import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Action, Command, Disk, ReplicatedLog } from '../types.ts'
+
+export type Specs<K extends Action['kind']> = Pick<Scenario<ReplicatedLog>['actions'], K>
+
+/** Adds an entry at the end of the log. */
+export function write(disk: Disk, term: number, command: Command): void {
+  disk.log.push({ written: ++disk.written, term, command })
+}

@@ -1,0 +1,99 @@
+import { integer, letter } from '../../../sim/model/fields.ts'
+import type { Out } from '../../../sim/model/scenario.ts'
+import { isLetter, letterOf } from '../../usual/in-hand.ts'
+import type { On } from '../../usual/in-hand.ts'
+import { otherVote } from '../../voting/ballots.ts'
+import { lastOf } from '../log.ts'
+import { isLeader, takeTerm, timingOf } from '../state.ts'
+import type { ReplicatedLog, Self } from '../types.ts'
+import type { LogWords } from '../words/en.ts'
+import type { Specs } from './specs.ts'
+
+const isAsked = (_self: Self, on: On<ReplicatedLog>): boolean => isLetter(on, 'ask-vote') && !on.handled
+
+function askVotes(self: Self, out: Out<ReplicatedLog>): void {
+  const { term, log } = self.disk
+  self.memory.spokeAtMs = self.clockMs
+  for (const to of self.peers)
+    if (!(to in self.memory.votes)) out.send(to, { kind: 'ask-vote', term, last: lastOf(log) })
+}
+
+/** The verbs of an election. */
+export const voterActionsIn = (
+  say: LogWords['keys'],
+): Specs<'grant' | 'deny' | 'stand' | 'ask-again' | 'set-timing'> => ({
+  grant: {
+    key: 1,
+    fields: { letter: letter('ask-vote') },
+    label: () => say.grant,
+    offered: isAsked,
+    // Whether the candidate's log will do is the lesson, and no slip.
+    warning(self, action) {
+      const asked = letterOf(self, action.letter, 'ask-vote'),
+        { term } = asked.message,
+        other = otherVote(self, asked)
+      return term < self.disk.term ? say.termOver(term) : other === null ? null : say.voteTwice(other, term)
+    },
+    perform(self, action, out) {
+      const { from, message } = letterOf(self, action.letter, 'ask-vote')
+      if (message.term === self.disk.term) self.disk.votedFor = from
+      self.memory.waitsSinceMs = self.clockMs
+      out.sync()
+      out.send(from, { kind: 'vote', term: message.term, granted: true })
+    },
+  },
+  deny: {
+    key: 2,
+    fields: { letter: letter('ask-vote') },
+    label: () => say.deny,
+    offered: isAsked,
+    perform(self, action, out) {
+      out.sync()
+      out.send(letterOf(self, action.letter, 'ask-vote').from, { kind: 'vote', term: self.disk.term, granted: false })
+    },
+  },
+  stand: {
+    key: 4,
+    fields: {},
+    label: () => say.stand,
+    consequence: self => say.startsTerm(self.disk.term + 1),
+    offered: self => !isLeader(self),
+    warning: ({ memory, clockMs, timings }) =>
+      memory.leader !== null && clockMs < memory.waitsSinceMs + (timings['timeoutMs'] ?? 0)
+        ? say.standHeard(memory.leader)
+        : null,
+    perform(self, _action, out) {
+      takeTerm(self, self.disk.term + 1)
+      self.disk.votedFor = self.id
+      self.memory.role = 'candidate'
+      self.memory.votes = { [self.id]: true }
+      self.memory.waitsSinceMs = self.clockMs
+      out.sync()
+      askVotes(self, out)
+    },
+  },
+  'ask-again': {
+    key: 9,
+    fields: {},
+    label: () => say.askAgain,
+    consequence: () => say.notAnswered,
+    offered: self => self.memory.role === 'candidate',
+    refusal: self => (self.memory.role === 'candidate' ? null : { code: 'not-standing' }),
+    perform: (self, _action, out) => askVotes(self, out),
+  },
+  'set-timing': {
+    fields: {
+      timeoutMs: integer(say.timeout, 'ms', 4_000, 60_000, 18_000, 1_000),
+      beatMs: integer(say.beatEvery, 'ms', 2_000, 30_000, 6_000, 1_000),
+    },
+    label: () => say.setTiming,
+    price: say.timingPrice,
+    now: self => ({ timeoutMs: timingOf(self).timeoutMs, beatMs: timingOf(self).beatMs }),
+    // Sliders at L3. Below it, when to stand is the student's own decision.
+    offered: () => false,
+    perform(self, { timeoutMs, beatMs }, out) {
+      self.disk.timing = { timeoutMs, beatMs }
+      out.sync()
+    },
+  },
+})

@@ -1,0 +1,69 @@
+import { triggerOf } from '../../analysis/decisions/pending-rules.ts'
+import type { NodeEvent } from '../../sim/model/types.ts'
+import { isLetter, letterOf, requestOf } from '../usual/in-hand.ts'
+import { endOf, indexOf } from './log.ts'
+import { rules } from './rules.ts'
+import type { LogRule } from './rules.ts'
+import { answerFor, answerTo, hasWon, isLeader, mayCommit, mayGrant, standAtMs, timingOf } from './state.ts'
+import type { Action, ReplicatedLog, Self } from './types.ts'
+
+/** A timeout should outlast two heartbeats, and end while customers still wait. The latter in ms. */
+const TIMEOUT = { beatsLeast: 2, msMost: 30_000 }
+
+/** Whether a node that plays well could do this, with what it knows. */
+export function isSound(self: Self, action: Action): boolean {
+  switch (action.kind) {
+    case 'grant':
+    case 'deny':
+      return mayGrant(self, letterOf(self, action.letter, 'ask-vote')) === (action.kind === 'grant')
+    case 'take':
+    case 'cut':
+    case 'refuse':
+      return (
+        answerTo(self, letterOf(self, action.letter, 'append').message) === action.kind &&
+        (action.kind === 'refuse' || action.durable)
+      )
+    case 'stand':
+      return (
+        !isLeader(self) &&
+        self.clockMs >= Math.min(standAtMs(self), self.memory.waitsSinceMs + timingOf(self).timeoutMs)
+      )
+    case 'lead':
+      return hasWon(self)
+    case 'commit':
+      return mayCommit(self, action.index)
+    case 'append':
+      return indexOf(self.disk.log, requestOf(self, action.request).operation) === null
+    case 'answer':
+      return answerFor(self, requestOf(self, action.request)) !== null
+    case 'redirect':
+      return action.to === self.memory.leader
+    case 'set-timing':
+      return action.timeoutMs >= TIMEOUT.beatsLeast * action.beatMs && action.timeoutMs <= TIMEOUT.msMost
+    case 'ask-again':
+    case 'beat':
+    case 'catch-up':
+    case 'apply':
+      return true
+  }
+}
+
+/** A vote that is not to be had and entries that are here already need no answer: silence does no harm. */
+function mayPass(self: Self, event: NodeEvent<ReplicatedLog>): boolean {
+  const letter = event.on === 'message' ? event.letter : null
+  if (isLetter(letter, 'ask-vote')) return !mayGrant(self, letter)
+  return (
+    isLetter(letter, 'append') &&
+    (letter.message.term < self.disk.term ||
+      (answerTo(self, letter.message) === 'take' && endOf(letter.message) <= self.disk.log.length))
+  )
+}
+
+/** What a node that plays well could have done at an event. It lets pass what no rule acts on. */
+export function allows(self: Self, event: NodeEvent<ReplicatedLog>, action: Action | 'nothing'): boolean {
+  if (action !== 'nothing') return isSound(self, action)
+  return (
+    mayPass(self, event) ||
+    !Object.values<LogRule>(rules).some(({ on, when }) => on.includes(triggerOf(event)) && when(self, event))
+  )
+}

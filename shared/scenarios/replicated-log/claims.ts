@@ -1,0 +1,63 @@
+import type { Shows } from '../../invariants/common/observed.ts'
+import type { Applied, Committed, DiskLog } from '../../invariants/consensus/logs.ts'
+import type { Leads } from '../../invariants/consensus/terms.ts'
+import {
+  electionSafety,
+  leaderCompleteness,
+  linearizable,
+  logMatching,
+  noLostCommit,
+  oneVote,
+  stateMachineSafety,
+} from '../../invariants/index.ts'
+import type { Claim } from '../../sim/model/claim.ts'
+import type { HistorySpec } from '../../sim/model/scenario.ts'
+import { votes, votesAsked } from '../voting/shown.ts'
+import type { Acted, Disk, Message, ReplicatedLog } from './types.ts'
+
+const disks: Shows<DiskLog> = { stored: ({ node, disk }) => ({ node, entries: (disk as Disk).log }) }
+
+const leads: Shows<Leads> = {
+  sent: ({ node, body }) => (body.kind === 'append' ? { node, term: (body as Message).term } : null),
+}
+
+const commits: Shows<Committed> = {
+  acted(fact) {
+    const action = fact.action as Acted
+    return action.kind === 'commit' ? { node: fact.node, index: action.index, term: action.term } : null
+  },
+}
+
+const applies: Shows<Applied[]> = {
+  acted(fact) {
+    const action = fact.action as Acted
+    if (action.kind !== 'apply') return null
+    return action.commands.map((command, n) => ({ node: fact.node, index: action.after + n + 1, command }))
+  },
+}
+
+/** To its customers the cluster is one register for each key. */
+export const history: HistorySpec<ReplicatedLog> = {
+  model: 'register',
+  init: null,
+  call: operation => ({
+    f: operation.kind,
+    key: operation.key,
+    arg: operation.kind === 'write' ? operation.value : null,
+  }),
+  answer: ({ kind }, { value }) => ({ status: 'ok', result: kind === 'write' ? undefined : value }),
+}
+
+/** All claims of the mission, each resting on those before it. The cockpit shows them in this order. */
+export const claims = {
+  'one-vote': oneVote(votes, votesAsked) as unknown as Claim,
+  'election-safety': electionSafety(leads, votes) as unknown as Claim,
+  'log-matching': logMatching(disks) as unknown as Claim,
+  'leader-completeness': leaderCompleteness(disks, leads, commits) as unknown as Claim,
+  'no-lost-commit': noLostCommit(disks, commits) as unknown as Claim,
+  'state-machine-safety': stateMachineSafety(applies) as unknown as Claim,
+  linearizable: linearizable(history, {
+    prevention: 'Put reads into the log too, and answer only when the entry is committed and applied.',
+  }) as unknown as Claim,
+} as const satisfies { readonly [id: string]: Claim }
+export type ClaimId = keyof typeof claims

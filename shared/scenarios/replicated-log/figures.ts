@@ -1,0 +1,114 @@
+import type { Figure } from '../../sim/model/figure.ts'
+import type { Leading } from '../../sim/model/scenario.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { addTime, newSteps, percentileMs } from '../percentiles.ts'
+import type { Steps } from '../percentiles.ts'
+import { recovery } from '../recovery.ts'
+import { summed } from '../summed.ts'
+import type { Acted, Disk, Message } from './types.ts'
+import { english } from './words/en.ts'
+
+/** The term that each leader leads. */
+type Reigns = { [node: NodeId]: number }
+
+/** A node leads until it hears of a higher term or of another leader, stands again, or crashes. */
+export const leading: Leading = {
+  init: (): Reigns => ({}),
+  fold(reigns: Reigns, fact) {
+    if (fact.kind === 'acted') {
+      const action = fact.action as Acted
+      if (action.kind === 'lead' || action.kind === 'beat') reigns[fact.node] = action.term
+      if (action.kind === 'stand') delete reigns[fact.node]
+    }
+    if (fact.kind === 'delivered') {
+      const { kind, term } = fact.body as Message,
+        led = reigns[fact.node] ?? Infinity
+      if (term > led || (term === led && kind === 'append')) delete reigns[fact.node]
+    }
+    if (fact.kind === 'crashed') delete reigns[fact.node]
+  },
+  soonMs: timings => 2 * (timings['timeoutMs'] ?? 0),
+  leaders: (reigns: Reigns) =>
+    Object.entries(reigns)
+      .toSorted(([a, one], [b, other]) => other - one || (a < b ? -1 : 1))
+      .map(([node]) => node),
+}
+
+/** The median, from a customer's asking to the answer. */
+const answerTime: Figure = {
+  title: english.figures['answer-time'],
+  unit: 'ms',
+  init: newSteps,
+  fold(took: Steps, fact) {
+    if (fact.kind === 'replied') addTime(took, fact.tookMs)
+  },
+  ...summed(
+    ({ count, of }: Steps) => ({ ...of, count }),
+    ({ count, ...of }) => percentileMs({ count, of }, 50),
+  ),
+  objective: { atMost: 20_000 },
+}
+
+type Lengths = { of: { [node: NodeId]: number }; commit: number; most: number }
+
+/** The most entries by which a disk was ever shorter than what was committed. */
+const behind: Figure = {
+  title: english.figures.behind,
+  unit: 'count',
+  init: ({ nodes }): Lengths => ({ of: Object.fromEntries(nodes.map(node => [node, 0])), commit: 0, most: 0 }),
+  fold(state: Lengths, fact) {
+    if (fact.kind === 'stored') state.of[fact.node] = (fact.disk as Disk).log.length
+    const action = fact.kind === 'acted' ? (fact.action as Acted) : null
+    if (action?.kind !== 'commit') return
+    state.commit = Math.max(state.commit, action.index)
+    state.most = Math.max(state.most, state.commit - Math.min(...Object.values(state.of)))
+  },
+  value: ({ commit, most }: Lengths) => (commit === 0 ? null : most),
+  objective: null,
+}
+
+type Cuts = { last: { [node: NodeId]: { written: number; length: number } }; entries: number }
+
+/** Entries that were on a disk and were cut off it, all disks together. */
+const cutOff: Figure = {
+  title: english.figures['cut-off'],
+  unit: 'count',
+  init: (): Cuts => ({ last: {}, entries: 0 }),
+  fold(state: Cuts, fact) {
+    if (fact.kind !== 'stored') return
+    const { written, log } = fact.disk as Disk,
+      last = state.last[fact.node] ?? { written: 0, length: 0 }
+    state.entries += written - last.written - (log.length - last.length)
+    state.last[fact.node] = { written, length: log.length }
+  },
+  ...summed(
+    ({ entries }: Cuts) => ({ entries }),
+    ({ entries }) => entries,
+  ),
+  objective: null,
+}
+
+const elections: Figure = {
+  title: english.figures.elections,
+  unit: 'count',
+  init: () => ({ stood: 0 }),
+  fold(state: { stood: number }, fact) {
+    if (fact.kind === 'acted' && fact.action.kind === 'stand') state.stood++
+  },
+  ...summed(
+    ({ stood }: { stood: number }) => ({ stood }),
+    ({ stood }) => stood,
+  ),
+  objective: null,
+}
+
+export const figures = {
+  'answer-time': answerTime,
+  elections,
+  'cut-off': cutOff,
+  behind,
+  recovery: recovery(english.figures.recovery, () => true, [
+    { percent: 90, atMost: 60_000 },
+    { percent: 100, atMost: 200_000 },
+  ]),
+} as const satisfies { [id: string]: Figure }

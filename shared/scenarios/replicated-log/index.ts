@@ -1,0 +1,88 @@
+import type { Scenario } from '../../sim/model/scenario.ts'
+import { factsIn } from '../tell-facts.ts'
+import { usualLimits } from '../usual/limits.ts'
+import { usualPace } from '../usual/pace.ts'
+import { ballotMessages } from '../voting/ballots.ts'
+import { wordedIn } from '../worded.ts'
+import { followerActionsIn } from './actions/follower.ts'
+import { leaderActionsIn } from './actions/leader.ts'
+import { serviceActionsIn } from './actions/service.ts'
+import { voterActionsIn } from './actions/voter.ts'
+import { allows } from './allows.ts'
+import { chaos } from './chaos.ts'
+import { claims, history } from './claims.ts'
+import { figures, leading } from './figures.ts'
+import { misconceptions } from './misconceptions.ts'
+import { levels, rules } from './rules.ts'
+import { drawing } from './shown/drawing.ts'
+import { tellingIn } from './shown/view.ts'
+import { alarms, arrive, state, timings } from './state.ts'
+import type { ReplicatedLog } from './types.ts'
+import { english } from './words/en.ts'
+import type { LogWords } from './words/en.ts'
+import { workload } from './workload.ts'
+
+/**
+ * Mission 6: what is committed? Raft's replicated log (Ongaro and Ousterhout, “In search of an understandable consensus
+ * algorithm”, 2014), without snapshots and changes of membership. Reads are entries too, so nothing rests on clocks.
+ */
+const base: Omit<
+  Scenario<ReplicatedLog>,
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+> = {
+  id: 'replicated-log',
+  version: 1,
+  nodes: { min: 3, usual: 5, max: 7 },
+  timings,
+  ...usualPace,
+  state,
+  settled: ['log'],
+  messages: {
+    ...ballotMessages,
+    append: {
+      letter: 'L',
+      family: 'order',
+      name: 'APPEND',
+      about: ({ term, prev, commands }) => `${term}.${prev.index}+${commands.length}`,
+      hollow: ({ commands }) => commands.length === 0,
+    },
+    ok: { letter: 'K', family: 'answer', name: 'OK', about: ({ term, match }) => `${term}.${match}` },
+    no: { letter: 'N', family: 'answer', name: 'NO', about: ({ term, prev }) => `${term}.${prev}`, hollow: () => true },
+  },
+  arrive,
+  alarms,
+  rules,
+  levels,
+  misconceptions,
+  workload,
+  pay: { wrongCosts: 10 },
+  history,
+  claims,
+  figures,
+  leading,
+  bentClocks: false,
+  chaos,
+  chaosLimits: usualLimits,
+  allows,
+}
+
+/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
+export function replicatedLogIn(words: LogWords): Scenario<ReplicatedLog> {
+  const { keys } = words
+  return {
+    ...base,
+    ...wordedIn(base, words),
+    title: words.title,
+    lesson: words.lesson,
+    actions: { ...followerActionsIn(keys), ...leaderActionsIn(keys), ...voterActionsIn(keys), ...serviceActionsIn(keys) },
+    refusals: words.refusals,
+    alarmNames: words.alarms,
+    behind: { unit: words.behind, of: disk => disk.log.length },
+    tellFact: factsIn(words.facts),
+    drawing: (self, canvas) => drawing(self, canvas, words.picture),
+    ...tellingIn(words.screen),
+  }
+}
+
+export const replicatedLog = replicatedLogIn(english)
+export { replicatedLog as mission, replicatedLogIn as missionIn }

@@ -1,0 +1,146 @@
+import type { Rule } from '../../sim/model/scenario.ts'
+import type { Letter, NodeEvent, OpenRequest } from '../../sim/model/types.ts'
+import { isLetter } from '../usual/in-hand.ts'
+import { callsForMore } from './actions/leader.ts'
+import { endOf, indexOf } from './log.ts'
+import { answerFor, answerTo, copiedUpTo, hasWon, isLeader, mayCommit, mayGrant } from './state.ts'
+import type { Append, Ask, Operation, ReplicatedLog, Self } from './types.ts'
+import { english } from './words/en.ts'
+
+export type LogRule = Rule<ReplicatedLog>
+type Named = Pick<LogRule, 'sort' | 'sentence'>
+type Event = NodeEvent<ReplicatedLog>
+
+const named = (id: keyof typeof english.rules, sort: LogRule['sort']): Named => ({ sort, sentence: english.rules[id] })
+const openLetter = (event: Event) => (event.on === 'message' && !event.letter.handled ? event.letter : null)
+
+/** Answers a request for a vote of which something holds. */
+export const onAsk = (
+  kind: 'grant' | 'deny',
+  name: Named,
+  holds: (self: Self, letter: Letter<Ask>) => boolean,
+): LogRule => ({
+  ...name,
+  on: ['message ask-vote'],
+  when(self, event) {
+    const letter = openLetter(event)
+    return isLetter(letter, 'ask-vote') && holds(self, letter)
+  },
+  act: (_self, event) => (event.on === 'message' ? [{ kind, letter: event.letter.n }] : []),
+})
+
+/** Answers a leader's letter of which something holds. */
+export const onAppend = (
+  kind: 'take' | 'cut' | 'refuse',
+  name: Named,
+  holds: (self: Self, append: Append) => boolean,
+  durable = true,
+): LogRule => ({
+  ...name,
+  on: ['message append'],
+  when(self, event) {
+    const letter = openLetter(event)
+    return isLetter(letter, 'append') && holds(self, letter.message)
+  },
+  act: (_self, event) =>
+    event.on !== 'message'
+      ? []
+      : [kind === 'refuse' ? { kind, letter: event.letter.n } : { kind, letter: event.letter.n, durable }],
+})
+
+/** A heartbeat that fits, or a letter with just the entries in which the log ends: to say ok changes no entry. */
+export const isRoutine = (self: Self, append: Append): boolean =>
+  answerTo(self, append) === 'take' && (append.commands.length === 0 || endOf(append) === self.disk.log.length)
+
+/** Customers whose operations are not in the own log. One that is may be committed yet, so its customer stays. */
+export const unlogged = (self: Self): OpenRequest<Operation>[] =>
+  self.requests.filter(({ operation }) => indexOf(self.disk.log, operation) === null)
+const answerable = (self: Self): OpenRequest<Operation>[] => self.requests.filter(one => answerFor(self, one) !== null)
+
+/** In the order in which they are asked. Of the rules on a letter the first that fits answers it. */
+export const rules = {
+  'grant-again': onAsk(
+    'grant',
+    named('grant-again', 'chore'),
+    ({ disk }, { from, message }) => message.term === disk.term && disk.votedFor === from,
+  ),
+  'deny-plain': onAsk(
+    'deny',
+    named('deny-plain', 'chore'),
+    ({ disk, id }, { message }) => message.term < disk.term || disk.votedFor === id,
+  ),
+  grant: onAsk('grant', named('grant', 'judgement'), mayGrant),
+  deny: onAsk('deny', named('deny', 'judgement'), (self, letter) => !mayGrant(self, letter)),
+  lead: {
+    ...named('lead', 'handler'),
+    // The alarm is for a bot that takes over from a candidate who had the votes: none of them comes again.
+    on: ['message vote', 'alarm ask'],
+    when: hasWon,
+    act: () => [{ kind: 'lead' }],
+  },
+  'take-plain': onAppend('take', named('take-plain', 'chore'), isRoutine),
+  'refuse-plain': onAppend('refuse', named('refuse-plain', 'chore'), (self, { term }) => term < self.disk.term),
+  take: onAppend('take', named('take', 'judgement'), (self, append) => answerTo(self, append) === 'take'),
+  cut: onAppend('cut', named('cut', 'judgement'), (self, append) => answerTo(self, append) === 'cut'),
+  refuse: onAppend('refuse', named('refuse', 'judgement'), (self, append) => answerTo(self, append) === 'refuse'),
+  'catch-up': {
+    ...named('catch-up', 'chore'),
+    on: ['message ok', 'message no'],
+    when: (self, event) => callsForMore(self, openLetter(event)),
+    act: (_self, event) => (event.on === 'message' ? [{ kind: 'catch-up', letter: event.letter.n }] : []),
+  },
+  append: {
+    ...named('append', 'handler'),
+    on: ['request', 'message vote', 'alarm beat'],
+    when: self => isLeader(self) && unlogged(self).length > 0,
+    act: self => unlogged(self).map(({ n }) => ({ kind: 'append', request: n })),
+  },
+  commit: {
+    ...named('commit', 'judgement'),
+    on: ['alarm commit'],
+    when: self => mayCommit(self, copiedUpTo(self)),
+    act: self => [{ kind: 'commit', index: copiedUpTo(self) }],
+  },
+  apply: {
+    ...named('apply', 'chore'),
+    on: ['alarm apply'],
+    when: ({ memory }) => memory.applied < memory.commit,
+    act: () => [{ kind: 'apply' }],
+  },
+  answer: {
+    ...named('answer', 'handler'),
+    on: ['alarm apply', 'request'],
+    when: self => answerable(self).length > 0,
+    act: self => answerable(self).map(({ n }) => ({ kind: 'answer', request: n })),
+  },
+  redirect: {
+    ...named('redirect', 'handler'),
+    on: ['request', 'message append'],
+    when: self => !isLeader(self) && self.memory.leader !== null && unlogged(self).length > 0,
+    act: self => unlogged(self).map(({ n }) => ({ kind: 'redirect', request: n, to: self.memory.leader ?? '' })),
+  },
+  beat: {
+    ...named('beat', 'chore'),
+    on: ['alarm beat'],
+    when: self => isLeader(self) && self.memory.spokeAtMs < self.clockMs,
+    act: () => [{ kind: 'beat' }],
+  },
+  'ask-again': {
+    ...named('ask-again', 'chore'),
+    on: ['alarm ask'],
+    when: self => self.memory.role === 'candidate',
+    act: () => [{ kind: 'ask-again' }],
+  },
+  stand: {
+    ...named('stand', 'judgement'),
+    on: ['alarm stand'],
+    when: self => !isLeader(self),
+    act: () => [{ kind: 'stand' }],
+  },
+} as const satisfies { [id: string]: LogRule }
+
+const ofSort = (...sorts: LogRule['sort'][]): string[] =>
+  Object.entries<LogRule>(rules).flatMap(([id, { sort }]) => (sorts.includes(sort) ? [id] : []))
+
+/** What runs by itself at each level; a bot runs all. */
+export const levels = { L0: [], L1: ofSort('chore'), L2: ofSort('chore', 'handler'), L3: Object.keys(rules) } as const

@@ -1,0 +1,42 @@
+import type { Letter } from '../../../sim/model/types.ts'
+import { isLetter } from '../../usual/in-hand.ts'
+import { endOf } from '../log.ts'
+import { answerTo } from '../state.ts'
+import type { Append, AppendLetter, Ask, Command, Self } from '../types.ts'
+
+/** Which letters lie before the student: the cards and the drawing must speak of the same one. */
+
+/** A page holds a card out for so long, in ms. */
+const WAITS_MS = 20_000
+
+/** A command in the few letters that fit an entry: `x=8` writes, `x?` reads, and a dash does nothing. */
+export const shortText = (command: Command): string =>
+  command === null ? '–' : command.kind === 'write' ? `${command.key}=${command.value}` : `${command.key}?`
+
+const isSame = (one: Append, other: Append): boolean =>
+  one.term === other.term && one.prev.index === other.prev.index && endOf(one) === endOf(other)
+
+/** Whether the log has come to hold all that a letter says, by another letter that the student answered after it came. */
+export const isOvertaken = (self: Self, { n, message }: AppendLetter): boolean =>
+  answerTo(self, message) === 'take' &&
+  endOf(message) <= self.disk.log.length &&
+  (message.commands.length === 0 ||
+    self.inbox.some(one => one.n > n && one.handled && isLetter(one, 'append') && endOf(one.message) >= endOf(message)))
+
+/** The leader's letter to decide on: the oldest that waits, since later ones build on it. Of copies the last counts. */
+export function appendInHand(self: Self): AppendLetter | null {
+  const letters = self.inbox.filter(one => isLetter(one, 'append')),
+    latestOf = (letter: AppendLetter): AppendLetter => letters.findLast(one => isSame(one.message, letter.message)) ?? letter
+  for (const first of letters) {
+    const letter = latestOf(first)
+    if (first.handled || letter.handled || letter.message.term < self.disk.term) continue
+    if (self.clockMs - letter.atMs < WAITS_MS && !isOvertaken(self, letter)) return letter
+  }
+  return null
+}
+
+/** Requests for votes in the own term while nobody leads it, oldest first. */
+export const asksOf = ({ inbox, disk, memory }: Self): Letter<Ask>[] =>
+  memory.leader === null
+    ? inbox.filter(one => isLetter(one, 'ask-vote')).filter(({ message }) => message.term === disk.term)
+    : []

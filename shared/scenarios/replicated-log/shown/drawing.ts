@@ -1,0 +1,165 @@
+import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
+import { box, inkOn, labelled, line, text } from '../../marks.ts'
+import { lastOf } from '../log.ts'
+import { copiedUpTo, isLeader } from '../state.ts'
+import type { Self } from '../types.ts'
+import type { LogWords } from '../words/en.ts'
+import { shortText } from './desk.ts'
+import { focusOf, rowsOf } from './rows.ts'
+import type { Focus, Row } from './rows.ts'
+
+/** The logs as a table: a column for each index, a row for each node. Lengths in px. */
+
+type Say = LogWords['picture']
+
+const COLUMNS = { least: 9, most: 12 }
+const GAP = 4
+/** The mean width of a letter of the smallest type. */
+const LETTER = 6.8
+/** For so long the picture tells of entries that were cut off, in ms. */
+const LOST_MS = 12_000
+
+interface Grid {
+  /** The indexes shown. */
+  indexes: number[]
+  /** The left edge of a column, and the width of a cell. */
+  x(index: number): number
+  cell: number
+  own: { y: number; height: number }
+  /** The middle of the line of notes below the own log. */
+  noteY: number
+  peers: { y: number; pitch: number }
+  termText(term: number): string
+}
+
+/** The end of the log, unless what the student is asked about lies further back. */
+function indexesOf(self: Self, focus: Focus | null): number[] {
+  const end = Math.max(self.disk.log.length, focus?.to ?? 0),
+    count = Math.min(COLUMNS.most, Math.max(COLUMNS.least, end)),
+    needed = focus?.from ?? (isLeader(self) ? Math.max(self.memory.commit, copiedUpTo(self) - 1) : end),
+    first = Math.max(1, Math.min(end - count + 1, needed))
+  return Array.from({ length: count }, (_, n) => first + n)
+}
+
+function gridOf(self: Self, { width, height, isCompact }: Canvas, indexes: number[], say: Say): Grid {
+  const left = isCompact ? 24 : 56,
+    pitch = (width - left) / indexes.length,
+    own = isCompact ? { y: 15, height: 32 } : { y: 20, height: 48 },
+    y = own.y + own.height + (isCompact ? 19 : 28),
+    isWide = say.term(self.disk.term).length * LETTER <= pitch - GAP
+  return {
+    indexes,
+    x: index => left + (index - (indexes[0] ?? 1)) * pitch,
+    cell: pitch - GAP,
+    own,
+    noteY: (own.y + own.height + y) / 2,
+    peers: { y, pitch: Math.min(38, (height - y) / self.peers.length) },
+    termText: isWide ? say.term : say.shortTerm,
+  }
+}
+
+function ownRow({ disk, memory }: Self, grid: Grid, differsFrom: number): Mark[] {
+  const { y, height } = grid.own
+  return grid.indexes.flatMap(index => {
+    const entry = disk.log[index - 1],
+      middle = grid.x(index) + grid.cell / 2,
+      head = text([middle, y / 2 - 1], String(index))
+    if (entry === undefined) return [head]
+    const tone = index <= memory.commit ? 'own' : index >= differsFrom ? 'leaving' : 'empty',
+      ink = tone === 'own' ? inkOn(tone) : inkOn('empty')
+    return [
+      head,
+      box([grid.x(index), y], grid.cell, height, tone),
+      text([middle, y + height * 0.28], shortText(entry.command), {
+        ...ink,
+        mono: true,
+        sizePx: grid.cell > 44 ? 15 : 13,
+      }),
+      text([middle, y + height * 0.73], grid.termText(entry.term), ink),
+    ]
+  })
+}
+
+function peerRow(row: Row, place: number, grid: Grid, say: Say): Mark[] {
+  const { pitch } = grid.peers,
+    y = grid.peers.y + place * pitch,
+    height = pitch - (pitch > 24 ? 8 : 3),
+    left = grid.x(grid.indexes[0] ?? 1)
+  return [
+    text([left - 8, y + height / 2], row.peer, { anchor: 'end', ink: 'strong', sizePx: pitch > 24 ? 18 : 13 }),
+    ...grid.indexes.flatMap(index => {
+      const term = row.termAt(index),
+        x = grid.x(index)
+      if (term !== null) return labelled([x, y], grid.cell, height, 'told', grid.termText(term))
+      if (row.endsAt === null || index <= row.endsAt) return [box([x, y], grid.cell, height, 'unknown')]
+      return index === row.endsAt + 1 ? [text([x + grid.cell / 2, y + height / 2], say.ends)] : []
+    }),
+  ]
+}
+
+/** What is or was in danger, and from which index on. */
+function cutOf(self: Self, focus: Focus | null, say: Say): { index: number; words: string } | null {
+  const { lost } = self.memory
+  if (focus !== null && focus.differsFrom !== null) return { index: focus.differsFrom, words: say.differs(focus.peer) }
+  if (lost === null || self.clockMs - lost.atMs > LOST_MS) return null
+  return { index: lost.index, words: say.wasCut(lost.terms.length, lost.terms[0] ?? 0) }
+}
+
+/** Below the own log: how far it is committed, and the cut. Where there is no room for both, the cut is told. */
+function notes(self: Self, grid: Grid, canvas: Canvas, cut: ReturnType<typeof cutOf>, say: Say): Mark[] {
+  const [first = 1] = grid.indexes,
+    { noteY: y } = grid,
+    left = grid.x(first),
+    edge = (index: number): number => Math.min(canvas.width, Math.max(left, grid.x(index))) - GAP / 2,
+    marks: Mark[] = []
+  let free = canvas.width
+  if (cut !== null) {
+    const x = edge(cut.index),
+      start = Math.min(x + 6, canvas.width - cut.words.length * LETTER)
+    free = Math.min(x, start) - 8
+    marks.push(
+      line(
+        [
+          [x, 0],
+          [x, start > x ? y + 8 : y - 8],
+        ],
+        { dash: 'dashed', ink: 'strong' },
+      ),
+      text([start, y], cut.words, { anchor: 'start', ink: 'strong' }),
+    )
+  }
+  const words = say.committed(self.memory.commit),
+    end = left + words.length * LETTER,
+    to = Math.min(free, edge(self.memory.commit + 1))
+  if (end <= free) marks.push(text([left, y], words, { anchor: 'start', ink: 'strong' }))
+  if (end + 8 < to)
+    marks.push(
+      line(
+        [
+          [end + 4, y],
+          [to, y],
+        ],
+        { ink: 'strong' },
+      ),
+    )
+  return marks
+}
+
+/** The own row is whole, and filled as far as it is committed. Of the others there is only what they have told. */
+export function drawing(self: Self, canvas: Canvas, say: Say): Drawing {
+  const focus = focusOf(self),
+    grid = gridOf(self, canvas, indexesOf(self, focus), say),
+    cut = cutOf(self, focus, say),
+    left = grid.x(grid.indexes[0] ?? 1) - 8,
+    { y, height } = grid.own
+  return {
+    summary: say.summary(lastOf(self.disk.log), self.memory.commit),
+    marks: [
+      ...(canvas.isCompact ? [] : [text([left, y / 2 - 1], say.entry, { anchor: 'end' })]),
+      text([left, y + height / 2], canvas.isCompact ? self.id : say.you, { anchor: 'end', ink: 'strong', sizePx: 15 }),
+      ...ownRow(self, grid, focus?.differsFrom ?? Infinity),
+      ...notes(self, grid, canvas, cut, say),
+      ...rowsOf(self, focus?.peer ?? self.memory.leader).flatMap((row, place) => peerRow(row, place, grid, say)),
+    ],
+  }
+}

@@ -1,0 +1,140 @@
+import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { PeerView, StudentView, Told, ToldRequest } from '../../../sim/model/shown/screen.ts'
+import type { Letter, NodeId, OpenRequest } from '../../../sim/model/types.ts'
+import { FILL, majority, otherVote } from '../../voting/ballots.ts'
+import { endOf, indexOf, lastOf, termAt } from '../log.ts'
+import { answerFor, copiedUpTo, copiesOf, isLeader, standAtMs, timingOf, votesOf } from '../state.ts'
+import type { AppendLetter, Message, Operation, ReplicatedLog, Self } from '../types.ts'
+import type { LogWords } from '../words/en.ts'
+import { appendInHand, isOvertaken } from './desk.ts'
+
+type Say = LogWords['screen']
+
+/** What a peer was last heard to be. Followers do not talk to each other, so their silence is no reason to suspect. */
+function peerView(self: Self, peer: NodeId, say: Say): PeerView {
+  const heard = self.memory.heard[peer],
+    patienceMs = timingOf(self).timeoutMs
+  if (heard === undefined)
+    return { belief: 'silent', heardAtMs: null, patienceMs, fill: 'empty', pennant: false, note: null }
+  const role = heard.says === 'append' ? 'leader' : heard.says === 'ask-vote' ? 'candidate' : 'follower',
+    leads = self.memory.leader === peer,
+    isOver = role !== 'follower' && !leads && (heard.term < self.disk.term || self.memory.leader !== null)
+  return {
+    belief: self.clockMs - heard.atMs <= patienceMs ? 'alive' : leads || isLeader(self) ? 'suspected' : 'silent',
+    heardAtMs: heard.atMs,
+    patienceMs,
+    fill: leads ? FILL.leader : isOver ? FILL.follower : FILL[role],
+    pennant: leads,
+    note: say.is[leads ? 'leader' : isOver ? 'follower' : role](heard.term),
+  }
+}
+
+function nowOf(self: Self, say: Say): Pick<StudentView, 'now' | 'nowAbout' | 'nowBetween'> {
+  const { disk, memory } = self
+  if (isLeader(self)) {
+    if (memory.commit >= disk.log.length) return { now: null }
+    const index = Math.max(memory.commit + 1, copiedUpTo(self))
+    return {
+      now: say.waitsForCommit(index, termAt(disk.log, index) ?? 0, copiesOf(self, index), self.peers.length + 1),
+    }
+  }
+  if (self.clockMs >= standAtMs(self)) return { now: say.nobodyLeads, nowAbout: 'stand' }
+  if (memory.role !== 'candidate') return { now: null }
+  const now = say.votesOf(votesOf(self), majority(self))
+  return votesOf(self) >= majority(self) ? { now, nowAbout: 'lead' } : { now }
+}
+
+function view(self: Self, say: Say): StudentView {
+  const { disk, memory } = self
+  return {
+    role: say.youAre(memory.role, disk.term),
+    fill: FILL[memory.role],
+    pennant: isLeader(self),
+    plate: [
+      { label: say.plate.term, value: String(disk.term), where: 'disk' },
+      { label: say.plate.entries, value: String(disk.log.length), where: 'disk' },
+      { label: say.plate.committed, value: String(memory.commit), where: 'memory' },
+    ],
+    peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, say)])),
+    ring: isLeader(self) ? null : { label: say.election, fromMs: memory.waitsSinceMs, dueMs: standAtMs(self) },
+    aim: isLeader(self) ? null : memory.leader,
+    ...nowOf(self, say),
+  }
+}
+
+/** The letter's side and the own side of the two comparisons, and no verdict. */
+function tellAppend(self: Self, letter: AppendLetter, say: Say): Told {
+  const { from, message } = letter,
+    { log } = self.disk,
+    { prev } = message,
+    text =
+      message.commands.length === 0 ? say.beats(from) : say.sends(from, prev.index + 1, endOf(message), message.of)
+  if (!letter.handled && isOvertaken(self, letter)) return { text, why: say.hasThem, stale: true }
+  const own = (index: number): string => {
+      const term = termAt(log, index)
+      return term === null ? say.endsAt(log.length) : say.yours(index, term)
+    },
+    why = [
+      prev.index === 0 ? say.fromStart : `${say.follows(prev)} ${own(prev.index)}`,
+      ...(message.commands.length > 0 && log.length > prev.index ? [own(Math.min(log.length, endOf(message)))] : []),
+    ].join(' ')
+  return { text, why, stale: false, early: !letter.handled && appendInHand(self)?.n !== letter.n }
+}
+
+function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
+  const { from, message } = letter
+  switch (message.kind) {
+    case 'ask-vote': {
+      const other = otherVote(self, letter),
+        logs = say.logs(message.last, lastOf(self.disk.log))
+      return {
+        text: say.asksVote(from, message.term),
+        why: other === null ? logs : `${say.voted(other === self.id ? null : other)} ${logs}`,
+        stale: false,
+      }
+    }
+    case 'vote':
+      return { text: message.granted ? say.votesForYou(from) : say.denies(from), why: null, stale: false }
+    case 'append':
+      return tellAppend(self, { ...letter, message }, say)
+    case 'ok':
+      return { text: say.has(from, message.match), why: null, stale: false }
+    case 'no':
+      return { text: say.saysNo(from, message.prev), why: null, stale: false }
+  }
+}
+
+function tellRequest(self: Self, request: OpenRequest<Operation>, say: Say): ToldRequest {
+  const command = say.command(request.operation),
+    index = indexOf(self.disk.log, request.operation),
+    { leader, commit } = self.memory
+  if (index === null)
+    return { command, hold: isLeader(self) ? say.notInLog : leader === null ? say.noLeader : say.believe(leader) }
+  const hold = index <= commit ? say.isCommitted(index) : say.isWaiting(index)
+  return { command, hold, early: answerFor(self, request) === null }
+}
+
+/** All that a screen says, in the words of a language. */
+export const tellingIn = (
+  say: Say,
+): Pick<Scenario<ReplicatedLog>, 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'tellOperation' | 'badge'> => ({
+  view: self => view(self, say),
+  tellLetter(self, letter) {
+    const told = tellLetter(self, letter, say),
+      { term } = letter.message
+    return term < self.disk.term ? { text: told.text, why: say.over(term), stale: true } : told
+  },
+  tellRequest: (self, request) => tellRequest(self, request, say),
+  tellReply: say.replied,
+  tellOperation: say.command,
+  // Of a crashed node only the disk is there.
+  badge({ disk, memory }: { disk: Self['disk']; memory: Partial<Self['memory']> }) {
+    const role = memory.role ?? 'follower'
+    return {
+      fill: FILL[role],
+      pennant: role === 'leader',
+      tab: `T${disk.term}`,
+      words: say.badge(role, disk.log.length),
+    }
+  },
+})

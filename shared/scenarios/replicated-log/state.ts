@@ -1,0 +1,160 @@
+import type { Dice } from '../../sim/model/scenario.ts'
+import type { ClockMs, Letter, Level, NodeId, OpenRequest, Timings } from '../../sim/model/types.ts'
+import { latestOfMajority, majority, otherVote } from '../voting/ballots.ts'
+import { conflictIn, fits, isUpToDate, lastOf, termAt } from './log.ts'
+import type { Append, Ask, Message, Operation, ReplicatedLog, Reply, Self, Timing } from './types.ts'
+
+/** Timeouts that a node draws when it wakes up. Then they come again: two nodes hardly draw so many alike. */
+const DRAWS = 8
+/** Before the first term nobody can be disturbed, so a timeout is so many times shorter, and begins sooner. */
+const FIRST_SOONER = { times: 1.5, byMs: 9_000 }
+
+/** Durations in ms. */
+export function timings(level: Level): Timings & Timing {
+  const slow = level === 'L0' ? 2 : 1
+  return { beatMs: 6_000 * slow, timeoutMs: 18_000 * slow }
+}
+
+export function state(
+  _id: NodeId,
+  _peers: readonly NodeId[],
+  clockMs: ClockMs,
+  _round: Timings,
+  _restarted: boolean,
+  dice: Dice,
+): Pick<ReplicatedLog, 'disk' | 'memory'> {
+  return {
+    disk: { term: 0, votedFor: null, log: [], written: 0 },
+    memory: {
+      role: 'follower',
+      leader: null,
+      heard: {},
+      waitsSinceMs: clockMs,
+      draws: Array.from({ length: DRAWS }, (_, n) => dice.between('timeout', `woke ${clockMs}, ${n}`, 0, 100)),
+      votes: {},
+      spokeAtMs: clockMs,
+      match: {},
+      sent: {},
+      copiedAtMs: clockMs,
+      commit: 0,
+      applied: 0,
+      committedAtMs: clockMs,
+      values: {},
+      answers: {},
+      lost: null,
+    },
+  }
+}
+
+export const timingOf = (self: Self): Timing => self.disk.timing ?? (self.timings as Timing)
+
+/** When it is time to stand, on the own clock. */
+export function standAtMs(self: Self): ClockMs {
+  const { term } = self.disk,
+    { draws, waitsSinceMs } = self.memory,
+    waitMs = (timingOf(self).timeoutMs * (100 + (draws[term % DRAWS] ?? 0))) / 100
+  return waitsSinceMs + Math.round(term > 0 ? waitMs : Math.max(0, waitMs / FIRST_SOONER.times - FIRST_SOONER.byMs))
+}
+
+export const isLeader = (self: Self): boolean => self.memory.role === 'leader'
+export const votesOf = (self: Self): number => Object.values(self.memory.votes).filter(Boolean).length
+export const hasWon = (self: Self): boolean => self.memory.role === 'candidate' && votesOf(self) >= majority(self)
+
+/** How many nodes are known to have an entry of the own log, this one included. */
+export const copiesOf = (self: Self, index: number): number =>
+  1 + Object.values(self.memory.match).filter(match => match >= index).length
+
+/** The highest entry that a majority is known to have. */
+export const copiedUpTo = (self: Self): number =>
+  Math.min(self.disk.log.length, latestOfMajority(self.memory.match, majority(self)) ?? 0)
+
+/** A leader counts copies only of entries of its own term: older ones are committed with them (section 5.4.2). */
+export const mayCommit = (self: Self, index: number): boolean =>
+  isLeader(self) &&
+  index > self.memory.commit &&
+  index <= copiedUpTo(self) &&
+  termAt(self.disk.log, index) === self.disk.term
+
+/** Whether a request for a vote is of the own term, in which nobody else has the vote. */
+export const isVoteFree = (self: Self, letter: Letter<Ask>): boolean =>
+  letter.message.term === self.disk.term && otherVote(self, letter) === null
+
+export const mayGrant = (self: Self, letter: Letter<Ask>): boolean =>
+  isVoteFree(self, letter) && isUpToDate(letter.message.last, lastOf(self.disk.log))
+
+/** What a follower that plays well does with a leader's letter. */
+export function answerTo({ disk }: Self, append: Append): 'take' | 'cut' | 'refuse' {
+  if (append.term < disk.term || !fits(disk.log, append)) return 'refuse'
+  return conflictIn(disk.log, append) === null ? 'take' : 'cut'
+}
+
+/** The answer to a request whose entry was applied; null before. */
+export function answerFor({ memory }: Self, { operation }: OpenRequest<Operation>): Reply | null {
+  const answer = memory.answers[operation.customer]
+  return answer?.operation.number === operation.number ? answer : null
+}
+
+function becomeFollower(self: Self): void {
+  const { memory } = self
+  if (memory.role !== 'follower') memory.waitsSinceMs = self.clockMs
+  memory.role = 'follower'
+  memory.votes = {}
+  memory.sent = {}
+}
+
+/** Begins a higher term, in which it has not voted. The disk gets it before the node next speaks. */
+export function takeTerm(self: Self, term: number): void {
+  self.disk.term = term
+  self.disk.votedFor = null
+  self.memory.leader = null
+  becomeFollower(self)
+}
+
+/** An alarm goes off once for each due time, and two causes may come in one millisecond. */
+const nowAfter = (self: Self, lastMs: ClockMs): ClockMs => Math.max(self.clockMs, lastMs + 1)
+
+/** Takes the log for committed up to an entry, unless it is already. */
+export function commitUpTo(self: Self, index: number): void {
+  const { memory } = self
+  if (index <= memory.commit) return
+  memory.commit = index
+  memory.committedAtMs = nowAfter(self, memory.committedAtMs)
+}
+
+function noteMatch(self: Self, peer: NodeId, match: number): void {
+  const { memory } = self,
+    before = copiedUpTo(self)
+  memory.match[peer] = Math.max(memory.match[peer] ?? 0, match)
+  memory.sent[peer] = Math.max(memory.sent[peer] ?? 0, match)
+  if (copiedUpTo(self) > before) memory.copiedAtMs = nowAfter(self, memory.copiedAtMs)
+}
+
+/** What cannot be overlooked: a higher term, who leads, and what peers have answered. Terms were `election`'s lesson. */
+export function arrive(self: Self, from: NodeId, message: Message): void {
+  const { memory } = self
+  memory.heard[from] = { atMs: self.clockMs, term: message.term, says: message.kind }
+  if (message.term > self.disk.term) takeTerm(self, message.term)
+  if (message.term < self.disk.term) return
+  if (message.kind === 'append') {
+    becomeFollower(self)
+    memory.leader = from
+    memory.waitsSinceMs = self.clockMs
+  }
+  if (message.kind === 'vote' && memory.role === 'candidate') memory.votes[from] ||= message.granted
+  if (message.kind === 'ok' && isLeader(self)) noteMatch(self, from, message.match)
+  if (message.kind === 'no' && isLeader(self)) memory.sent[from] = Math.min(memory.sent[from] ?? 0, message.back)
+}
+
+/** `commit`: a majority has more than is committed. `apply`: more is committed than applied. */
+export function alarms(self: Self): { [name: string]: ClockMs | null } {
+  const { role, spokeAtMs, copiedAtMs, committedAtMs, commit, applied } = self.memory,
+    againMs = spokeAtMs + timingOf(self).beatMs,
+    leads = role === 'leader'
+  return {
+    commit: leads && copiedUpTo(self) > commit ? copiedAtMs : null,
+    apply: commit > applied ? committedAtMs : null,
+    beat: leads ? againMs : null,
+    ask: role === 'candidate' ? againMs : null,
+    stand: leads ? null : standAtMs(self),
+  }
+}

@@ -1,0 +1,29 @@
+import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { Json } from '../../../sim/model/types.ts'
+import { claims } from '../claims.ts'
+import type { ClaimId } from '../claims.ts'
+import type { Command } from '../types.ts'
+import { command } from './names-en.ts'
+
+/** Two reads of one key look alike: their customers tell them apart. */
+function told(value: Json | undefined): string {
+  const one = value as Command
+  return one === null ? command(one) : `“${command(one)}” (request ${one.number} of customer ${one.customer})`
+}
+
+/** The shared claims in their own words, but for commands, which are told as the screen tells them. */
+export const english: { readonly [C in ClaimId]: ClaimWords } = {
+  ...claims,
+  'log-matching': {
+    ...claims['log-matching'],
+    sentence: v =>
+      v['firstBefore'] === v['secondBefore']
+        ? `Entry ${v['index']} of term ${v['term']} was ${told(v['firstCommand'])} at ${v['first']}, and ${told(v['secondCommand'])} at ${v['second']}.`
+        : claims['log-matching'].sentence(v),
+  },
+  'state-machine-safety': {
+    ...claims['state-machine-safety'],
+    sentence: v =>
+      `As entry ${v['index']}, ${v['first']} applied ${told(v['firstCommand'])}, and later ${v['second']} applied ${told(v['secondCommand'])}.`,
+  },
+}

@@ -1,0 +1,175 @@
+import type { Words } from '../../../i18n/catalogue.ts'
+import { ofNeeded } from '../../../i18n/format.ts'
+import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { OwnSentences } from '../../../sim/model/scenario.ts'
+import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import type { Role } from '../../voting/ballots.ts'
+import type { ClaimId } from '../claims.ts'
+import type { ReplicatedLog, Reply, Spot } from '../types.ts'
+import { english as claims } from './claims-en.ts'
+import { english as facts } from './facts-en.ts'
+import type { FactWords } from './facts-en.ts'
+import { lesson } from './lesson-en.ts'
+import { command, count, end, entries } from './names-en.ts'
+
+/** Everything that somebody who plays this mission reads, in English. */
+
+const screen = {
+  youAre: (role: Role, term: number): string => `${role} in term ${term}`,
+  is: {
+    leader: (term: number): string => `leads term ${term}`,
+    candidate: (term: number): string => `candidate, term ${term}`,
+    follower: (term: number): string => `in term ${term}`,
+  },
+  badge: (role: Role, length: number): string => `${role}, ${count(length)}`,
+  plate: { term: 'Term', entries: 'Entries', committed: 'Committed' },
+  election: 'election',
+  nobodyLeads: 'You have heard no leader for your whole timeout.',
+  votesOf: (votes: number, majority: number): string => `You have ${ofNeeded(votes, majority)} votes.`,
+  waitsForCommit: (index: number, term: number, copies: number, nodes: number): string =>
+    `Entry ${index} of term ${term} is on ${copies} of ${nodes} disks.`,
+  over: (term: number): string => `Term ${term} is over.`,
+  asksVote: (node: string, term: number): string => `${node} asks for your vote in term ${term}`,
+  logs: (theirs: Spot, own: Spot): string => `Its log: ${end(theirs)}. Yours: ${end(own)}.`,
+  voted: (node: string | null): string => `You voted for ${node ?? 'yourself'} in this term.`,
+  votesForYou: (node: string): string => `${node} votes for you`,
+  denies: (node: string): string => `${node} denies you its vote`,
+  beats: (node: string): string => `${node} sends a heartbeat`,
+  sends: (node: string, first: number, last: number, term: number): string =>
+    `${node} sends ${entries(first, last)} of term ${term}`,
+  fromStart: 'From the start of the log.',
+  follows: ({ index, term }: Spot): string => `It comes after entry ${index} of term ${term}.`,
+  yours: (index: number, term: number): string => `Your entry ${index} is of term ${term}.`,
+  endsAt: (length: number): string => (length === 0 ? 'Your log is empty.' : `Your log ends at ${length}.`),
+  hasThem: 'You have all of it by now.',
+  has: (node: string, match: number): string => `${node} has your log up to entry ${match}`,
+  saysNo: (node: string, prev: number): string => `${node} says no to what follows entry ${prev}`,
+  command,
+  notInLog: 'It is not in your log.',
+  noLeader: 'You know of no leader.',
+  believe: (node: string): string => `You believe ${node} leads.`,
+  isWaiting: (index: number): string => `Your entry ${index}. It waits to be committed.`,
+  isCommitted: (index: number): string => `Your entry ${index}. It is committed.`,
+  replied: ({ operation, value, index }: Reply): string =>
+    `${command(operation)}: ${operation.kind === 'write' ? 'ok' : (value ?? 'nothing')}, ${index === null ? 'no entry' : `entry ${index}`}`,
+}
+
+const picture = {
+  entry: 'entry',
+  you: 'you',
+  term: (term: number): string => `term ${term}`,
+  shortTerm: (term: number): string => `T${term}`,
+  ends: 'ends',
+  committed: (index: number): string => (index === 0 ? 'no commit known' : `committed up to ${index}`),
+  differs: (node: string): string => `not in the log of ${node}`,
+  wasCut: (length: number, term: number): string => `you cut off ${count(length)}, from term ${term}`,
+  summary: (last: Spot, commit: number): string => `Your log: ${end(last)}. Known to be committed: ${count(commit)}.`,
+}
+
+/** Keys: what they say, what they add, and what is said before a slip. */
+const keys = {
+  grant: 'Grant',
+  deny: 'Deny',
+  termOver: (term: number): string => `Term ${term} is over. Press again to do it anyway.`,
+  voteTwice: (node: string, term: number): string =>
+    `You voted for ${node} in term ${term}. Press again to vote twice.`,
+  stand: 'Start an election',
+  startsTerm: (term: number): string => `for term ${term}`,
+  standHeard: (node: string): string => `You heard ${node} not long ago. Press again to start an election anyway.`,
+  askAgain: 'Ask again',
+  notAnswered: 'those who have not answered',
+  setTiming: 'Set the times',
+  timeout: 'Least wait for a leader',
+  beatEvery: 'Heartbeat every',
+  timingPrice: 'short wait: needless elections; long wait: long without a leader',
+  take: 'Take',
+  refuse: 'Say no',
+  cut: 'Cut and take',
+  drops: (first: number, last: number): string => `you lose ${entries(first, last)}`,
+  misfit: ({ index, term }: Spot): string => `You have no entry ${index} of term ${term}. Press again to take anyway.`,
+  keepsOther: (index: number): string => `Your entry ${index} is another one. Press again to keep it and say ok.`,
+  lead: 'Lead',
+  leadWith: (votes: number, majority: number): string => `with ${ofNeeded(votes, majority)} votes`,
+  leadWithout: (votes: number, majority: number): string =>
+    `You have ${votes} of ${majority} votes. Press again to lead anyway.`,
+  append: 'Append',
+  asEntry: (index: number): string => `as entry ${index}`,
+  beat: 'Send heartbeat',
+  catchUp: 'Send what it lacks',
+  entry: 'Entry',
+  commit: 'Commit',
+  commitUpTo: (index: number): string => `Commit up to ${index}`,
+  standing: (term: number, copies: number, nodes: number): string => `term ${term}, on ${copies} of ${nodes}`,
+  fewCopies: (index: number, copies: number, nodes: number): string =>
+    `Entry ${index} is on only ${copies} of ${nodes} disks. Press again to commit anyway.`,
+  apply: 'Apply',
+  upTo: (index: number): string => `up to entry ${index}`,
+  answer: 'Answer',
+  isApplied: 'its entry is applied',
+  fromOwnCopy: 'without the log',
+  notApplied: 'No committed entry stands behind this answer. Press again to give it anyway.',
+  redirect: 'Redirect',
+}
+
+const refusals: OwnSentences<ReplicatedLog['refusal']> = {
+  'not-standing': () => 'You are no candidate.',
+  'not-leading': () => 'You do not lead.',
+  'no-such-entry': ({ least, most }) =>
+    least > most ? 'Your whole log is committed.' : `You can commit only ${entries(least, most)}.`,
+}
+
+export const english = {
+  title: 'What is committed?',
+  lesson,
+  screen,
+  picture,
+  keys,
+  refusals,
+  alarms: { beat: 'next heartbeat', ask: 'asks again' },
+  behind: 'entries',
+  ideas: {
+    'any-log': 'The first who asks gets my vote. Its log is its own business.',
+    'cuts-always': 'The leader is right, so my log ends where its letter ends.',
+    'takes-all': 'A follower takes what the leader sends. Why look at the entry before?',
+    'ack-before-disk': 'I have the entry, so I say ok. The disk can wait.',
+    'commits-alone': 'I am the leader. What I have written is decided.',
+    'reads-alone': 'A read changes nothing, so the leader can answer it from its own copy.',
+  },
+  rules: {
+    'grant-again': 'If the candidate that has your vote asks again, say yes again.',
+    'deny-plain': 'Deny your vote for a term that is over, and in a term in which you are a candidate yourself.',
+    grant: 'Vote once a term, for a log whose last term is higher than yours, or the same with no fewer entries.',
+    deny: 'Deny if your vote is given, or if your log is further: a higher last term, or the same and more entries.',
+    lead: 'Lead when a majority has voted for you, and begin with an empty entry of your term.',
+    'take-plain': 'Say ok to a heartbeat that fits your log, and to entries that you have just taken.',
+    'refuse-plain': 'Say no to the leader of a term that is over.',
+    take: 'If you have the entry before them, with the same term, take the entries. Keep all that does not differ.',
+    cut: 'If the entry before fits, but one of yours has another term than the leader’s: cut there, and take.',
+    refuse: 'If you lack the entry before them, or yours has another term, say no. The leader will go back.',
+    'catch-up': 'Send a follower what it lacks, one term at a time. After a no, begin further back.',
+    append: 'As leader, append each request to your log once, reads too, and send it to all.',
+    commit: 'Commit an entry of your own term when a majority has it. All entries before it are committed with it.',
+    apply: 'Apply what is committed, in the order of the log.',
+    answer: 'Answer a customer when its entry is applied.',
+    redirect: 'If you do not lead, send the customer to the leader, unless its request is in your log.',
+    beat: (time: Time) => `A leader sends a heartbeat after ${time('beatMs')} without a letter.`,
+    'ask-again': (time: Time) => `A candidate asks again every ${time('beatMs')}: messages get lost.`,
+    stand: (time: Time) => `No leader heard for your timeout, which is at least ${time('timeoutMs')}: start an election.`,
+  },
+  claims,
+  facts,
+  figures: {
+    'answer-time': 'Time to an answer',
+    elections: 'Elections started',
+    'cut-off': 'Entries cut off',
+    behind: 'Most entries behind',
+    recovery: 'From repair to answer',
+  },
+}
+
+/** The words of the mission in any language. */
+export type LogWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+  readonly lesson: Lesson
+  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly facts: FactWords
+}

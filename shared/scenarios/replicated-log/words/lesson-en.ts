@@ -1,0 +1,80 @@
+import type { Lesson } from '../../../sim/model/shown/screen.ts'
+
+export const lesson: Lesson = {
+  brief:
+    'Your cluster keeps one list of commands: the log. The leader adds each request as an entry and sends it to all. An entry is safe only when it is committed. Until then, a new leader may cut it off. As follower, check that entries fit, and vote with care. As leader, decide what is committed.',
+  ruleCard: {
+    title: 'Rules of the log',
+    rules: [
+      { strong: 'Take entries', rest: 'if you have the one before them, with the same term. If not, say no.' },
+      { strong: 'Cut only what differs:', rest: 'same index, another term.' },
+      { strong: 'Vote for a log that is not behind:', rest: 'a higher last term, or the same and no shorter.' },
+      { strong: 'Commit', rest: 'an entry of your own term that a majority has.' },
+    ],
+  },
+  runbook: [
+    { atMs: 0, say: 'The logs are empty. The first leader begins with an empty entry, then each request becomes one.' },
+    {
+      atMs: 20_000,
+      say: 'Lose some letters of the leader.',
+      does: 'loss',
+      ask: 'Your log ends at entry 3, and entry 5 arrives. What do you do?',
+      answers: ['Take it as entry 4', 'Take it, and leave a hole', 'Say no', 'Start an election'],
+    },
+    {
+      atMs: 55_000,
+      say: 'Cut the leader off, with a minority. It goes on appending.',
+      does: 'partition',
+      ask: 'The other side elects a leader. What becomes of the new entries of the old one?',
+      answers: ['They are merged in', 'They are cut off', 'They are committed later', 'They move to the end'],
+    },
+    { atMs: 105_000, say: 'The cut has healed. Look at the logs of the minority: who loses entries?' },
+    {
+      atMs: 125_000,
+      say: 'Cut one follower off. It will come back with a high term and a short log.',
+      does: 'partition',
+      ask: 'It has the highest term of all, and asks for your vote. What decides?',
+      answers: ['Its term', 'The end of its log', 'Who asked first', 'How long it was away'],
+    },
+    { atMs: 185_000, say: 'Let letters overtake each other. A late letter must not shorten a log.', does: 'reorder' },
+    {
+      atMs: 245_000,
+      say: 'Cut the power of all.',
+      does: 'power-cut',
+      ask: 'All nodes forget how far the log was committed. Is a committed entry lost?',
+      answers: ['Yes, all are', 'Only the last one', 'No, the next leader has them'],
+    },
+  ],
+  questions: [
+    {
+      ask: 'Entries were cut off in this round. With good play, what had their customers been told?',
+      facts: 'cut-off',
+      answers: ['That it was done', 'That it had failed', 'Nothing yet'],
+    },
+    {
+      ask: 'One log has 9 entries and last term 3. Another has 8 entries and last term 4. Which is further?',
+      facts: 'leader-completeness',
+      answers: ['The one with 9 entries', 'The one with last term 4', 'Neither'],
+    },
+    {
+      ask: 'You lead term 4. An entry of term 2 is on a majority of disks. When is it committed?',
+      facts: 'no-lost-commit',
+      answers: ['Now', 'With a later entry of term 4', 'When the leader of term 2 says so', 'Never'],
+    },
+    {
+      ask: 'A read changes nothing. Why did it go through the log?',
+      facts: 'linearizable',
+      answers: ['To count the reads', 'The leader may be replaced', 'To make it faster', 'Followers need the value'],
+    },
+  ],
+  glossary: {
+    log: 'A list of commands in one order. Nodes that apply the same list end in the same state.',
+    entry: 'One command in the log, with the term of the leader that added it.',
+    index: 'The place of an entry in the log, counted from 1.',
+    committed: 'Safe for ever: every later leader will have this entry.',
+    'state machine': 'What the commands act on: here the values of x and y.',
+    'consistency check': 'A follower takes entries only if it has the entry before them, with the same term.',
+    'empty entry': 'The first entry of a new leader. When it is committed, so is all that came before. Also: no-op.',
+    Raft: 'A consensus algorithm in which an elected leader copies its log to the other nodes.',
+  },
+}

@@ -1,0 +1,22 @@
+import type { Workload } from '../../sim/model/scenario.ts'
+import { isByHand } from '../by-hand.ts'
+import type { ReplicatedLog } from './types.ts'
+
+const READ_PERCENT = 40
+
+/** Every operation is an entry, and every entry a decision of every node: so there are as many at any size. */
+export const workload: Workload<ReplicatedLog> = {
+  customers: (_nodes, level) => (isByHand(level) ? 2 : 3),
+  gapMs: level => (isByHand(level) ? [16_000, 28_000] : [14_000, 26_000]),
+  deadlineMs: 40_000,
+  redirectMs: 500,
+  stickyPercent: 0,
+  operation(customer, number, dice) {
+    const draw = (purpose: string, least: number, most: number): number =>
+        dice.between(purpose, String(number), least, most),
+      named = { customer: customer + 1, number, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
+    return draw('read', 1, 100) <= READ_PERCENT
+      ? { kind: 'read', ...named }
+      : { kind: 'write', ...named, value: draw('value', 1, 99) }
+  },
+}

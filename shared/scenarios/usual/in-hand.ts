@@ -1,0 +1,31 @@
+import { placeOf } from '../../sim/engine/inbox.ts'
+import { fail } from '../../sim/model/assert.ts'
+import type { Letter, OpenRequest, Self, Shape } from '../../sim/model/types.ts'
+
+/** What an action is about: a letter, a customer, or nothing. */
+export type On<S extends Shape> = Letter<S['message']> | OpenRequest<S['operation']> | null
+
+/** A letter of one of these kinds. */
+export type LetterOf<M extends Shape['message'], K extends M['kind']> = Letter<Extract<M, { kind: K }>>
+
+export const isLetter = <M extends Shape['message'], K extends M['kind']>(
+  on: Letter<M> | OpenRequest | null | undefined,
+  kind: K,
+): on is Letter<M> & LetterOf<M, K> => on !== null && on !== undefined && 'message' in on && on.message.kind === kind
+
+export const isRequest = <O>(on: Letter | OpenRequest<O> | null): on is OpenRequest<O> =>
+  on !== null && 'operation' in on
+
+/** The letter that an action names. Throws if there is none of this kind: the action's field has seen to it. */
+export function letterOf<M extends Shape['message'], K extends M['kind']>(
+  { inbox }: { inbox: readonly Letter<M>[] },
+  n: number,
+  kind: K,
+): LetterOf<M, K> {
+  const found = inbox[placeOf(inbox, n)]
+  return isLetter(found, kind) ? found : fail(`letter ${n} is no ${kind} in the inbox`)
+}
+
+/** The request that an action names. Throws if it does not wait. */
+export const requestOf = <S extends Shape>({ requests }: Self<S>, n: number): OpenRequest<S['operation']> =>
+  requests.find(one => one.n === n) ?? fail(`request ${n} does not wait`)
