@@ -1,6 +1,7 @@
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { LEVELS } from '../../shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
+import { positionOf } from '../../shared/sim/model/position.ts'
 
 /**
  * What is practised, as the page's address says it: an address is an exercise, and whoever comes back to the page finds
@@ -22,6 +23,8 @@ export function choiceIn(search: string, missions: { readonly [id: string]: Scen
     nodes = Number(asked.get('nodes')),
     minutes = Number(asked.get('minutes')),
     role = Object.keys(mission?.lesson.roles ?? {}).find(one => one === asked.get('role')),
+    position = asked.get('position') ?? '',
+    start = positionOf(mission, position),
     level = LEVELS.find(one => one === asked.get('level'))
   const said = (name: 'chaos' | 'hidden'): Partial<SoloChoice> =>
     asked.has(name) ? { [name]: asked.get(name) === 'yes' } : {}
@@ -33,13 +36,14 @@ export function choiceIn(search: string, missions: { readonly [id: string]: Scen
     ...(mission !== undefined && Number.isInteger(nodes) && nodes >= mission.nodes.min && nodes <= mission.nodes.max
       ? { nodes }
       : {}),
-    ...(LENGTHS.includes(minutes) ? { minutes } : {}),
+    ...(LENGTHS.includes(minutes) ? { minutes } : start === undefined ? {} : { minutes: start.minutes }),
     ...said('chaos'),
     ...said('hidden'),
+    ...(start === undefined ? {} : { position, nodes: start.nodes, hidden: false }),
   }
 }
 
-export const searchOf = ({ mission, level, nodes, minutes, seed, chaos, hidden, role }: SoloChoice): string =>
+export const searchOf = ({ mission, level, nodes, minutes, seed, chaos, hidden, role, position }: SoloChoice): string =>
   `?${new URLSearchParams({
     mission: mission.id,
     level,
@@ -49,4 +53,5 @@ export const searchOf = ({ mission, level, nodes, minutes, seed, chaos, hidden, 
     chaos: chaos ? 'yes' : 'no',
     hidden: hidden ? 'yes' : 'no',
     ...(role === undefined ? {} : { role }),
+    ...(position === undefined ? {} : { position }),
   }).toString()}`

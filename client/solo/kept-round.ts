@@ -28,6 +28,7 @@ export function roundInText(text: string, choice: Omit<SoloChoice, 'seed' | 'lev
       seed,
       level: settings.level,
       nodes: settings.nodes,
+      position: settings.position,
       before: Number.isInteger(before) ? before : undefined,
     },
     { inputs: inputsOf(recording), untilMs },

@@ -23,6 +23,7 @@ import type { Hidden, Undealt } from './hidden-idea.ts'
 import type { PlanStep } from '../../shared/sim/model/plan.ts'
 import { hiddenOf } from './hidden-idea.ts'
 import { watchDiaries } from '../../shared/reveal/diaries.ts'
+import { positionOf } from '../../shared/sim/model/position.ts'
 
 /** Practice alone: any mission, against bots, of whom one may hold a wrong idea. */
 
@@ -52,8 +53,10 @@ export interface Solo extends Readonly<LocalGame> {
 }
 
 /** Where the student sits. A wrong idea is hunted from the first seat, for which `hiddenOf` deals it. */
-const seatOf = ({ mission, hidden, again }: SoloChoice): number =>
-  again?.seat ?? (hidden ? 0 : (mission.practiceSeat ?? 0))
+function seatOf({ mission, hidden, again, position, nodes }: SoloChoice): number {
+  const best = positionOf(mission, position)?.seats[0]
+  return again?.seat ?? (hidden ? 0 : best === undefined ? (mission.practiceSeat ?? 0) : nodeIds(nodes).indexOf(best))
+}
 
 /** The round that a choice stands for, with bots at all seats but the page's. */
 export function undealtOf(choice: SoloChoice): Undealt {

@@ -30,6 +30,7 @@ export function lobbyFields({ id, record, round, here, residency: { readback } }
     minutes: record.setUp.minutes ?? MINUTES_USUAL,
     sameLuck: record.setUp.sameLuck === true,
     chosen: JSON.stringify(record.setUp.chosen ?? {}),
+    position: record.setUp.position ?? '',
     paused,
     whyPaused: paused ? (round?.why ?? '') : '',
     readback,

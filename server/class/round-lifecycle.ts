@@ -178,7 +178,9 @@ export class RoundLifecycle {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
-    this.#class.connections.toHosts('recordings', { round: playing.round, recordings: all })
+    const { scenario, position } = playing.setUp,
+      start = position === undefined ? {} : { start: { scenario, position } }
+    this.#class.connections.toHosts('recordings', { round: playing.round, recordings: all, ...start })
     for (const [id, page] of this.#class.connections.students) {
       const at = seatOf(this.#class.record, id)
       page.send('recordings', { round: playing.round, recordings: all.filter(one => one.cluster === at?.cluster) })

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { recordRound } from '../../shared/recording/play-headless.ts'
+import { recordRound, whereItShows } from '../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../shared/recording/play-headless.ts'
 import { encodeRecording } from '../../shared/recording/format.ts'
 import { scenarios } from '../../shared/scenarios/index.ts'
@@ -11,6 +11,7 @@ import { chaosOf } from './chaos.ts'
 import { count, grouped } from './print.ts'
 import { shellWord } from './shell.ts'
 import { oneOf, parse, UsageError, whole } from './usage.ts'
+import { positionOf, wrongPosition } from '../../shared/sim/model/position.ts'
 
 /** Longest simulated round. */
 export const MINUTES_MAX = 60
@@ -31,6 +32,8 @@ Plays a mission with bots only, without a clock, and says which claims broke.
                    plan; or a plan's file, which ends in .json (default)
   --minutes N      simulated length of the round, 1 to ${MINUTES_MAX} (5)
   --nodes N        nodes of the cluster (the mission's usual number)
+  --position ID    a start position of the mission, such as figure-8 of replicated-log: it brings its nodes, and its plan as the
+                   default one (the beginning; with --rules all, a misconception that shows only from a position is played from there)
   --level L        help level, which sets the mission's pace: ${LEVELS.join(', ')} (L2)
   --json           one JSON object instead of text
 
@@ -92,6 +95,7 @@ export function requestOf(args: readonly string[]): SimRequest | null {
       chaos: { type: 'string', default: 'default' },
       minutes: { type: 'string', default: '5' },
       nodes: { type: 'string' },
+      position: { type: 'string' },
       level: { type: 'string', default: 'L2' },
       jobs: { type: 'string', default: String(Math.min(JOBS_MAX, availableParallelism())) },
       out: { type: 'string' },
@@ -109,10 +113,13 @@ export function requestOf(args: readonly string[]): SimRequest | null {
   const minutes = whole('minutes', values.minutes, 1, MINUTES_MAX)
   const { seed, seeds } = seedsOf(values.seeds, values.seed)
   const level = oneOf('level', values.level, LEVELS)
+  const { position } = values
   const nodes =
     values.nodes === undefined
-      ? scenario.nodes.usual
+      ? (positionOf(scenario, position)?.nodes ?? scenario.nodes.usual)
       : whole('nodes', values.nodes, scenario.nodes.min, scenario.nodes.max)
+  const wrong = wrongPosition(scenario, position, nodes)
+  if (wrong !== null) throw new UsageError(wrong)
   const known = ['good', ...Object.keys(scenario.misconceptions)]
   const named = oneOf('rules', values.rules, [...known, 'all'])
   const rules = named === 'all' ? known : [named]
@@ -141,6 +148,7 @@ export function requestOf(args: readonly string[]): SimRequest | null {
       durationMs: minutes * 60_000,
       level,
       nodes,
+      ...(position === undefined ? {} : { position }),
       rules: rules[0] ?? 'good',
       chaos: chaosOf(values.chaos, { mission: scenario, nodes }),
     },
@@ -166,14 +174,21 @@ function seedsOf(text: string, seedText: string | undefined): { seed: number; se
   return { seed, seeds: last - seed + 1 }
 }
 
+/** The first round of one of the rules that are asked for. */
+export function planOf({ scenario, plan, rules: all }: SimRequest, rules: string): RoundPlan {
+  return all.length > 1 ? whereItShows(scenario, { ...plan, rules }) : { ...plan, rules }
+}
+
 /** The one command that plays this round again. */
-export function commandFor({ scenario, plan, minutes, chaos }: SimRequest, seed: number, rules = plan.rules): string {
-  return `npm run -s netsplit -- sim --scenario ${scenario.id} --seed ${seed} --rules ${rules} --chaos ${shellWord(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}`
+export function commandFor(request: SimRequest, seed: number, rules = request.plan.rules): string {
+  const { scenario, minutes, chaos } = request,
+    plan = planOf(request, rules)
+  return `npm run -s netsplit -- sim --scenario ${scenario.id} --seed ${seed} --rules ${rules} --chaos ${shellWord(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** The options of a run, all of them, in one line. */
 export function titleOf({ scenario, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
-  return `${scenario.title} (${scenario.id}), ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${count(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}`
+  return `${scenario.title} (${scenario.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${count(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}`
 }
 
 /** The recording of one round as text. */

@@ -31,13 +31,14 @@ export function wallOf(session: ClassSession, handedIn: number | null = null): W
   const { record, round, here, scores } = session
   const { title, code, phase, paused, readback, speed, elapsedMs, durationMs } = lobbyFields(session)
   // The next mission may be chosen while the wall still shows the last round.
-  const { scenario, level } = (phase === 'debrief' ? record.playing?.setUp : undefined) ?? record.setUp
+  const { scenario, level, position } = (phase === 'debrief' ? record.playing?.setUp : undefined) ?? record.setUp
   return {
     title,
     code,
     phase,
     round: record.round,
     scenario,
+    ...(position === undefined ? {} : { position }),
     level,
     paused,
     readback: scores.areKnown ? '' : readback,

@@ -24,7 +24,7 @@ export interface OwnedClass {
 
 /** The headers of a round's recordings: a function of the class's record alone. */
 export function headersOf(playing: Playing): Header[] {
-  const { scenario: id, level, clusterSize, chosen } = playing.setUp
+  const { scenario: id, level, clusterSize, chosen, position } = playing.setUp
   const scenario = scenarios[id]
   assert(scenario !== undefined, `there is no mission ${id}`)
   return playing.clusters.map(({ seed, name, playedBy, turn }) =>
@@ -34,6 +34,7 @@ export function headersOf(playing: Playing): Header[] {
       {
         ...settingsFor(scenario, seed, clusterSize, playing.durationMs, level, playedBy, {}, chosen),
         ...(turn === undefined ? {} : { turn }),
+        ...(position === undefined ? {} : { position }),
       },
       name,
       playing.round,

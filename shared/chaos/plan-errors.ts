@@ -27,6 +27,7 @@ export type PlanExpected =
   | { code: 'node-or-word'; words: readonly string[] }
   /** The name of another step; there may be none. */
   | { code: 'other-step'; names: readonly string[] }
+  | { code: 'milestone'; names: readonly string[] }
   | { code: 'step-name'; most: number }
   | { code: 'line'; most: number }
   | { code: 'text'; most: number }

@@ -23,6 +23,8 @@ export interface Scene {
   leader: NodeId | null
   /** Absent where all nodes are alike. */
   roles?: Roles | undefined
+  /** Whether the cluster is at a milestone of its start position; absent: at none. */
+  hasReached?: (milestone: string) => boolean
 }
 
 /** A step is named by itself, or by its place in the plan. */
@@ -53,7 +55,7 @@ export function inputOf(
   }
 }
 
-const conditionOf = (step: PlanStep): PlanCondition | null => (step.do === 'fault' ? (step.when ?? null) : null)
+const conditionOf = (step: PlanStep): PlanCondition | null => step.when ?? null
 
 /** A step that is still to come; `dueMs`: its time, the earliest one if it waits for a condition. */
 interface Waiting {
@@ -173,7 +175,7 @@ export class RunningPlan {
     return this.#name === '' || id.startsWith(`${this.#name}.`)
   }
 
-  #holds(when: PlanCondition, { world }: Scene): boolean {
+  #holds(when: PlanCondition, { world, hasReached }: Scene): boolean {
     const since = (fromMs: SimMs | null | undefined, ms: number): boolean =>
       fromMs !== null && fromMs !== undefined && world.nowMs - fromMs >= ms
     switch (when.kind) {
@@ -183,6 +185,8 @@ export class RunningPlan {
         return since(this.#leaderlessSinceMs, when.forMs)
       case 'after':
         return since(this.#ended.get(this.#full(when.fault)), when.ms)
+      case 'reached':
+        return hasReached?.(when.milestone) === true
       case 'breach':
         return when.claim === null
           ? Object.values(world.broken).some(keys => keys.length > 0)

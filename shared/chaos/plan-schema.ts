@@ -76,14 +76,15 @@ const when = z.discriminatedUnion(
     z.strictObject({ kind: z.literal('no-leader'), forMs: ms }),
     z.strictObject({ kind: z.literal('after'), fault: stepName, ms }),
     z.strictObject({ kind: z.literal('breach'), claim: word({ code: 'claim-name-or-null' }).nullable() }),
+    z.strictObject({ kind: z.literal('reached'), milestone: stepName }),
   ],
-  either('leader', 'no-leader', 'after', 'breach'),
+  either('leader', 'no-leader', 'after', 'breach', 'reached'),
 )
 
 const step = z.discriminatedUnion(
   'do',
   [
-    z.strictObject({ do: z.literal('halt'), atMs: ms }),
+    z.strictObject({ do: z.literal('halt'), atMs: ms, when: when.exactOptional() }),
     z.strictObject({
       do: z.literal('fault'),
       id: stepName.exactOptional(),

@@ -1,4 +1,4 @@
-import type { PlanStep } from '../sim/model/plan.ts'
+import type { PlanCondition, PlanStep } from '../sim/model/plan.ts'
 import type { Seed, Json } from '../sim/model/types.ts'
 
 /** A chaos plan as a file: what an instructor saves, loads and shares. `shared/chaos/validate-plan.ts` reads one. */
@@ -25,10 +25,14 @@ function line(value: Json): string {
 
 /** A step with its fields in one order, whatever the order in which they were written. */
 function ordered(step: PlanStep): { [field: string]: Json } {
-  if (step.do === 'halt') return { do: step.do, atMs: step.atMs }
+  if (step.do === 'halt') return waiting({ do: step.do, atMs: step.atMs }, step.when)
   const { id, atMs, type, params, durationMs, when } = step
   const sorted = Object.fromEntries(Object.entries(params).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-  const begun = { do: step.do, ...(id === undefined ? {} : { id }), atMs, type, params: sorted, durationMs }
+  return waiting({ do: step.do, ...(id === undefined ? {} : { id }), atMs, type, params: sorted, durationMs }, when)
+}
+
+/** The fields of a step, and behind them its condition with its fields in one order. */
+function waiting(begun: { [field: string]: Json }, when: PlanCondition | undefined): { [field: string]: Json } {
   if (when === undefined) return begun
   switch (when.kind) {
     case 'leader':
@@ -36,6 +40,8 @@ function ordered(step: PlanStep): { [field: string]: Json } {
       return { ...begun, when: { kind: when.kind, forMs: when.forMs } }
     case 'after':
       return { ...begun, when: { kind: when.kind, fault: when.fault, ms: when.ms } }
+    case 'reached':
+      return { ...begun, when: { kind: when.kind, milestone: when.milestone } }
     case 'breach':
       return { ...begun, when: { kind: when.kind, claim: when.claim } }
   }

@@ -5,11 +5,12 @@ import type { Leaders } from './leaders.ts'
 import type { RunningPlan, Scene } from './plan-runner.ts'
 
 /** What a plan looks at, now. `leaders` was shown all facts of this simulation. */
-export const sceneOf = ({ world, ids }: Simulation, leaders: Leaders): Scene => ({
-  world,
-  ids,
+export const sceneOf = (sim: Simulation, leaders: Leaders): Scene => ({
+  world: sim.world,
+  ids: sim.ids,
   leader: leaders.now()[0] ?? null,
-  roles: world.nodes[0]?.self.roles,
+  roles: sim.world.nodes[0]?.self.roles,
+  hasReached: milestone => sim.hasReached(milestone),
 })
 
 /**

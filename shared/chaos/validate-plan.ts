@@ -125,16 +125,19 @@ export function wrongPlan(plan: ChaosPlan, use: PlanUse = {}): PlanError | null 
   const mission = use.mission ?? made
   const names = steps.map(idOf)
   for (const [place, step] of steps.entries()) {
-    if (step.do === 'halt') continue
+    const condition =
+      step.when === undefined ? null : wrongCondition(step.when, ['steps', place, 'when'], steps, place, mission)
+    if (step.do === 'halt') {
+      if (condition !== null) return condition
+      continue
+    }
     // A halt has a name too, that of its place.
     const other = names.findIndex(
       (name, at) => at !== place && name === names[place] && (at < place || steps[at]?.do === 'halt'),
     )
     if (other >= 0)
       return { code: 'same-name', path: `steps[${place}].id`, other: `steps[${other}]`, name: names[place] ?? '' }
-    const error =
-      wrongStep(step, ['steps', place], mission, use.nodes) ??
-      (step.when === undefined ? null : wrongCondition(step.when, ['steps', place, 'when'], steps, place, mission))
+    const error = wrongStep(step, ['steps', place], mission, use.nodes) ?? condition
     if (error !== null) return error
   }
   return circle(steps, names)
@@ -238,6 +241,14 @@ function wrongCondition(
       return others.includes(when.fault)
         ? null
         : must([...path, 'fault'], { code: 'other-step', names: others }, when.fault)
+    }
+    case 'reached': {
+      const milestones = (mission === undefined ? Object.values(scenarios) : [mission])
+        .flatMap(one => Object.values(one.positions ?? {}))
+        .flatMap(one => Object.keys(one.milestones ?? {}))
+      return milestones.includes(when.milestone)
+        ? null
+        : must([...path, 'milestone'], { code: 'milestone', names: milestones }, when.milestone)
     }
     case 'breach': {
       const claims = (mission === undefined ? Object.values(scenarios) : [mission]).flatMap(one =>

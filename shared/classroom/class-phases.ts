@@ -7,7 +7,8 @@ import type { Change, ClassRecord, Playing, SetUp } from './class-record.ts'
 import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
 import { MINUTES_USUAL, minutesMost, simulatedMs } from './round-length.ts'
 import { nextTurn, noteSeats } from './seatings.ts'
-import { formClusters } from './seats.ts'
+import { atBestSeats, formClusters } from './seats.ts'
+import { positionOf, wrongPosition } from '../sim/model/position.ts'
 
 /** From the lobby through briefing, round and debrief to the end of a class. */
 
@@ -26,7 +27,9 @@ export function setUp(record: ClassRecord, wanted: SetUp): Change {
   const longest = minutesMost(scenario, wanted.level)
   if ((wanted.minutes ?? MINUTES_USUAL) > longest)
     return no(`At ${wanted.level} a round of this mission lasts at most ${longest} minutes.`)
-  const wrong = wrongChoice(scenario, wanted.clusterSize, wanted.chosen)
+  const wrong =
+    wrongPosition(scenario, wanted.position, wanted.clusterSize) ??
+    wrongChoice(scenario, wanted.clusterSize, wanted.chosen)
   if (wrong !== null) return no(wrong)
   return yes({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setUp: { ...wanted } })
 }
@@ -46,14 +49,15 @@ export function choosePlan(record: ClassRecord, plan: ChaosPlan | null): Change 
 export function brief(record: ClassRecord, here: readonly string[]): Change {
   if (record.phase !== 'lobby' && record.phase !== 'debrief')
     return no('The briefing comes after the lobby or a debrief.')
-  const { clusterSize } = record.setUp
+  const { clusterSize, scenario, position } = record.setUp
   const clusters = formClusters(here, clusterSize, record.clusters)
   if (clusters === null)
     return no(
       `${here.length} students do not fit into ${CLUSTERS_MAX} clusters of ${clusterSize}. Choose larger clusters.`,
     )
   const { question: _asked, shown: _shown, ...rest } = record
-  return yes({ ...rest, phase: 'briefing', clusters })
+  const best = positionOf(scenarios[scenario], position)?.seats ?? []
+  return yes({ ...rest, phase: 'briefing', clusters: clusters.map(one => atBestSeats(one, best)) })
 }
 
 /**

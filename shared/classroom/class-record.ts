@@ -73,7 +73,7 @@ export interface Student {
 /**
  * `minutes`: the length of a round by the wall's clock, at the speed with which it begins; absent: the usual five.
  * `sameLuck`: all clusters of a round have one seed; absent: each its own. `chosen`: numbers that each whole cluster
- * shares, where they are not as usual.
+ * shares, where they are not as usual. `position`: the start position; absent: the mission's beginning.
  */
 export interface SetUp {
   scenario: string
@@ -82,6 +82,7 @@ export interface SetUp {
   minutes?: number | undefined
   sameLuck?: boolean | undefined
   chosen?: { readonly [name: string]: number } | undefined
+  position?: string | undefined
 }
 
 /** `seats`: the student's id, or null for a bot's seat. */

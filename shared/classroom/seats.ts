@@ -3,6 +3,8 @@ import type { Change, ClassRecord, SeatedCluster } from './class-record.ts'
 import { CLUSTERS_MAX } from './limits.ts'
 import { CLUSTER_NAMES } from './names.ts'
 import { noteSeats } from './seatings.ts'
+import { NODE_IDS } from '../sim/model/types.ts'
+import type { NodeId } from '../sim/model/types.ts'
 
 /** Who sits where in a class. */
 
@@ -129,4 +131,20 @@ export function formClusters(
     emptiest.seats[emptiest.seats.indexOf(null)] = student
   }
   return clusters
+}
+
+/**
+ * A cluster whose students have as many of the `best` nodes as they can, the first of them first. Whoever sits at one
+ * of those stays.
+ */
+export function atBestSeats({ name, seats }: SeatedCluster, best: readonly NodeId[]): SeatedCluster {
+  const wanted = best.slice(0, seats.filter(who => who !== null).length).map(node => NODE_IDS.indexOf(node)),
+    moved = [...seats]
+  for (const seat of wanted) {
+    if (moved[seat] !== null) continue
+    const from = moved.findLastIndex((who, at) => who !== null && !wanted.includes(at))
+    moved[seat] = moved[from] ?? null
+    moved[from] = null
+  }
+  return { name, seats: moved }
 }

@@ -11,6 +11,10 @@ const expected: PlanErrorWords['expected'] = {
   'node-or-word': ({ words }) => `ser un nodo o uno de ${words.join(', ')}`,
   'other-step': ({ names }) =>
     names.length === 0 ? 'ser otro paso, y no hay ninguno' : `ser otro paso, uno de ${names.join(', ')}`,
+  milestone: ({ names }) =>
+    names.length === 0
+      ? 'ser un hito de una posición inicial, y no hay ninguno'
+      : `ser un hito de una posición inicial, uno de ${names.join(', ')}`,
   'step-name': ({ most }) => `ser un nombre de 1 a ${most} letras, cifras y guiones`,
   line: ({ most }) => `ser una línea de 1 a ${most} caracteres`,
   text: ({ most }) => `ser un texto de como mucho ${most} caracteres`,

@@ -19,6 +19,10 @@ const expected: PlanErrorWords['expected'] = {
   'node-or-word': ({ words }) => `be a node or one of ${words.join(', ')}`,
   'other-step': ({ names }) =>
     names.length === 0 ? 'be another step, and there is none' : `be another step, one of ${names.join(', ')}`,
+  milestone: ({ names }) =>
+    names.length === 0
+      ? 'be a milestone of a start position, and there is none'
+      : `be a milestone of a start position, one of ${names.join(', ')}`,
   'step-name': ({ most }) => `be a name of 1 to ${most} letters, digits and dashes`,
   line: ({ most }) => `be a line of 1 to ${most} characters`,
   text: ({ most }) => `be a text of at most ${most} characters`,

@@ -46,6 +46,8 @@ export function conditionWords(when: PlanCondition): string {
       return when.forMs === 0 ? 'when nobody leads' : `when nobody has led for ${inSeconds(when.forMs)} s`
     case 'after':
       return when.ms === 0 ? `when ${when.fault} is over` : `${inSeconds(when.ms)} s after the end of ${when.fault}`
+    case 'reached':
+      return `when ${when.milestone} is reached`
     case 'breach':
       return when.claim === null ? 'when a claim breaks' : `when ${when.claim} breaks`
   }

@@ -16,6 +16,7 @@ import type { ChaosPlan } from '../chaos/plan.ts'
 import type { Entry, Recording } from './format.ts'
 import { headerOf, settingsFor } from './header.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
+import { positionOf } from '../sim/model/position.ts'
 
 /** How bots play a round without a room: for the command line, the contract suite and the bench. */
 export interface RoundPlan {
@@ -48,6 +49,14 @@ export const startOf = ({
   settings: { nodes, level, ...(chosen === undefined ? {} : { chosen }) },
 })
 
+/** The plan itself, or where its misconception shows only from a start position and it names none, one from there. */
+export function whereItShows(scenario: Scenario, plan: RoundPlan): RoundPlan {
+  const position = plan.position ?? scenario.misconceptions[plan.rules]?.position
+  return position === undefined
+    ? plan
+    : { ...plan, position, nodes: positionOf(scenario, position)?.nodes ?? plan.nodes }
+}
+
 /** Settings of a round that bots play. A misconception is held by one seat, drawn from the seed, or by all. */
 export function botSettings(scenario: Scenario, plan: RoundPlan): Settings {
   const { seed, nodes, position, chosen } = plan
@@ -73,8 +82,7 @@ export function stepsOf(
   { chaos, seed, nodes, durationMs, position }: RoundPlan,
 ): readonly PlanStep[] {
   if (chaos === 'none') return []
-  if (chaos === 'default')
-    return scenario.positions?.[position ?? '']?.chaos ?? missionSteps(scenario, seed, durationMs)
+  if (chaos === 'default') return missionSteps(scenario, seed, durationMs, position)
   return chaos === 'monkey' ? monkeySteps(scenario, seed, nodes, durationMs) : chaos.steps
 }
 

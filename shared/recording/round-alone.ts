@@ -14,12 +14,14 @@ export interface AloneChoice {
   seed: Seed
   /** The student's role; where the mission has no such role, the seed deals. */
   role?: string | undefined
+  /** The start position, which `nodes` must fit; absent: the beginning. */
+  position?: string | undefined
 }
 
 /** The settings of that round, with the student at `seat`, and the mission's own plan for it. */
 export function roundAlone(
   mission: Scenario,
-  { level, nodes, minutes, seed, role }: AloneChoice,
+  { level, nodes, minutes, seed, role, position }: AloneChoice,
   seat: number,
 ): { settings: Settings; steps: readonly PlanStep[] } {
   const ids = nodeIds(nodes),
@@ -27,7 +29,11 @@ export function roundAlone(
     playedBy = ids.map((_, at): PlayedBy => (at === seat ? 'student' : 'bot')),
     turn = ids.findIndex((_, at) => role !== undefined && mission.cast?.(ids, at)['A'] === role)
   return {
-    settings: { ...settingsFor(mission, seed, nodes, durationMs, level, playedBy), ...(turn < 0 ? {} : { turn }) },
-    steps: missionSteps(mission, seed, durationMs),
+    settings: {
+      ...settingsFor(mission, seed, nodes, durationMs, level, playedBy),
+      ...(turn < 0 ? {} : { turn }),
+      ...(position === undefined ? {} : { position }),
+    },
+    steps: missionSteps(mission, seed, durationMs, position),
   }
 }

@@ -56,8 +56,9 @@ function startOfPar(origin: Origin): Origin {
 
 /** What round `n` earned, from 1. `origin`: the beginning of the round. */
 export function parRounds(origin: Origin): (n: number) => ParRound {
-  const { nodes, seed } = origin.header,
-    led = leadersAtFaults(origin.scenario, origin.facts ?? []),
+  const { nodes, seed, settings } = origin.header,
+    // The nodes of a start position differ by what they begin with: none can take the place of another.
+    led = leadersAtFaults(origin.scenario, settings.position === undefined ? (origin.facts ?? []) : []),
     near = { ...startOfPar(origin), facts: null },
     plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, belief: null })) }
   return n => {

@@ -194,6 +194,8 @@ function fewerInputs(search: Search): void {
 /** A cluster of one less may be no smaller a majority, so two at a time are tried as well. */
 function fewerNodes(search: Search): void {
   const { scenario } = search
+  // A start position has one size.
+  if (search.round.settings.position !== undefined) return
   for (const count of [1, 2]) {
     while (search.round.settings.nodes - count >= scenario.nodes.min) {
       const seats = Array.from({ length: search.round.settings.nodes }, (_, seat) => seat).toReversed()

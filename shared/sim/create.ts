@@ -18,6 +18,7 @@ import type { Scenario } from './model/scenario.ts'
 import { LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/claim.ts'
+import { positionOf, wrongPosition } from './model/position.ts'
 
 /** Names of the nodes of a cluster. */
 export function nodeIds(nodes: number): NodeId[] {
@@ -95,8 +96,8 @@ export function wrongSettings(scenario: Scenario, seed: Seed, settings: Settings
   if (!whole(settings.syncMs, 0, 10_000)) return 'A disk takes 0 to 10000 ms.'
   if (!whole(settings.durationMs, DURATION_MS_MIN, TIME_MS_MAX))
     return `A round lasts from ${DURATION_MS_MIN} to ${TIME_MS_MAX} ms.`
-  if (settings.position !== undefined && !Object.hasOwn(scenario.positions ?? {}, settings.position))
-    return `${scenario.id} has no start position ${settings.position}.`
+  const position = wrongPosition(scenario, settings.position, nodes)
+  if (position !== null) return position
   if (settings.turn !== undefined && !whole(settings.turn, 0, nodes - 1)) return `There is no seat ${settings.turn}.`
   for (const [seat, belief] of Object.entries(settings.beliefs)) {
     if (!whole(Number(seat), 0, nodes - 1)) return `There is no seat ${seat}.`
@@ -122,15 +123,16 @@ export function createWorld(scenario: Scenario, seed: Seed, settings: Settings):
   const error = wrongSettings(scenario, seed, settings)
   assert(error === null, error ?? '')
   const { nodes: ids, timings, roles } = clusterOf(scenario, { seed, settings }),
-    position = settings.position === undefined ? undefined : scenario.positions?.[settings.position]
+    position = positionOf(scenario, settings.position)
   const nodes = ids.map((id, seat): NodeWorld => {
     const clock = trueClock(settings.clockOffsetsMs[seat] as number)
     const peers = ids.filter(other => other !== id)
     const clockMs = clockAt(clock, 0)
     const dice = diceOf(seed, id)
     const fresh = scenario.state(id, peers, clockMs, timings, false, dice),
-      disk = cloneJson(position?.disk(id, peers) ?? fresh.disk),
-      { memory } = fresh,
+      begun = position?.state(id, { ...fresh, clockMs }) ?? fresh,
+      disk = cloneJson(begun.disk),
+      memory = position === undefined ? fresh.memory : cloneJson(begun.memory),
       role = roles?.[id]
     return {
       self: {

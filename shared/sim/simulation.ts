@@ -23,6 +23,8 @@ import { assemble, throwDice } from './assemble.ts'
 import type { Parts } from './assemble.ts'
 import { createWorld } from './create.ts'
 import type { NodeWorld, Scheduled, ScheduledEvent, World } from './model/world.ts'
+import { positionOf } from './model/position.ts'
+import { transmit } from './network/send.ts'
 
 /** Version of the simulation: a recording made by another one may not replay to the same facts. */
 export const SIM_VERSION = 6
@@ -47,6 +49,8 @@ export interface Simulation {
    */
   self(seat: number): Self
   digest(): string
+  /** Whether the cluster is at this milestone of its start position now. */
+  hasReached(milestone: string): boolean
   /**
    * Why a student's click would not be done now: physics refuses it, or what it answers is gone. Null when it would be,
    * or when the node stands still and will see.
@@ -72,6 +76,13 @@ export function resume(parts: Parts, world: World): Simulation {
     runUntil: atMs => runUntil(run, atMs),
     nextAtMs: () => nextAt(run),
     self: seat => ({ ...nodeAt(run, seat).self, clockMs: clockAt(nodeAt(run, seat).clock, world.nowMs) }),
+    hasReached(milestone) {
+      const { milestones = {} } = positionOf(run.scenario, world.settings.position) ?? {}
+      return (
+        Object.hasOwn(milestones, milestone) &&
+        milestones[milestone]?.(world.nodes.map(({ self }) => self.disk)) === true
+      )
+    },
     digest() {
       assert(run.isDigested, 'no digest is kept of this run')
       return digestHex(world.digest)
@@ -181,7 +192,14 @@ function dispatch(run: Run, event: ScheduledEvent): void {
 function tellStart(run: Run, seat: number): void {
   const node = nodeAt(run, seat),
     { id, disk } = node.self
-  emitAt(run, node, { n: 0, atMs: 0, kind: 'stored', node: id, disk, before: since(node), because: [] }, {})
+  emitAt(
+    run,
+    node,
+    { n: 0, atMs: 0, kind: 'stored', node: id, disk: cloneJson(disk), before: since(node), because: [] },
+    {},
+  )
+  for (const { from, to, message } of positionOf(run.scenario, run.world.settings.position)?.underWay ?? [])
+    if (from === id) transmit(run, seat, run.ids.indexOf(to), cloneJson(message))
 }
 
 function submit(run: Run, input: Input): void {

@@ -37,6 +37,8 @@ export const Lobby = schema(
     minutes: t.number(),
     /** What is chosen for each whole cluster of the next round, as JSON. */
     chosen: t.string(),
+    /** The start position of the next round; '' for the mission's beginning. */
+    position: t.string(),
     /** Whether all clusters of the next round draw the same. */
     sameLuck: t.boolean(),
     paused: t.boolean(),

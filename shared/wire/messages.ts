@@ -76,6 +76,8 @@ export type HostCommand =
       sameLuck?: boolean | undefined
       /** Numbers that each whole cluster shares, and the price of a wrong answer; those left out are as usual. */
       chosen?: { readonly [name: string]: number } | undefined
+      /** A start position of the mission, which `clusterSize` must fit; absent: the beginning. */
+      position?: string | undefined
     }
   /** lobby or debrief -> briefing. Seats are kept. */
   | { kind: 'brief' }
@@ -184,8 +186,15 @@ export interface ToClient extends ToSeat {
   marks: { cluster: number; marks: readonly SimMs[] }
   /** Instructor, twice a second while the world runs. */
   times: { nowMs: SimMs[] }
-  /** Everybody, after a round: where to watch it. A student gets their own cluster only. */
-  recordings: { round: number; recordings: { cluster: number; name: string; id: string }[] }
+  /**
+   * Everybody, after a round: where to watch it. A student gets their own cluster only. `start`, for instructors: the
+   * start position at which it began.
+   */
+  recordings: {
+    round: number
+    recordings: { cluster: number; name: string; id: string }[]
+    start?: { scenario: string; position: string }
+  }
   /** Everybody, on joining and when it changes: what is asked; null: nothing. */
   question: { question: AskedQuestion | null }
   /** A student, once the questions before and after were begun: on joining, and when it changes. */
@@ -284,6 +293,8 @@ export interface WallView {
   phase: Phase
   round: number
   scenario: string
+  /** Absent: the mission's beginning. */
+  position?: string
   level: Level
   paused: boolean
   readback: Readback

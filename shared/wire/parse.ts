@@ -71,6 +71,7 @@ const command = z.discriminatedUnion('kind', [
     clusterSize: z.int().min(1).max(99),
     minutes: z.int().min(1).max(ROUND_MINUTES_MAX).optional(),
     sameLuck: z.boolean().optional(),
+    position: id.optional(),
     chosen: fewFields({ error: `must have at most ${FIELDS_MAX} fields` })
       .pipe(z.record(id, z.int()))
       .optional(),

@@ -23,6 +23,8 @@ export interface LobbyView {
   minutes: number
   sameLuck: boolean
   chosen: { readonly [name: string]: number }
+  /** The start position; absent: the mission's beginning. */
+  position?: string | undefined
   paused: boolean
   whyPaused: string
   readback: Readback
@@ -60,6 +62,7 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     minutes: state.minutes,
     sameLuck: state.sameLuck,
     chosen: JSON.parse(state.chosen || '{}') as LobbyView['chosen'],
+    position: state.position || undefined,
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',
     level: LEVELS.find(each => each === state.level) ?? 'L2',
     paused: state.paused,

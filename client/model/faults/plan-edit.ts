@@ -61,10 +61,7 @@ export const stillToCome = (
   faults: readonly FaultSeen[],
   nowMs: SimMs,
   sinceMs: SimMs,
-): Coming[] =>
-  notBegun(coming, faults, sinceMs).filter(
-    ({ step, atMs }) => atMs > nowMs || (step.do === 'fault' && step.when !== undefined),
-  )
+): Coming[] => notBegun(coming, faults, sinceMs).filter(({ step, atMs }) => atMs > nowMs || step.when !== undefined)
 
 /** The same with one step so much earlier or later, but neither before now nor after the round's last second. */
 export const moved = (coming: readonly Coming[], key: string, byMs: number, nowMs: SimMs, endMs: SimMs): Coming[] =>
@@ -104,16 +101,15 @@ export function restOf(
     named.push({ old: nameIn(plan, id), id: unlike([...halts, ...named.map(one => one.id)], id) })
   const steps = coming.map(({ step, atMs, plan }, at): PlanStep => {
     const inMs = Math.max(0, atMs - fromMs)
-    if (step.do === 'halt') return { do: 'halt', atMs: inMs }
-    const { when, ...plain } = step,
-      id = named[at]?.id ?? ''
-    if (when?.kind !== 'after') return { ...plain, id, atMs: inMs, ...(when === undefined ? {} : { when }) }
+    const { when, ...bare } = step,
+      plain = bare.do === 'halt' ? bare : { ...bare, id: named[at]?.id ?? '' }
+    if (when?.kind !== 'after') return { ...plain, atMs: inMs, ...(when === undefined ? {} : { when }) }
     const other = nameIn(plan, when.fault),
       comes = named.find(one => one.old === other)
-    if (comes !== undefined) return { ...plain, id, atMs: inMs, when: { ...when, fault: comes.id } }
+    if (comes !== undefined) return { ...plain, atMs: inMs, when: { ...when, fault: comes.id } }
     const began = faults.findLast(fault => fault.id === other),
       overMs = began?.endedMs ?? began?.endsAtMs ?? null
-    return { ...plain, id, atMs: overMs === null ? inMs : Math.max(inMs, Math.ceil(overMs + when.ms - fromMs)) }
+    return { ...plain, atMs: overMs === null ? inMs : Math.max(inMs, Math.ceil(overMs + when.ms - fromMs)) }
   })
   return { format: PLAN_FORMAT, title, scenario: null, seed: null, steps }
 }

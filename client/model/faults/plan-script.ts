@@ -43,8 +43,12 @@ export function toCome(
       plan.steps.flatMap((step, place): StepToCome[] => {
         const id = idOf(step, place),
           atMs = plan.fromMs + step.atMs
-        const waits = step.do === 'fault' && step.when !== undefined
-        const done = step.do === 'fault' && faults.some(fault => isStep(fault, id, plan))
+        const waits = step.when !== undefined
+        // A halt leaves no fault behind by which it is known: it has come when nothing acts that began before it.
+        const done =
+          step.do === 'fault'
+            ? faults.some(fault => isStep(fault, id, plan))
+            : atMs <= nowMs && faults.every(fault => fault.endedMs !== null || fault.startedMs > atMs)
         return done || atMs >= endMs || (atMs <= nowMs && !waits) ? [] : [{ step, id, atMs, plan }]
       }),
     )
@@ -88,8 +92,7 @@ export function scriptOf(
     return at < 0 ? null : `s${ran.length + at + 1}`
   }
   const planned = coming.flatMap(({ step, atMs, plan }, at): PlanStep[] => {
-    if (step.do === 'halt') return [{ ...step, atMs }]
-    const named: PlannedFault = { ...step, id: `s${ran.length + at + 1}`, atMs }
+    const named = step.do === 'halt' ? { ...step, atMs } : { ...step, id: `s${ran.length + at + 1}`, atMs }
     if (step.when?.kind !== 'after') return [named]
     const fault = nameOf(step.when.fault, plan)
     // It waits for a step that will never come: so would its copy.

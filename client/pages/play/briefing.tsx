@@ -15,6 +15,7 @@ import { timingsOf } from '../../../shared/sim/create.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '../../../shared/analysis/earned.ts'
+import { positionOf } from '../../../shared/sim/model/position.ts'
 
 /** What the class chose, in a mission that sets prices on its answers. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Scenario; lobby: LobbyView }) {
@@ -36,6 +37,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
     own = place?.node ?? '',
     whole = missionNow(lobby.scenario),
     mission = whole && inRole(whole, roles[own]),
+    position = positionOf(whole, lobby.position),
     role = mission?.lesson.roles?.[roles[own] ?? '']
   return (
     <div class="play">
@@ -46,11 +48,11 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
       <main class="briefing">
         <section class="briefing-mission">
           <p class="quiet">{texts.briefing}</p>
-          <h1>{mission?.title}</h1>
+          <h1>{(position ?? mission)?.title}</h1>
           {mission && (
             <Explained label={texts.briefing}>
-              <p class="briefing-text" key={mission.id} translate>
-                <Glossed text={mission.lesson.brief} glossary={mission.lesson.glossary} />
+              <p class="briefing-text" key={lobby.position ?? mission.id} translate>
+                <Glossed text={(position ?? mission.lesson).brief} glossary={mission.lesson.glossary} />
               </p>
             </Explained>
           )}

@@ -20,6 +20,8 @@ import { pathTo } from '../../link/page/paths.ts'
 import { RoleChoice, roleIn } from './role-choice.tsx'
 import { progressHere } from './opening.ts'
 import './choose.css'
+import { positionOf } from '../../../shared/sim/model/position.ts'
+import { PositionField } from '../../components/position/position-field.tsx'
 
 /** What is played, at which level, and what is hidden in it. */
 export function Choose({
@@ -52,6 +54,7 @@ export function Choose({
   const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
   const { mission } = choice,
     stop = stopOf(mission.id),
+    position = positionOf(mission, choice.position),
     sizes = Array.from({ length: mission.nodes.max - mission.nodes.min + 1 }, (_, at) => mission.nodes.min + at)
   const wanted = useRef(mission.id)
   const pick = async (id: string): Promise<void> => {
@@ -62,6 +65,7 @@ export function Choose({
     setChoice(now => ({
       ...now,
       mission: next,
+      position: undefined,
       level: next.usualLevel ?? now.level,
       nodes: Math.max(next.nodes.min, Math.min(next.nodes.max, now.nodes)),
     }))
@@ -107,11 +111,20 @@ export function Choose({
             />
             <div class="solo-brief">
               {stop !== undefined && <ChosenLine stop={stop} progress={progress} />}
-              <p class="quiet">{mission.lesson.brief}</p>
+              <p class="quiet">{(position ?? mission.lesson).brief}</p>
               <MissionCards mission={mission.id} />
             </div>
           </section>
           <section class="solo-dials">
+            <PositionField
+              class="solo-short"
+              mission={mission}
+              value={choice.position}
+              words={texts.position}
+              onChange={(id, next) =>
+                change({ position: id, ...(next && { nodes: next.nodes, minutes: next.minutes, hidden: false }) })
+              }
+            />
             <RoleChoice choice={choice} onChange={role => change({ role })} />
             <div>
               <span>{texts.level}</span>
@@ -128,12 +141,16 @@ export function Choose({
             </div>
             <div class="solo-short">
               <span>{texts.size}</span>
-              <Segmented
-                label={texts.size}
-                value={choice.nodes}
-                onChange={nodes => change({ nodes })}
-                options={sizes.map(value => ({ value, label: String(value) }))}
-              />
+              {position === undefined ? (
+                <Segmented
+                  label={texts.size}
+                  value={choice.nodes}
+                  onChange={nodes => change({ nodes })}
+                  options={sizes.map(value => ({ value, label: String(value) }))}
+                />
+              ) : (
+                <p>{texts.seatAt(position.seats[0] ?? '', position.nodes)}</p>
+              )}
             </div>
             <div class="solo-short">
               <span>{texts.minutes}</span>
@@ -144,15 +161,17 @@ export function Choose({
                 options={LENGTHS.map(value => ({ value, label: texts.minutesOf(value) }))}
               />
             </div>
-            <label class="solo-tick">
-              <input
-                type="checkbox"
-                checked={choice.hidden}
-                onChange={event => change({ hidden: event.currentTarget.checked })}
-              />
-              <b>{texts.hidden}</b>
-              <small>{texts.hiddenNote}</small>
-            </label>
+            {position === undefined && (
+              <label class="solo-tick">
+                <input
+                  type="checkbox"
+                  checked={choice.hidden}
+                  onChange={event => change({ hidden: event.currentTarget.checked })}
+                />
+                <b>{texts.hidden}</b>
+                <small>{texts.hiddenNote}</small>
+              </label>
+            )}
             <label class="solo-tick">
               <input
                 type="checkbox"

@@ -16,6 +16,8 @@ import { highlightSteps } from '../../../shared/reveal/highlight.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { useSteps } from '../../components/hooks/use-steps.ts'
+import { positionOf } from '../../../shared/sim/model/position.ts'
+import { PositionEnd } from './position-end.tsx'
 
 /** What the key says at each step: first the question, then its answer, then each cluster by its name. */
 const NEXT = ['toAnswer', 'toClusters', 'toMoment'] as const
@@ -35,9 +37,13 @@ export function AfterRound({
 }) {
   const ids = view.clusters.flatMap(({ recording }) => recording ?? []),
     mission = scenarios[view.scenario],
+    position = positionOf(mission, view.position),
     recordings = useRecordings(ids),
     highlight = useSteps(
-      () => (mission === undefined || recordings === null ? null : highlightSteps(mission, recordings)),
+      () =>
+        mission === undefined || recordings === null || position !== undefined
+          ? null
+          : highlightSteps(mission, recordings),
       [recordings],
     ),
     pars = usePars(ids),
@@ -61,6 +67,26 @@ export function AfterRound({
     )
   if (mission === undefined || recordings?.length === 0) return clusters(pars, null)
   if (name === 'toMoment') return clusters(pars, next)
+  if (position !== undefined)
+    return (
+      <main class="wall wall-reveal">
+        <header class="wall-head">
+          <Mark sizePx={42} />
+          <h1>{position.title}</h1>
+        </header>
+        <PositionEnd
+          mission={mission}
+          closing={position.closing}
+          recordings={recordings}
+          isAnswered={name !== 'toAnswer'}
+        />
+        <footer class="wall-foot">
+          <Icon name="help" sizePx={34} />
+          <b>{position.closing.question}</b>
+          {next}
+        </footer>
+      </main>
+    )
   const words = highlight === null ? null : highlightWords(highlight, mission)
   const results = view.clusters.flatMap(({ recording, score }) => {
     const par = pars.get(recording ?? '')

@@ -18,6 +18,7 @@ import { lengthText } from '../../../shared/i18n/format.ts'
 import { Asking } from './asking.tsx'
 import { AfterRound } from './after-round.tsx'
 import type { Par } from '../../../shared/report/par.ts'
+import { positionOf } from '../../../shared/sim/model/position.ts'
 
 const BLANK = { kind: 'blank' } as const
 
@@ -118,14 +119,15 @@ function Head({ view, isOfMission = true, children }: HeadProps) {
 
 /** The mission and its rules, for a class that listens. */
 function Briefing({ view }: { view: WallView }) {
-  const mission = scenarios[view.scenario]
+  const mission = scenarios[view.scenario],
+    position = positionOf(mission, view.position)
   return (
     <main class="wall wall-briefing">
       <Head view={view} />
       <section>
         <p class="wall-kicker">{texts.briefing}</p>
-        <h1>{mission?.title}</h1>
-        <p class="wall-brief">{mission?.lesson.brief}</p>
+        <h1>{(position ?? mission)?.title}</h1>
+        <p class="wall-brief">{(position ?? mission?.lesson)?.brief}</p>
       </section>
       <section>
         <h2>{mission?.lesson.ruleCard.title}</h2>

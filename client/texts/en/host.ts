@@ -87,6 +87,7 @@ export const texts = {
     wrongCostsNote: 'So many customers served right. With the usual price neither gambling nor refusing pays.',
     title: 'Next round',
     mission: 'Mission',
+    position: { label: 'Start from', beginning: 'The beginning' },
     help: 'Help',
     helpLevel: 'Help level',
     nodes: 'Nodes',
@@ -177,6 +178,7 @@ export const texts = {
         seconds === '0' ? 'when nobody leads' : `when nobody has led for ${seconds} s`,
       after: (seconds: string, fault: string): string =>
         seconds === '0' ? `when ${fault} is over` : `${seconds} s after the end of ${fault}`,
+      reached: (milestone: string): string => `when ${milestone} is reached`,
       breach: (claim: string | null): string => `when ${claim ?? 'a claim'} breaks`,
     },
     monkeyTitle: (seed: number): string => `Monkey ${seed}`,

@@ -92,6 +92,7 @@ export const texts = {
   },
   wall: {
     at: (time: string): string => `at ${time}`,
+    clustersOf: (some: number, all: number): string => `${some} of ${all} clusters:`,
     broke: 'A promise broke',
     askBreach: 'How could this happen? Look at the marked nodes.',
     leaderless: (time: string): string => `${time} without a leader`,

@@ -7,6 +7,8 @@ export const texts = {
   madeFor: (level: string) => `This mission is made for ${level}.`,
   level: 'How much you do',
   role: 'Role',
+  position: { label: 'Start from', beginning: 'The beginning' },
+  seatAt: (node: string, nodes: number): string => `You are ${node}, one of ${nodes} nodes.`,
   size: 'Nodes',
   minutes: 'Length',
   minutesOf: (minutes: number) => `${minutes} min`,

@@ -88,6 +88,7 @@ export const texts: Words<typeof english> = {
     title: 'Próxima ronda',
     mission: 'Misión',
     help: 'Ayuda',
+    position: { label: 'Empezar en', beginning: 'El principio' },
     helpLevel: 'Nivel de ayuda',
     nodes: 'Nodos',
     speed: (times, seconds) => `El tiempo va a ${times}x: un minuto simulado dura ${seconds} s.`,
@@ -172,6 +173,7 @@ export const texts: Words<typeof english> = {
       noLeader: seconds => (seconds === '0' ? 'cuando nadie mande' : `cuando nadie haya mandado en ${seconds} s`),
       after: (seconds, fault) =>
         seconds === '0' ? `cuando acabe ${fault}` : `${seconds} s después del fin de ${fault}`,
+      reached: milestone => `al llegar a ${milestone}`,
       breach: claim => `cuando se rompa ${claim ?? 'una promesa'}`,
     },
     monkeyTitle: seed => `Mono ${seed}`,

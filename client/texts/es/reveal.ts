@@ -93,6 +93,7 @@ export const texts: Words<typeof english> = {
   },
   wall: {
     at: time => `en ${time}`,
+    clustersOf: (some, all) => `${some} de ${all} grupos:`,
     broke: 'Se rompió una promesa',
     askBreach: '¿Cómo pudo pasar? Mirad los nodos marcados.',
     leaderless: time => `${time} sin líder`,

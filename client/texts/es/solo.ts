@@ -9,6 +9,8 @@ export const texts: Words<typeof english> = {
   madeFor: level => `Esta misión está pensada para ${level}.`,
   level: 'Cuánto haces tú',
   role: 'Papel',
+  position: { label: 'Empezar en', beginning: 'El principio' },
+  seatAt: (node, nodes) => `Eres ${node}, uno de ${nodes} nodos.`,
   size: 'Nodos',
   minutes: 'Duración',
   minutesOf: minutes => `${minutes} min`,

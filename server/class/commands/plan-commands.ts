@@ -29,7 +29,7 @@ export function ownPlanOf({ chaos, plan, setUp, durationMs }: Playing): OwnPlan 
   const mission = scenarios[setUp.scenario]
   if (!chaos || mission === undefined) return NO_PLAN
   return plan === undefined
-    ? { steps: fittedSteps(mission, durationMs), name: '', seed: null }
+    ? { steps: fittedSteps(mission, durationMs, setUp.position), name: '', seed: null }
     : { steps: chosenSteps(plan, mission, setUp.clusterSize, durationMs), name: OWN_NAME, seed: plan.seed }
 }
 

@@ -93,8 +93,7 @@ function timeline({ title, scenario, seed, steps }: ChaosPlan): string[] {
       clockText(step.atMs),
       idOf(step, place),
       lastsText(step),
-      stepSentence(step) +
-        (step.do === 'fault' && step.when !== undefined ? ` Waits: ${conditionWords(step.when)}.` : ''),
+      stepSentence(step) + (step.when !== undefined ? ` Waits: ${conditionWords(step.when)}.` : ''),
     ])
   return [
     `${title} (${scenario ?? 'any mission'}), ${count(steps.length, 'step')}, ${seed === null ? 'each round draws afresh' : `seed ${seed}`}`,

@@ -50,6 +50,7 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
           scenario: scenario.id,
           seed: plan.seed,
           nodes: plan.nodes,
+          position: plan.position,
           minutes: request.minutes,
           rules: plan.rules,
           chaos: request.chaos,

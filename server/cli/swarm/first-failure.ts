@@ -6,7 +6,7 @@ import type { Crew } from './worker-pool.ts'
 import { writeText } from '../files.ts'
 import { missedText } from '../judged.ts'
 import { figureText, grouped } from '../print.ts'
-import { commandFor, recordingText } from '../sim-request.ts'
+import { commandFor, planOf, recordingText } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
 import type { FirstFailure, Totals } from './tally.ts'
 import { UsageError } from '../usage.ts'
@@ -35,7 +35,7 @@ export async function keepFirst(
   const { first, rules } = totals
   if (first === null) return null
   const { scenario, shrinks, out } = request
-  const plan = { ...request.plan, rules, seed: first.seed }
+  const plan = { ...planOf(request, rules), seed: first.seed }
   const troubles: string[] = []
   const shrunk = shrinks
     ? await crew

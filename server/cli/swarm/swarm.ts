@@ -8,6 +8,7 @@ import type { ProgressTarget } from './progress.ts'
 import type { SimRequest } from '../sim-request.ts'
 import { allLines, swarmJson, swarmLines } from './swarm-report.ts'
 import type { Swarmed } from './swarm-report.ts'
+import { planOf } from '../sim-request.ts'
 
 /** Rounds that shrinking may play once somebody waits for the end: a second or two. */
 const SHRINK_RUNS_AFTER_STOP = 60
@@ -50,12 +51,12 @@ export async function swarm(request: SimRequest): Promise<{ lines: string[]; sta
 }
 
 async function swarmOf(crew: Crew, request: SimRequest, rules: string, interrupt: Interrupt): Promise<Swarmed> {
-  const { scenario, plan, seeds } = request
+  const { scenario, seeds } = request
   const progress = new Progress(request.json || request.quiet ? null : stderr(request.progressMs), seeds, () =>
     performance.now(),
   )
   const beganMs = performance.now()
-  const totals = await playSeeds(crew, scenario, { ...plan, rules }, seeds, {
+  const totals = await playSeeds(crew, scenario, planOf(request, rules), seeds, {
     stopped: () => interrupt.happened,
     progress: now => progress.show(now),
   })

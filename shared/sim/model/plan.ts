@@ -6,7 +6,7 @@ import type { Json, SimMs } from './types.ts'
  * A step of a chaos plan: a fault, or the end of all faults. Its parameters may hold words instead of nodes, such as
  * `leader`, which are resolved when its time comes. With a condition, `atMs` is the earliest time.
  */
-export type PlanStep = PlannedFault | { do: 'halt'; atMs: SimMs }
+export type PlanStep = PlannedFault | { do: 'halt'; atMs: SimMs; when?: PlanCondition }
 
 export interface PlannedFault {
   do: 'fault'
@@ -36,3 +36,5 @@ export type PlanCondition =
   | { kind: 'after'; fault: string; ms: number }
   /** A claim broke: this one, or with null any. */
   | { kind: 'breach'; claim: string | null }
+  /** The cluster is at a milestone of its start position. In a round without that position it never is. */
+  | { kind: 'reached'; milestone: string }

@@ -1,5 +1,6 @@
 import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told, ToldRequest } from './shown/screen.ts'
-import type { MissionStep, PlanStep } from './plan.ts'
+import type { MissionStep } from './plan.ts'
+import type { Position } from './position.ts'
 import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
 import type { Counterfactual } from './shown/counterfactual.ts'
 import type { Figure } from './figure.ts'
@@ -125,6 +126,8 @@ export interface Misconception<S extends Shape> {
   breaks: readonly string[]
   misses?: string
   heldBy: 'one' | 'all'
+  /** The start position from which it shows, where a night that begins at the beginning hardly ever gets there. */
+  position?: string
 }
 
 /** What a kind of message looks like, and what it is about. */
@@ -212,15 +215,6 @@ export interface HistorySpec<S extends Shape> {
  * can reach.
  */
 export type Need = 'majority' | 'itself' | { node: NodeId }
-
-/** A place in the midst of things at which a round may begin, such as the logs of Figure 8 of the Raft paper. */
-export interface Position<S extends Shape = Shape> {
-  title: string
-  /** What each node finds on its disk. */
-  disk(id: NodeId, peers: readonly NodeId[]): S['disk']
-  /** The faults that belong to it, played once; absent: the mission's plan. */
-  chaos?: readonly PlanStep[]
-}
 
 /**
  * Who leads, as far as facts can say: a fold over them. A node leads until it lays the role down or crashes; whoever is

@@ -20,6 +20,9 @@ import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
+import { positionOf } from '../../../../shared/sim/model/position.ts'
+import type { Position } from '../../../../shared/sim/model/position.ts'
+import { missionNow } from '../../../localized/missions.ts'
 
 const words = hostTexts.debrief,
   askTexts = directTexts.ask
@@ -38,6 +41,10 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
     ),
     pars = usePars(ids),
     scenario = session.scenario()
+  // The lobby names the next mission and its position as soon as they are chosen.
+  const start = session.recordings.value?.start,
+    played = start === undefined ? null : missionNow(start.scenario),
+    position = positionOf(played, start?.position)
   const questions = scenario?.lesson.questions ?? [],
     question = session.question.value
   return (
@@ -46,7 +53,9 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
       <main>
         <section class="debrief-main" aria-label={words.what}>
           <h1>{words.round(lobby.round, session.scenario()?.title ?? '')}</h1>
-          {scenario !== null && ids.length > 0 && <OnTheWall lobby={lobby} mission={scenario} ids={ids} />}
+          {played !== null && position !== undefined
+            ? ids.length > 0 && <OfPosition mission={played} position={position} ids={ids} />
+            : scenario !== null && ids.length > 0 && <OnTheWall lobby={lobby} mission={scenario} ids={ids} />}
           {seen === null ? (
             <p role="status">{common.readback[lobby.readback || 'reading']}</p>
           ) : (
@@ -129,6 +138,12 @@ function OnTheWall({ lobby: { shown }, ...props }: { lobby: LobbyView; mission: 
 function OfAllClusters(props: { scenario: Scenario; ids: readonly string[] }) {
   const parts = useLoaded(() => import('../../../components/class/counterfactual.tsx'), [])
   return parts && <parts.CounterfactualOfRounds {...props} />
+}
+
+/** The question of a start position, and how the clusters answered it. That needs the simulation too. */
+function OfPosition(props: { mission: Scenario; position: Position; ids: readonly string[] }) {
+  const parts = useLoaded(() => import('../../../components/position/closing.tsx'), [])
+  return parts && <parts.ClassClosing {...props} />
 }
 
 interface Kept {

@@ -14,6 +14,7 @@ import { rulesAt } from '../../../../shared/scenarios/said-at.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { picked } from '../lesson/ask/picked.ts'
+import { positionOf } from '../../../../shared/sim/model/position.ts'
 
 /** A round trip above this, in ms, is worth a word. */
 const slowMs = 400
@@ -136,7 +137,8 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
 function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const mission = session.scenario()
   if (mission === null) return null
-  const { brief } = mission.lesson
+  const position = positionOf(mission, lobby.position),
+    { brief } = position ?? mission.lesson
   const back = (): void => {
     void session.command({
       kind: 'set-up',
@@ -146,12 +148,13 @@ function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
       minutes: lobby.minutes,
       sameLuck: lobby.sameLuck,
       chosen: lobby.chosen,
+      position: lobby.position,
     })
   }
   return (
     <section class="next" aria-label={texts.setup.briefing}>
       <div class="next-head">
-        <h2>{mission.title}</h2>
+        <h2>{(position ?? mission).title}</h2>
         <span class="quiet">{lobby.level}</span>
         <button type="button" class="link" onClick={back}>
           {texts.setup.change}

@@ -259,6 +259,8 @@ export function waitsFor(when: PlanCondition): string {
       return waits.noLeader(inSeconds(when.forMs))
     case 'after':
       return waits.after(inSeconds(when.ms), when.fault)
+    case 'reached':
+      return waits.reached(when.milestone)
     case 'breach':
       return waits.breach(when.claim)
   }
@@ -267,12 +269,19 @@ export function waitsFor(when: PlanCondition): string {
 /** A step that has not begun: dashed. One with a condition says what it waits for. */
 function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit?: BandEdit): TimelineBand[] {
   if (fromMs >= endMs) return []
-  const changed = edit === undefined ? {} : { edit }
+  const changed = edit === undefined ? {} : { edit },
+    waits = step.when === undefined ? '' : `, ${waitsFor(step.when)}`
   if (step.do === 'halt')
     return [
-      { key, label: texts.plans.halt, fromMs, toMs: Math.min(endMs, fromMs + 1_000), kind: 'planned', ...changed },
+      {
+        key,
+        label: texts.plans.halt + waits,
+        fromMs,
+        toMs: Math.min(endMs, fromMs + 1_000),
+        kind: 'planned',
+        ...changed,
+      },
     ]
-  const waits = step.when === undefined ? '' : `, ${waitsFor(step.when)}`
   return [
     {
       key,

@@ -15,6 +15,7 @@ import { RoundGuide } from '../session/dock.tsx'
 import { followTime, selectedCluster } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { clockText } from '../../../../shared/i18n/format.ts'
+import { positionOf } from '../../../../shared/sim/model/position.ts'
 
 /** Where a session has put faults of its own in place of the mission's, the runbook keeps to them. */
 function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry) => Already | null): readonly Due[] {
@@ -23,9 +24,15 @@ function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry)
   return hasOwn ? onlyCaused(due, entry => by(entry) !== null) : due
 }
 
+/** The runbook of the round that is set up: that of its start position, or else the mission's. */
+function runbookOf(session: Session): readonly RunbookEntry[] {
+  const mission = session.scenario()
+  return (positionOf(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
+}
+
 /** The runbook's line that holds at this moment of the round in a cluster, or null. */
 export function runbookNow(session: Session, lobby: LobbyView, cluster = selectedCluster(session)) {
-  const runbook = session.scenario()?.lesson.runbook ?? [],
+  const runbook = runbookOf(session),
     nowMs = elapsedAt(lobby, performance.now()),
     faults = cluster?.above.faults ?? [],
     coming = cluster === null ? [] : comingIn(cluster, lobby.durationMs),
@@ -103,7 +110,7 @@ export function Runbook({
 /** The whole runbook, to be read before the round; with what the plan of the round will do by itself. */
 export function RunbookList({ session }: { session: Session }) {
   const mission = session.scenario(),
-    runbook = mission?.lesson.runbook ?? []
+    runbook = runbookOf(session)
   const lobby = session.link.lobby.value,
     // The lobby's own length is that of a round which was begun already.
     endMs = mission === null || lobby === null ? Infinity : simulatedMs(mission, lobby.level, lobby.minutes)

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks'
 import { missionNow } from '../../../localized/missions.ts'
 import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
 import { chosenSteps } from '../../../../shared/chaos/repeat-plan.ts'
-import { minutesMost, simulatedMs } from '../../../../shared/classroom/round-length.ts'
+import { MINUTES_USUAL, minutesMost, simulatedMs } from '../../../../shared/classroom/round-length.ts'
 import { LEVELS } from '../../../../shared/sim/model/types.ts'
 import type { Level } from '../../../../shared/sim/model/types.ts'
 import { Button, FilePick, Segmented } from '../../../components/index.ts'
@@ -16,6 +16,8 @@ import { Choices } from './choices.tsx'
 import { MissionField } from './mission-field.tsx'
 import type { Session } from '../state/session.ts'
 import { fittedSteps } from '../../../../shared/chaos/mission-plan.ts'
+import { positionOf } from '../../../../shared/sim/model/position.ts'
+import { PositionField } from '../../../components/position/position-field.tsx'
 
 const words = texts.setup
 /** Levels that a round can be played at. */
@@ -30,6 +32,7 @@ interface Wish {
   minutes: number
   sameLuck: boolean
   chosen: LobbyView['chosen']
+  position: LobbyView['position']
 }
 
 /** Lengths of a round to choose from, in minutes by the wall's clock. */
@@ -48,13 +51,15 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
       minutes: lobby.minutes,
       sameLuck: lobby.sameLuck,
       chosen: lobby.chosen,
+      position: lobby.position,
       ...wished.current,
       ...change,
     }
     const { scenario } = wish,
       next = missionNow(scenario),
       { min = 3, max = 7 } = next?.nodes ?? {}
-    const size = (wish.clusterSize = Math.max(min, Math.min(max, wish.clusterSize)))
+    const size = (wish.clusterSize =
+      positionOf(next, wish.position)?.nodes ?? Math.max(min, Math.min(max, wish.clusterSize)))
     if (next !== null) wish.minutes = Math.min(wish.minutes, minutesMost(next, wish.level))
     // What was chosen for another mission or size may not fit this one.
     if (scenario !== lobby.scenario || size !== lobby.clusterSize) wish.chosen = {}
@@ -70,10 +75,9 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
     if (next !== null && whoOf(session) === 'monkey' && (size !== lobby.clusterSize || scenario !== lobby.scenario))
       void session.command({ kind: 'plan', plan: monkey(next, size) })
   }
-  const sizes = Array.from(
-    { length: (mission?.nodes.max ?? 7) - (mission?.nodes.min ?? 3) + 1 },
-    (_, index) => (mission?.nodes.min ?? 3) + index,
-  )
+  const only = positionOf(mission, lobby.position)?.nodes,
+    least = only ?? mission?.nodes.min ?? 3,
+    sizes = Array.from({ length: (only ?? mission?.nodes.max ?? 7) - least + 1 }, (_, index) => least + index)
   return (
     <div class="setup">
       <MissionField
@@ -81,9 +85,18 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
         current={lobby.scenario}
         onChoose={scenario => {
           const { usualLevel } = missionNow(scenario) ?? {}
-          setUp({ scenario, ...(usualLevel === undefined ? {} : { level: usualLevel }) })
+          setUp({ scenario, position: undefined, ...(usualLevel === undefined ? {} : { level: usualLevel }) })
         }}
       />
+      {mission !== null && (
+        <PositionField
+          class="setup-position"
+          mission={mission}
+          value={lobby.position}
+          words={words.position}
+          onChange={(id, position) => setUp({ position: id, minutes: position?.minutes ?? MINUTES_USUAL })}
+        />
+      )}
       <div class="setup-field">
         <span>{words.help}</span>
         <Segmented
@@ -261,7 +274,7 @@ export function planWords(session: Session, lobby: LobbyView): string {
     mission === null
       ? []
       : plan === null
-        ? fittedSteps(mission, durationMs)
+        ? fittedSteps(mission, durationMs, lobby.position)
         : chosenSteps(plan, mission, lobby.clusterSize, durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   const faults = words.faults(count),

@@ -26,6 +26,8 @@ import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { isDoubtful } from '../../../../shared/reveal/moments.ts'
 import { slumps } from '../../../../shared/reveal/slump.ts'
 import { FUTURES } from '../../../model/what-if/what-if.ts'
+import { positionOf } from '../../../../shared/sim/model/position.ts'
+import { OwnClosing } from '../../../components/position/closing.tsx'
 
 /** So long the fog lifts, in ms. A key ends that and does nothing else: it may have been meant for the round. */
 const LIFTING_MS = 2_400
@@ -91,6 +93,7 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
   const own = useMemo(() => chiefMoments(reveal.moments), [reveal]),
     moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(reveal, par)])), [own, par]),
     recordings = useMemo(() => [recording], [recording]),
+    position = positionOf(scenario, recording.header.settings.position),
     say = texts.keys,
     doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful),
     forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0),
@@ -123,7 +126,11 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
   return (
     <>
       <section class={isLifting ? 'reveal is-lifting' : 'reveal'} aria-label={texts.lifting}>
-        <LiftedMap reveal={reveal} />
+        {position === undefined ? (
+          <LiftedMap reveal={reveal} />
+        ) : (
+          <OwnClosing mission={scenario} position={position} recordings={recordings} own={reveal.node} />
+        )}
         <div class="reveal-story">
           <Course reveal={reveal} par={par} moments={moments} />
           <h3 class="sr-only">{texts.moment.title}</h3>

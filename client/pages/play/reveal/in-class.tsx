@@ -20,6 +20,7 @@ import { playableIn } from '../../../../shared/recording/replay.ts'
 import { revealSteps } from '../../../../shared/reveal/reveal.ts'
 import { missionNow } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
+import { positionOf } from '../../../../shared/sim/model/position.ts'
 
 /** What a class's page loads while its round runs, so that the fog lifts at once. */
 
@@ -49,7 +50,9 @@ export function ClassReveal({
     else if (id !== null && recordings?.length === 0) onDone('failed')
   }, [reveal, recordings])
   if (recording === null || scenario === null || reveal === null) return <StillFog />
-  const { seed, settings } = recording.header
+  const { seed, settings } = recording.header,
+    // The plan of a start position waits for what the nodes do, which takes another time in another try.
+    steps = positionOf(scenario, settings.position)?.chaos ?? reveal.faults
   const again = (): void =>
     onAgain({
       mission: scenario,
@@ -59,8 +62,9 @@ export function ClassReveal({
       minutes: reveal.endMs / 60_000,
       chaos: true,
       hidden: false,
+      position: settings.position,
       before: reveal.earned.total,
-      again: { seat, settings: { ...settings, durationMs: Math.max(1_000, reveal.endMs) }, steps: reveal.faults },
+      again: { seat, settings: { ...settings, durationMs: Math.max(1_000, reveal.endMs) }, steps },
     })
   return (
     <FogLifts

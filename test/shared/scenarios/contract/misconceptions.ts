@@ -1,5 +1,5 @@
 import { figureFold, meets } from '../../../../shared/analysis/figures.ts'
-import { playRound, startOf } from '../../../../shared/recording/play-headless.ts'
+import { playRound, startOf, whereItShows } from '../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import type { Seed } from '../../../../shared/sim/model/types.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
@@ -12,13 +12,13 @@ const DURATION_MS = 300_000
 
 /** Round number `seed` of a misconception: half of them under the mission's own plan, half under random chaos. */
 export function wrongPlan(scenario: Scenario, rules: string, seed: Seed): RoundPlan {
-  return {
+  return whereItShows(scenario, {
     seed,
     rules,
     nodes: nodesFor(scenario, seed),
     durationMs: DURATION_MS,
     chaos: seed % 2 === 0 ? 'default' : 'monkey',
-  }
+  })
 }
 
 export interface Exposed {

@@ -8,6 +8,7 @@ import { settingsFor } from '../../../../shared/recording/header.ts'
 import { figureFolds } from '../../../../shared/analysis/figures.ts'
 import { recordRound, stepsOf } from '../../../../shared/recording/play-headless.ts'
 import { seedsTo } from '../../../draws.ts'
+import { madeUp } from './made-up-position.ts'
 
 /** What a mission may say of its whole cluster: roles, whom customers ask, where it begins, what all share. */
 
@@ -53,7 +54,9 @@ describe('a cluster', () => {
   })
 
   test('[POSITION-1] may begin in the midst of things: disks hold what was written before, and the first facts say so', () => {
-    const positions = { seven: { title: 'Seven everywhere', disk: (id: string) => ({ value: id === 'A' ? 8 : 7 }) } },
+    const positions = {
+        seven: madeUp({ state: (id, { memory }) => ({ disk: { value: id === 'A' ? 8 : 7 }, memory }) }),
+      },
       { sim, facts } = bench({ position: 'seven', mission: { positions } })
     sim.runUntil(1_000)
     expect(facts.slice(0, 3).map(fact => [fact.kind, fact.node, 'disk' in fact ? fact.disk : null])).toEqual([
@@ -109,7 +112,7 @@ test('[POSITION-2] a start position brings its own faults, and stands in the rec
   const chaos = heartbeat.chaos.slice(0, 1),
     mission = {
       ...heartbeat,
-      positions: { late: { title: 'Late', disk: () => ({ intervalMs: 9_000, waitsMs: {} }), chaos } },
+      positions: { late: madeUp({ chaos }) },
     },
     plan = { seed: 1, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'default', position: 'late' } as const
   expect(stepsOf(mission, plan)).toEqual(chaos)

@@ -1,0 +1,140 @@
+import type { Recording } from '../../../shared/recording/format.ts'
+import { endingSteps, verdictsOf } from '../../../shared/reveal/ending.ts'
+import type { Closing, Ending, Position } from '../../../shared/sim/model/position.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { NodeId } from '../../../shared/sim/model/types.ts'
+import { texts } from '../../texts/reveal.ts'
+import { useRecordings } from '../hooks/use-recordings.ts'
+import { useSteps } from '../hooks/use-steps.ts'
+import './closing.css'
+
+/** The end of a round that began at a start position: its picture, its question, and the answer. */
+
+/** How these rounds ended; null until they are played again. */
+export const useEndings = (
+  mission: Scenario,
+  closing: Closing,
+  recordings: readonly Recording[] | null,
+): Ending[] | null =>
+  useSteps(() => (recordings === null ? null : endingSteps(mission, closing, recordings)), [closing, recordings])
+
+/** The position from above. What a node lost in a round is struck out; `own`: the student's node. */
+export function PositionPicture({
+  picture: { legend, lost, rows },
+  lostFrom = {},
+  own,
+}: {
+  picture: Closing['picture']
+  lostFrom?: Ending['lostFrom'] | undefined
+  own?: NodeId | undefined
+}) {
+  const columns = Math.max(...Object.values(rows).map(cells => cells.length))
+  return (
+    <figure class="position-picture">
+      <table>
+        <thead>
+          <tr>
+            <td />
+            {Array.from({ length: columns }, (_, at) => (
+              <th scope="col" key={at}>
+                {at + 1}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {Object.entries(rows).map(([node, cells]) => (
+            <tr key={node}>
+              <th scope="row" class={node === own ? 'is-own' : undefined}>
+                {node}
+              </th>
+              {cells.map((cell, at) =>
+                at < (lostFrom[node] ?? Infinity) ? (
+                  <td key={at}>{cell}</td>
+                ) : (
+                  <td key={at} class="is-lost">
+                    <del>{cell}</del>
+                  </td>
+                ),
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <figcaption>
+        {legend} {Object.keys(lostFrom).length > 0 && lost}
+      </figcaption>
+    </figure>
+  )
+}
+
+/** For one student, of the own round. */
+export function OwnClosing({
+  mission,
+  position: { title, closing },
+  recordings,
+  own,
+}: {
+  mission: Scenario
+  position: Position
+  recordings: readonly Recording[]
+  own: NodeId | undefined
+}) {
+  const ending = useEndings(mission, closing, recordings)?.[0]
+  return (
+    <section class="closing closing-own" aria-label={title}>
+      <PositionPicture picture={closing.picture} lostFrom={ending?.lostFrom} own={own} />
+      <div class="closing-words">
+        <h2>{closing.question}</h2>
+        <p>{closing.answer}</p>
+        <p class="closing-round" aria-live="polite">
+          <b>{ending?.verdict ?? '…'}</b> {ending?.story}
+        </p>
+      </div>
+    </section>
+  )
+}
+
+/** In how many clusters it ended in which way. Of one cluster alone the whole story is told. */
+export function Verdicts({ endings }: { endings: readonly Ending[] }) {
+  return (
+    <ul class="closing-round">
+      {verdictsOf(endings).map(({ verdict, rounds }) => (
+        <li key={verdict}>
+          {endings.length === 1 ? (
+            <>
+              <b>{verdict}</b> {endings[0]?.story}
+            </>
+          ) : (
+            <>
+              <b>{texts.wall.clustersOf(rounds, endings.length)}</b> {verdict}
+            </>
+          )}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** For the instructor, of the rounds that the server keeps under these ids. */
+export function ClassClosing({
+  mission,
+  position: { title, closing },
+  ids,
+}: {
+  mission: Scenario
+  position: Position
+  ids: readonly string[]
+}) {
+  const endings = useEndings(mission, closing, useRecordings(ids))
+  return (
+    <section class="closing" aria-label={title}>
+      <PositionPicture picture={closing.picture} lostFrom={endings?.length === 1 ? endings[0]?.lostFrom : undefined} />
+      <div class="closing-words">
+        <h2>{closing.question}</h2>
+        <p>{closing.answer}</p>
+        {endings !== null && <Verdicts endings={endings} />}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,33 @@
+import type { Position, Positioned } from '../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../shared/sim/model/position.ts'
+
+interface Props {
+  mission: Positioned
+  /** The id of the one that is chosen; undefined: the mission's beginning. */
+  value: string | undefined
+  words: { label: string; beginning: string }
+  class: string
+  onChange: (id: string | undefined, position: Position | undefined) => void
+}
+
+/** Where the next round begins; nothing in a mission that has no start positions. */
+export function PositionField({ mission, value, words, class: name, onChange }: Props) {
+  if (mission.positions === undefined) return null
+  return (
+    <label class={name}>
+      <span>{words.label}</span>
+      <select
+        class="field"
+        value={value ?? ''}
+        onChange={({ currentTarget: { value: id } }) => onChange(id || undefined, positionOf(mission, id))}
+      >
+        <option value="">{words.beginning}</option>
+        {Object.entries(mission.positions).map(([id, { title }]) => (
+          <option key={id} value={id}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}

@@ -1,0 +1,31 @@
+import type { Recording } from '../../../shared/recording/format.ts'
+import type { Closing } from '../../../shared/sim/model/position.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
+
+/** A start position on the wall after its round: first the picture alone, then with the answer and how it went here. */
+export function PositionEnd({
+  mission,
+  closing,
+  recordings,
+  isAnswered,
+}: {
+  mission: Scenario
+  closing: Closing
+  recordings: readonly Recording[] | null
+  isAnswered: boolean
+}) {
+  const endings = useEndings(mission, closing, recordings),
+    only = isAnswered && endings?.length === 1 ? endings[0] : undefined
+  return (
+    <section class="closing wall-closing">
+      <PositionPicture picture={closing.picture} lostFrom={only?.lostFrom} />
+      {isAnswered && (
+        <div class="closing-words" role="status">
+          <p>{closing.answer}</p>
+          {endings !== null && <Verdicts endings={endings} />}
+        </div>
+      )}
+    </section>
+  )
+}

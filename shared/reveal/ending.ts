@@ -1,0 +1,26 @@
+import type { Recording } from '../recording/format.ts'
+import type { Closing, Ending } from '../sim/model/position.ts'
+import type { Scenario } from '../sim/model/scenario.ts'
+import { playAgain } from './play-again.ts'
+
+/** How rounds that began at a start position ended, in the order of their recordings. It yields often. */
+export function* endingSteps(
+  mission: Scenario,
+  closing: Closing,
+  recordings: readonly Recording[],
+): Generator<void, Ending[], void> {
+  const endings: Ending[] = []
+  for (const recording of recordings) {
+    const watch = closing.watch()
+    yield* playAgain(mission, recording, [watch])
+    endings.push(watch.ending())
+  }
+  return endings
+}
+
+/** Each way in which some rounds ended with how many did, the most common first. */
+export function verdictsOf(endings: readonly Ending[]): { verdict: string; rounds: number }[] {
+  return [...new Set(endings.map(({ verdict }) => verdict))]
+    .map(verdict => ({ verdict, rounds: endings.filter(one => one.verdict === verdict).length }))
+    .toSorted((a, b) => b.rounds - a.rounds)
+}
