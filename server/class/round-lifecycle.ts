@@ -177,11 +177,12 @@ export class RoundLifecycle {
   tellRecordings(): void {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
-    const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
-    this.#class.connections.toHosts('recordings', { round: playing.round, recordings: all })
+    const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId })),
+      played = { round: playing.round, scenario: playing.setUp.scenario }
+    this.#class.connections.toHosts('recordings', { ...played, recordings: all })
     for (const [id, page] of this.#class.connections.students) {
       const at = seatOf(this.#class.record, id)
-      page.send('recordings', { round: playing.round, recordings: all.filter(one => one.cluster === at?.cluster) })
+      page.send('recordings', { ...played, recordings: all.filter(one => one.cluster === at?.cluster) })
     }
   }
 }

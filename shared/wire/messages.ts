@@ -184,8 +184,8 @@ export interface ToClient extends ToSeat {
   marks: { cluster: number; marks: readonly SimMs[] }
   /** Instructor, twice a second while the world runs. */
   times: { nowMs: SimMs[] }
-  /** Everybody, after a round: where to watch it. A student gets their own cluster only. */
-  recordings: { round: number; recordings: { cluster: number; name: string; id: string }[] }
+  /** Everybody, after a round: its mission's id, and where to watch it. A student gets their own cluster only. */
+  recordings: { round: number; scenario: string; recordings: { cluster: number; name: string; id: string }[] }
   /** Everybody, on joining and when it changes: what is asked; null: nothing. */
   question: { question: AskedQuestion | null }
   /** A student, once the questions before and after were begun: on joining, and when it changes. */

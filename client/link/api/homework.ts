@@ -2,7 +2,7 @@ import type { Exercise, WantedExercise } from '../../../shared/classroom/exercis
 import type { ExerciseChange, OpenedExercise, OwnPass, Passes } from '../../../shared/wire/homework.ts'
 import type { Asked } from './http.ts'
 import { askWork } from './work.ts'
-import type { Access } from './work.ts'
+import type { Access } from './access.ts'
 
 /** The homework that a class was set, by HTTP. It is handed in as all work is. Nothing here rejects. */
 

@@ -1,12 +1,9 @@
 import type { PlayedRound, PlayedRounds, SeatedRounds } from '../../../shared/wire/rounds.ts'
-import { askServer } from './http.ts'
+import { askClass } from './access.ts'
+import type { Access } from './access.ts'
 import type { Asked } from './http.ts'
-import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 
-const answerMsMax = 8_000
-
-const ask = (code: string, headers: Record<string, string> = {}): Promise<Asked<PlayedRounds>> =>
-  askServer(`/api/classes/${encodeURIComponent(code)}/recordings`, { headers, answerMsMax })
+const ask = (access: Access): Promise<Asked<PlayedRounds>> => askClass(access, '/recordings')
 
 /**
  * The rounds that a class has played, the latest first, as far as the owner of this key may watch them: an
@@ -14,22 +11,18 @@ const ask = (code: string, headers: Record<string, string> = {}): Promise<Asked<
  * more.
  */
 export async function askRounds(code: string, key: string): Promise<readonly PlayedRound[] | 'silent' | 'deleted'> {
-  const told = await ask(code, { [KEYS_HEADER]: `Bearer ${key}` })
+  const told = await ask({ code, key })
   return told.ok ? told.value.rounds : told.gone ? 'deleted' : 'silent'
 }
 
-/** All rounds that are over, with who sat where. `key`: an instructor's. */
-export const askSeatings = (code: string, key: string): Promise<Asked<SeatedRounds>> =>
-  askServer(`/api/classes/${encodeURIComponent(code)}/seatings`, {
-    headers: { [KEYS_HEADER]: `Bearer ${key}` },
-    answerMsMax,
-  })
+/** All rounds that are over, with who sat where, for an instructor. */
+export const askSeatings = (access: Access): Promise<Asked<SeatedRounds>> => askClass(access, '/seatings')
 
 /**
  * Whether a class is gone with its rounds, not only over. Without a key the server tells nothing else; false when it
  * does not answer.
  */
 export async function isDeleted(code: string): Promise<boolean> {
-  const told = await ask(code)
+  const told = await ask({ code, key: '' })
   return !told.ok && told.gone
 }

@@ -1,5 +1,4 @@
 import type { Json } from '../../../shared/sim/model/types.ts'
-import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 import { itemKey } from '../../../shared/wire/work.ts'
 import type {
   ClassWork,
@@ -8,25 +7,18 @@ import type {
   Item,
   Marked,
   OwnPiece,
-  OwnWork,
   PutIn,
   ReadPiece,
   WantedMark,
   Write,
   Written,
 } from '../../../shared/wire/work.ts'
-import { askServer } from './http.ts'
+import { askClass } from './access.ts'
+import type { Access } from './access.ts'
 import type { Asked, Question } from './http.ts'
 
 /** Students' work and its marks, by HTTP: of an open class and of one that has ended. Nothing here rejects. */
 
-/** A class, and a key of it: a seat's token, or an instructor's key. */
-export interface Access {
-  code: string
-  key: string
-}
-
-const answerMsMax = 10_000
 /** A write is sent again for so long, in ms: a server that died is back by then, or another one has its classes. */
 const TRYING_MS = 60_000
 /** The first wait before another try, in ms; it doubles up to the second. */
@@ -34,14 +26,11 @@ const WAIT_MS_MIN = 250
 const WAIT_MS_MAX = 4_000
 
 /** Asks below `/work` of a class, once. */
-export function askWork<T>(
-  { code, key }: Access,
+export const askWork = <T>(
+  access: Access,
   path: string,
   sent: Pick<Question, 'method' | 'body'> = {},
-): Promise<Asked<T>> {
-  const headers = key === '' ? {} : { [KEYS_HEADER]: `Bearer ${key}` }
-  return askServer(`/api/classes/${encodeURIComponent(code)}/work${path}`, { answerMsMax, headers, ...sent })
-}
+): Promise<Asked<T>> => askClass(access, `/work${path}`, sent)
 
 /** Asks until the server has said yes or no, or the time is over. Only for what does no harm when it is done twice. */
 export async function insist<T>(asking: () => Promise<Asked<T>>, forMs = TRYING_MS): Promise<Asked<T>> {
@@ -61,8 +50,6 @@ export async function insist<T>(asking: () => Promise<Asked<T>>, forMs = TRYING_
 /** Puts a name on the list of a class, for somebody who has no seat in it. Keep the token: `keepSeat`. */
 export const enrol = (code: string, name: string): Promise<Asked<GivenSeat>> =>
   askWork({ code, key: '' }, '/students', { method: 'POST', body: { name } })
-
-export const askOwnWork = (access: Access): Promise<Asked<OwnWork>> => askWork(access, '/own')
 
 /** Of an item for which nothing was written yet: revision 0, and no content. */
 export const askOwnPiece = (access: Access, item: Item): Promise<Asked<OwnPiece>> =>

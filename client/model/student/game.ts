@@ -3,6 +3,7 @@ import { computed, effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { ToClient } from '../../../shared/wire/messages.ts'
+import { askOwnWork } from '../../link/api/own-work.ts'
 import { connect } from '../../link/room/connection.ts'
 import type { Link } from '../../link/room/connection.ts'
 import { addressOfSeat, forgetSeat, keepSeat, keepTheme, keptSeat, keptTheme } from '../../link/storage/seats.ts'
@@ -165,7 +166,6 @@ async function keepEndedSeat(code: string, seat: KeptSeat): Promise<void> {
   if (seat.token === null) return
   showAddress(addressOfSeat(code, seat))
   if (seat.token === keptSeat(code)?.token) return
-  const { askOwnWork } = await import('../../link/api/work.ts')
   if ((await askOwnWork({ code, key: seat.token })).ok) keepSeat(code, seat)
 }
 

@@ -37,7 +37,7 @@ export function makeStudent(
     outcomes = signal<readonly Outcome[]>([]),
     frozen = signal(false),
     crash = signal<Crash | null>(null)
-  const recording = signal<{ round: number; name: string; id: string } | null>(null),
+  const recording = signal<{ round: number; scenario: string; name: string; id: string } | null>(null),
     said = signal<Said | null>(null),
     studentId = signal<string | null>(null)
   const told = signal<{ key: number; text: string } | null>(null),
@@ -199,7 +199,8 @@ export function makeStudent(
     },
     recordings(message) {
       const own = message.recordings[0]
-      recording.value = own === undefined ? null : { round: message.round, name: own.name, id: own.id }
+      recording.value =
+        own === undefined ? null : { round: message.round, scenario: message.scenario, name: own.name, id: own.id }
     },
     notice(message) {
       if (message.from === 'instructor') told.value = { key: ++count, text: inOwnWords(message.text) }

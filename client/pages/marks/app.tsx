@@ -3,8 +3,10 @@ import { readCode } from '../../../shared/classroom/class-code.ts'
 import { HeldList } from '../../components/class/held-list.tsx'
 import { MarksLink } from '../../components/class/marks-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { usePolled } from '../../components/hooks/use-polled.ts'
 import { Notice, Segmented, TopBar, spaced } from '../../components/index.ts'
-import type { Access } from '../../link/api/work.ts'
+import type { Access } from '../../link/api/access.ts'
+import { askClassWork } from '../../link/api/work.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { heldClass } from '../../link/storage/held-classes.ts'
@@ -12,7 +14,9 @@ import { texts } from '../../texts/marks.ts'
 import { forgetPieceInAddress } from './piece-address.ts'
 import type { Tab, TabProps } from './tab.ts'
 import { tabs } from './tabs.ts'
-import { useClassWork } from './use-class-work.ts'
+
+/** What was handed in appears within so long, in ms. */
+const ASK_EVERY_MS = 3_000
 
 const allTabs: Readonly<Record<string, Tab>> = tabs
 const tabIds = Object.keys(allTabs)
@@ -41,7 +45,7 @@ export function App() {
 }
 
 function OfClass({ access }: { access: Access }) {
-  const { work, trouble, refresh } = useClassWork(access),
+  const { value: work, trouble, refresh } = usePolled(askClassWork, access, ASK_EVERY_MS),
     [tabId, setTabId] = useState(() => {
       const asked = new URLSearchParams(location.search).get('tab')
       return tabIds.find(id => id === asked) ?? tabIds[0] ?? ''

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'preact'
 import type { ClassWork } from '../../../shared/wire/work.ts'
-import type { Access } from '../../link/api/work.ts'
+import type { Access } from '../../link/api/access.ts'
 
 /** What every tab of the page is given. */
 export interface TabProps {

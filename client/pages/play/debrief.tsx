@@ -13,7 +13,7 @@ import { Mates } from './mates.tsx'
 import { MissionFigures } from './round/policy.tsx'
 import { QuestionAfter } from './round/question.tsx'
 import { ToSheets } from '../../components/sheets/to-sheets.tsx'
-import { OwnHomework, OwnRounds, OwnWorkKeys } from './own-rounds.tsx'
+import { OwnHomework, OwnRounds, OwnWorkKeys, useOwnWork } from './own-rounds.tsx'
 import { Scores } from './round/scores.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked } from '../../model/cluster/has-clients.ts'
@@ -29,10 +29,12 @@ const questionsShown = 3
 /** After the round: the reveal. Below it the way to the replay of the own cluster, and what to talk about. */
 export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const seat = game.student.seat.value,
+    recording = game.student.recording.value,
     // The lobby names the next mission as soon as the instructor chooses one.
-    mission = seat?.round === lobby.round ? seat.scenario : (missionNow(lobby.scenario) ?? undefined),
+    played = seat?.round === lobby.round ? seat.scenario.id : (recording?.scenario ?? lobby.scenario),
+    mission = missionNow(played) ?? undefined,
     place = game.place.value,
-    recording = game.student.recording.value
+    work = useOwnWork(game)
   const quality = game.student.quality.value,
     score = game.student.score.value,
     parts = revealParts(),
@@ -52,7 +54,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   if (isRevealed && rematch !== null) return <parts.Rematch choice={rematch} onBack={() => setRematch(null)} />
   return (
     <div class="play">
-      <Top game={game} keys={recording !== null && <OwnWorkKeys game={game} mission={lobby.scenario} />}>
+      <Top game={game} keys={recording !== null && <OwnWorkKeys work={work} mission={played} />}>
         <b>{mission?.title}</b>
         <span>{texts.round(lobby.round)}</span>
         {place !== null && <span class="wide-only">{texts.youWere(place.node, place.cluster)}</span>}
@@ -112,7 +114,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                 </a>
               </p>
             )}
-            {recording !== null && <ToSheets code={game.code} mission={mission?.id ?? lobby.scenario} />}
+            {recording !== null && <ToSheets code={game.code} mission={played} />}
             {quality !== null && seat !== null && (
               <Decisions
                 told={isRevealed ? { ...quality, missed: [] } : quality}
@@ -121,7 +123,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                 selfAt={() => seat.self}
               />
             )}
-            <OwnHomework game={game} />
+            <OwnHomework work={work} />
             {lobby.round > 1 && (
               <div class="debrief-earlier">
                 <OwnRounds game={game} before={lobby.round} />
@@ -146,7 +148,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                   </ol>
                 </Explained>
               )}
-              {cards && <cards.MissionCards mission={mission?.id ?? lobby.scenario} />}
+              {cards && <cards.MissionCards mission={played} />}
               {mission !== undefined && game.student.figures.value !== null && (
                 <MissionFigures scenario={mission} values={game.student.figures.value} over />
               )}

@@ -13,7 +13,7 @@ import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 import { Mates } from './mates.tsx'
 import { ToSheets } from '../../components/sheets/to-sheets.tsx'
-import { OwnHomework, OwnRounds } from './own-rounds.tsx'
+import { OwnHomework, OwnRounds, useOwnWork } from './own-rounds.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import type { Tutorial } from './tutorial.tsx'
 
@@ -142,7 +142,8 @@ function ThreeThings() {
  */
 export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
   usePictureEarly()
-  const [practice, setPractice] = useState<{ Part: TutorialPart } | null>(null)
+  const [practice, setPractice] = useState<{ Part: TutorialPart } | null>(null),
+    work = useOwnWork(game)
   if (practice !== null)
     return (
       <practice.Part
@@ -187,7 +188,7 @@ export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
           </FogPanel>
         </section>
         <section class="three">
-          <OwnHomework game={game} />
+          <OwnHomework work={work} />
           <Practise onPart={Part => setPractice({ Part })} />
           {lobby.round === 0 ? (
             <ThreeThings />

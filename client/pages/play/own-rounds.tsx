@@ -2,6 +2,8 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { OwnWork } from '../../../shared/wire/work.ts'
 import type * as Work from '../../components/homework/open-homework.tsx'
+import { usePolled } from '../../components/hooks/use-polled.ts'
+import { askOwnWork } from '../../link/api/own-work.ts'
 import { loadAhead } from '../../link/page/updates.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
@@ -20,24 +22,18 @@ const tokenIn = (code: string): string | null => seatInAddress(location.hash)?.t
 /** Homework that is set at the end of a lesson is on the students' pages before they leave. In ms. */
 const ASK_EVERY_MS = 20_000
 
-/** The student's work, kept up to date; null until the server has told it. */
-function useOwnWork(code: string, token: string | null): OwnWork | null {
-  const [own, setOwn] = useState<OwnWork | null>(null)
-  useEffect(() => {
-    if (token === null) return
-    const ask = (): void =>
-      void loadAhead(async () => {
-        const { askOwnWork } = await import('../../link/api/work.ts')
-        void askOwnWork({ code, key: token }).then(told => {
-          if (told.ok) setOwn(told.value)
-          else if (told.passing !== true) clearInterval(timer)
-        })
-      })
-    const timer = setInterval(() => document.hidden || ask(), ASK_EVERY_MS)
-    ask()
-    return () => clearInterval(timer)
-  }, [code, token])
-  return own
+/** A student's work, and the seat that opens it. */
+interface SeatsWork {
+  code: string
+  token: string
+  own: OwnWork
+}
+
+/** The student's work, kept up to date; null until the server has told it. A page calls this once. */
+export function useOwnWork({ code }: Game): SeatsWork | null {
+  const token = tokenIn(code) ?? '',
+    own = usePolled(askOwnWork, { code, key: token }, ASK_EVERY_MS).value
+  return own === null ? null : { code, token, own }
 }
 
 /** What shows a student's work. It is loaded once it `isWanted`, and nothing is shown if it does not come. */
@@ -50,23 +46,15 @@ function useWorkPart(isWanted: boolean): typeof Work | null {
 }
 
 /** The homework that this student can do, and their latest marks. */
-export function OwnHomework({ game: { code } }: { game: Game }) {
-  const token = tokenIn(code),
-    own = useOwnWork(code, token),
-    part = useWorkPart(own !== null && own.exercises.length + own.pieces.length > 0)
-  return part === null || own === null || token === null ? null : (
-    <part.OpenHomework code={code} token={token} own={own} />
-  )
+export function OwnHomework({ work }: { work: SeatsWork | null }) {
+  const part = useWorkPart(work !== null && work.own.exercises.length + work.own.pieces.length > 0)
+  return part === null || work === null ? null : <part.OpenHomework {...work} />
 }
 
 /** The short ways to this student's work, after a round of `mission`. */
-export function OwnWorkKeys({ game: { code }, mission }: { game: Game; mission: string }) {
-  const token = tokenIn(code),
-    own = useOwnWork(code, token),
-    part = useWorkPart(true)
-  return part === null || own === null || token === null ? null : (
-    <part.WorkKeys code={code} token={token} own={own} mission={mission} />
-  )
+export function OwnWorkKeys({ work, mission }: { work: SeatsWork | null; mission: string }) {
+  const part = useWorkPart(true)
+  return part === null || work === null ? null : <part.WorkKeys {...work} mission={mission} />
 }
 
 /**
@@ -99,12 +87,13 @@ export function OwnRounds({
 
 /** The class is over; what the student played can still be watched, and their work handed in. */
 export function Over({ game }: { game: Game }) {
+  const work = useOwnWork(game)
   return (
     <FogPanel>
       <main class="play-refused">
         <Wordmark sizePx={40} />
         <h1>{texts.ended}</h1>
-        <OwnHomework game={game} />
+        <OwnHomework work={work} />
         <OwnRounds game={game} />
         <ToSheets code={game.code} />
         <Button kind="primary" onClick={() => location.assign(pathTo('/'))}>

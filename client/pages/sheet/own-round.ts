@@ -7,7 +7,7 @@ import type { RecordingAbout } from '../../../shared/wire/about.ts'
 import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
 import type { PlayedRound } from '../../../shared/wire/rounds.ts'
 import { askServer } from '../../link/api/http.ts'
-import type { Access } from '../../link/api/work.ts'
+import type { Access } from '../../link/api/access.ts'
 import type { Loading } from '../replay/load.ts'
 
 /** Each round that is tried is played again in the page. */

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { SHEET_IDS } from '../../../shared/lesson/sheets/ids.ts'
 import { missionOf } from '../../../shared/recording/replay.ts'
 import { needs } from '../../needs.ts'
+import { done, joinAt } from '../../server/harness/classroom.ts'
 import { sit } from '../../shared/reveal/students.ts'
 import { site } from '../browser.ts'
 import { takeUp } from '../student/played-so-far.ts'
@@ -52,6 +53,21 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await expect.poll(() => solo.getByLabel('The product').inputValue()).toBe('A shop')
     await solo.getByText('you were A').first().waitFor()
     await page.close()
+  })
+
+  test('[SHEET-PAGE-6] the debrief stays with the mission that was played when the next is chosen, and asks once for the work', async () => {
+    const { url } = at.served,
+      played = await cutClass(url),
+      host = await joinAt(url, played.code, { role: 'host', secret: played.secret }),
+      play = await at.visit('/sheet'),
+      asked: string[] = []
+    await done(host.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 5 }))
+    await holdSeat(play, played)
+    play.on('request', request => asked.push(request.url()))
+    await play.goto(`${url}/play?code=${played.code}`)
+    expect(await play.locator('.work-keys a').first().getAttribute('href')).toContain('sheet=partition-table')
+    expect(asked.filter(one => one.endsWith('/work/own'))).toHaveLength(1)
+    await host.leave()
   })
 
   test('[SHEET-PAGE-5] a reload in the middle of a sentence comes back to its end, and one after Enter to the next row', async () => {

@@ -1,7 +1,7 @@
 import { vi } from 'vitest'
 import type { Asked } from '../../../client/link/api/http.ts'
 import { enrol } from '../../../client/link/api/work.ts'
-import type { Access } from '../../../client/link/api/work.ts'
+import type { Access } from '../../../client/link/api/access.ts'
 import type { Item } from '../../../shared/wire/work.ts'
 import { openAt } from '../harness/classroom.ts'
 

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { changeExercise, openExercise, setExercise } from '../../../client/link/api/homework.ts'
 import { askKeeping, chooseKeeping, eraseClass, eraseNames } from '../../../client/link/api/retention.ts'
 import * as api from '../../../client/link/api/work.ts'
+import { askOwnWork } from '../../../client/link/api/own-work.ts'
 import { Replays } from '../../../server/work/replays.ts'
 import type { WantedExercise } from '../../../shared/classroom/exercises.ts'
 import { sheetItemOf } from '../../../shared/wire/homework.ts'
@@ -128,7 +129,7 @@ test('[HOSTILE-7] a write that is on its way when its student leaves an ended cl
 // The last one: it leaves this network without guesses.
 test('[HOSTILE-6] who has a seat opens their homework, however many keys a neighbour has guessed', async () => {
   const { ada, exercise } = await withHomework()
-  for (let n = 0; n < 60; n++) await api.askOwnWork({ ...ada, key: 'guess' })
+  for (let n = 0; n < 60; n++) await askOwnWork({ ...ada, key: 'guess' })
   expect((await openExercise({ ...ada, key: '' }, exercise.id)).ok).toBe(false)
   await sure(openExercise(ada, exercise.id))
 })

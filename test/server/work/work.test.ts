@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { askKeeping, eraseClass, eraseNames } from '../../../client/link/api/retention.ts'
 import * as api from '../../../client/link/api/work.ts'
+import { askOwnWork } from '../../../client/link/api/own-work.ts'
 import { memoryStore } from '../../../server/store/memory.ts'
 import { refusals } from '../../../server/store/refusals.ts'
 import type { Store } from '../../../server/store/types.ts'
@@ -94,7 +95,7 @@ test('[WORK-4] a mark belongs to the content that was read', async () => {
   await sure(page.handIn(aSheet('second')))
   expect((await sure(api.markPiece(host, hers, { ...mark, level: 'excellent' }))).outcome).toBe('changed')
   expect(await standing()).toEqual(['changed'])
-  expect((await sure(api.askOwnWork(ada))).pieces).toMatchObject([{ mark, handed: { n: 2 } }])
+  expect((await sure(askOwnWork(ada))).pieces).toMatchObject([{ mark, handed: { n: 2 } }])
   await sure(api.markPiece(host, hers, { of: 2, level: null, line: '' }))
   expect(await standing()).toEqual(['unmarked'])
 })
@@ -124,7 +125,7 @@ test('[WORK-6] a class that has ended takes work and marks, and new names from i
     first = await byMail()
   expect([await byMail(), first.handed.by, (await pieces()).length]).toEqual([first, 'instructor', 2])
   const { token } = await sure(api.renewSeat(host, first.student))
-  expect((await sure(api.askOwnWork({ ...host, key: token }))).student.name).toBe('Zoe')
+  expect((await sure(askOwnWork({ ...host, key: token }))).student.name).toBe('Zoe')
 })
 
 test('[WORK-7] a seat that is given back has its work, and the old token and its page have nothing', async () => {

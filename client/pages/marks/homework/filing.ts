@@ -12,7 +12,7 @@ import { itemKey } from '../../../../shared/wire/work.ts'
 import type { ClassWork, Item, PutIn } from '../../../../shared/wire/work.ts'
 import { askPasses } from '../../../link/api/homework.ts'
 import { askClassWork, askPiece, insist, putIn } from '../../../link/api/work.ts'
-import type { Access } from '../../../link/api/work.ts'
+import type { Access } from '../../../link/api/access.ts'
 
 /** The way of one code into the class's work. Nothing that is there is replaced unless the lecturer says so. */
 

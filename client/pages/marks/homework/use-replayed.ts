@@ -4,7 +4,7 @@ import type { Checked } from '../../../../shared/lesson/homework/check.ts'
 import type { Task } from '../../../../shared/lesson/homework/code/solution.ts'
 import type { HandedPiece } from '../../../../shared/wire/work.ts'
 import { askPiece } from '../../../link/api/work.ts'
-import type { Access } from '../../../link/api/work.ts'
+import type { Access } from '../../../link/api/access.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 
 /** After so long a piece that did not come is asked for again, in ms. */

@@ -3,7 +3,7 @@ import { readWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
 import type { ReadWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
 import type { HandedPiece } from '../../../../shared/wire/work.ts'
 import { askPiece } from '../../../link/api/work.ts'
-import type { Access } from '../../../link/api/work.ts'
+import type { Access } from '../../../link/api/access.ts'
 import { pieceKey } from '../../../model/marks/outbox.ts'
 
 /** What was handed in, and the number of that hand-in: it may be a later one than was asked for. */

@@ -1,11 +1,9 @@
-import { useEffect, useState } from 'preact/hooks'
 import { SURVEY_TIMES } from '../../../../shared/classroom/asking/sittings.ts'
 import { resultsOf } from '../../../../shared/lesson/survey/results.ts'
 import type { SurveyResults } from '../../../../shared/lesson/survey/results.ts'
-import type { SittingsTold } from '../../../../shared/wire/survey.ts'
+import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Notice } from '../../../components/index.ts'
 import { askSittings } from '../../../link/api/survey.ts'
-import type { Access } from '../../../link/api/work.ts'
 import { sittingWords } from '../../../localized/sitting-words.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
@@ -17,26 +15,9 @@ const texts = all.results
 /** What the cockpit opens or closes, and each answer, appears within so long, in ms. */
 const ASK_EVERY_MS = 3_000
 
-/** `told`: the latest that the server said. `trouble`: why it did not answer since. */
-function useSittings(access: Access): { told: SittingsTold | null; trouble: string | null } {
-  const [told, setTold] = useState<SittingsTold | null>(null),
-    [trouble, setTrouble] = useState<string | null>(null)
-  useEffect(() => {
-    const ask = async (): Promise<void> => {
-      const answer = await askSittings(access)
-      if (answer.ok) setTold(answer.value)
-      setTrouble(answer.ok ? null : answer.reason)
-    }
-    void ask()
-    const timer = setInterval(() => document.hidden || void ask(), ASK_EVERY_MS)
-    return () => clearInterval(timer)
-  }, [access])
-  return { told, trouble }
-}
-
 /** The questions before and after the course: what the class has learnt, and which misconceptions it still holds. */
 export function SurveyTab({ access }: TabProps) {
-  const { told, trouble } = useSittings(access)
+  const { value: told, trouble } = usePolled(askSittings, access, ASK_EVERY_MS)
   if (told === null) return trouble === null ? null : <Notice kind="error">{trouble}</Notice>
   const results = resultsOf(told),
     { before, after } = told

@@ -1,8 +1,9 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { Reckoned } from '../../../../shared/lesson/term/table.ts'
 import type { SeatedRound } from '../../../../shared/wire/rounds.ts'
+import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { askSeatings } from '../../../link/api/rounds.ts'
-import type { Access } from '../../../link/api/work.ts'
+import type { Access } from '../../../link/api/access.ts'
 import { keepTerm, keptTerm } from './kept.ts'
 import { reckon } from './reckon.ts'
 import type { Reckoning } from './reckon.ts'
@@ -13,26 +14,11 @@ const ASK_EVERY_MS = 10_000
 const DRAW_EVERY_MS = 700
 
 /**
- * The rounds of a class that are over. Null until the server has told, which is asked again and again; the same object
- * while nothing has changed.
+ * The rounds of a class that are over: null until the server has told, and the same object while nothing has changed.
+ * What is wrong with the server, or with the key, the page says above all tabs.
  */
-export function useRounds(access: Access): readonly SeatedRound[] | null {
-  const [rounds, setRounds] = useState<readonly SeatedRound[] | null>(null)
-  useEffect(() => {
-    const ask = async (): Promise<void> => {
-      const told = await askSeatings(access.code, access.key)
-      // What is wrong with the server, or with the key, the page says above all tabs.
-      if (!told.ok) return
-      setRounds(before => (JSON.stringify(before) === JSON.stringify(told.value.rounds) ? before : told.value.rounds))
-    }
-    void ask()
-    const timer = setInterval(() => {
-      if (!document.hidden) void ask()
-    }, ASK_EVERY_MS)
-    return () => clearInterval(timer)
-  }, [access])
-  return rounds
-}
+export const useRounds = (access: Access): readonly SeatedRound[] | null =>
+  usePolled(askSeatings, access, ASK_EVERY_MS).value?.rounds ?? null
 
 /** What could not be known is not remembered: the server may have it the next time. */
 const known = <T>(all: ReadonlyMap<string, T | null>): { [id: string]: T } =>

@@ -195,7 +195,7 @@ describe("what a student's page makes of what it hears", () => {
   test('a new round begins with an earlier clock, and the old recording is gone from the screen', () => {
     student.hear.self(snapshot({ self: self(290_000) }))
     expect(student.clockMs()).toBe(290_000)
-    student.hear.recordings({ round: 1, recordings: [{ cluster: 0, name: 'Heron', id: 'r1' }] })
+    student.hear.recordings({ round: 1, scenario: 'election', recordings: [{ cluster: 0, name: 'Heron', id: 'r1' }] })
     expect(student.recording.value?.id).toBe('r1')
     student.hear.self(snapshot({ round: 2, self: self(9_000) }))
     expect([student.clockMs(), student.recording.value]).toEqual([9_000, null])

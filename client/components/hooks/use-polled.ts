@@ -1,0 +1,20 @@
+import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
+import type { Access } from '../../link/api/access.ts'
+import type { Asked } from '../../link/api/http.ts'
+import { poll } from '../../link/api/polling.ts'
+import type { Polled, Polling } from '../../link/api/polling.ts'
+
+/** What `ask` brings of a class, kept up to date as `poll` says. Without a key nothing is asked. */
+export function usePolled<T>(
+  ask: (access: Access) => Promise<Asked<T>>,
+  { code, key }: Access,
+  everyMs: number,
+): Polled<T> & Pick<Polling, 'refresh'> {
+  const [polled, setPolled] = useState<Polled<T>>({ value: null, trouble: null }),
+    polling = useRef<Polling | null>(null)
+  useEffect(() => {
+    polling.current = key === '' ? null : poll(() => ask({ code, key }), everyMs, setPolled)
+    return polling.current?.stop
+  }, [ask, code, key, everyMs])
+  return { ...polled, refresh: useCallback(async () => polling.current?.refresh(), []) }
+}

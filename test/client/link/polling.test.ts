@@ -1,0 +1,81 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import type { Asked } from '../../../client/link/api/http.ts'
+import { poll } from '../../../client/link/api/polling.ts'
+import type { Polled } from '../../../client/link/api/polling.ts'
+
+const EVERY_MS = 1_000
+const yes = (...value: number[]): Asked<number[]> => ({ ok: true, value }),
+  no: Asked<number[]> = { ok: false, reason: 'Wrong key.', gone: false },
+  away: Asked<number[]> = { ok: false, reason: 'No answer.', gone: false, passing: true }
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+/** A page that polls a server whose answers the test gives: `answer` takes the number of the question, from 0. */
+function polling() {
+  const page = Object.assign(new EventTarget(), { hidden: false }),
+    asked: ((told: Asked<number[]>) => void)[] = [],
+    told: Polled<number[]>[] = []
+  vi.stubGlobal('document', page)
+  const ask = () =>
+    new Promise<Asked<number[]>>(give => {
+      asked.push(give)
+    })
+  return {
+    ...poll(ask, EVERY_MS, polled => told.push(polled)),
+    asked,
+    told,
+    async answer(question: number, reply: Asked<number[]>): Promise<void> {
+      asked[question]?.(reply)
+      await vi.advanceTimersByTimeAsync(0)
+    },
+    hide(hidden: boolean): void {
+      page.hidden = hidden
+      page.dispatchEvent(new Event('visibilitychange'))
+    },
+  }
+}
+
+test('a hidden page asks nothing, and asks at once when it is seen again', () => {
+  const { asked, hide } = polling()
+  vi.advanceTimersByTime(EVERY_MS)
+  hide(true)
+  vi.advanceTimersByTime(5 * EVERY_MS)
+  expect(asked).toHaveLength(2)
+  hide(false)
+  expect(asked).toHaveLength(3)
+})
+
+test('what is known outlasts a server that is away; the same answer again, and an overtaken one, are no news', async () => {
+  const { answer, told } = polling()
+  vi.advanceTimersByTime(4 * EVERY_MS)
+  await answer(1, yes(2))
+  await answer(0, yes(1))
+  await answer(2, yes(2))
+  await answer(3, away)
+  await answer(4, yes(2))
+  expect(told).toEqual([null, 'No answer.', null].map(trouble => ({ value: [2], trouble })))
+  expect(told[2]?.value).toBe(told[0]?.value)
+})
+
+test('a no takes away what was known, and ends the asking until a refresh gets a yes', async () => {
+  const { answer, asked, refresh, told } = polling()
+  await answer(0, yes(1))
+  vi.advanceTimersByTime(EVERY_MS)
+  await answer(1, no)
+  vi.advanceTimersByTime(5 * EVERY_MS)
+  expect([asked.length, told.at(-1)]).toEqual([2, { value: null, trouble: 'Wrong key.' }])
+  void refresh()
+  await answer(2, yes(1))
+  vi.advanceTimersByTime(EVERY_MS)
+  expect(asked).toHaveLength(4)
+})
+
+test('after the stop nothing is asked, and an answer that was on its way is not told', async () => {
+  const { answer, asked, hide, stop, told } = polling()
+  stop()
+  await answer(0, yes(1))
+  hide(false)
+  vi.advanceTimersByTime(5 * EVERY_MS)
+  expect([asked.length, told]).toEqual([1, []])
+})
