@@ -51,7 +51,7 @@ export interface Student {
   /** When the node last woke, in page time, and after how many simulated ms. */
   readonly woke: ReadonlySignal<{ atMs: number; pausedMs: number } | null>
   readonly crash: ReadonlySignal<Crash | null>
-  readonly recording: ReadonlySignal<{ round: number; name: string; id: string } | null>
+  readonly recording: ReadonlySignal<{ round: number; scenario: string; name: string; id: string } | null>
   /** The latest thing the page wants to say once. */
   readonly said: ReadonlySignal<Said | null>
   /** What the instructor said, in their own words, until it is put away. */
