@@ -187,13 +187,14 @@ export interface ToClient extends ToSeat {
   /** Instructor, twice a second while the world runs. */
   times: { nowMs: SimMs[] }
   /**
-   * Everybody, after a round: where to watch it. A student gets their own cluster only. `start`, for instructors: the
-   * start position at which it began.
+   * Everybody, after a round: its mission's id, its start position if it had one, and where to watch it. A student gets
+   * their own cluster only.
    */
   recordings: {
     round: number
+    scenario: string
+    position?: string
     recordings: { cluster: number; name: string; id: string }[]
-    start?: { scenario: string; position: string }
   }
   /** Everybody, on joining and when it changes: what is asked; null: nothing. */
   question: { question: AskedQuestion | null }

@@ -16,8 +16,9 @@ import { openQuestions } from '../../../shared/analysis/decisions/open-questions
 import { runPlanned } from '../../../shared/chaos/run-plan.ts'
 import { watchBets } from '../../../client/model/student/bets.ts'
 import { watchLeaders } from '../../../shared/chaos/leaders.ts'
+import { positionOf } from '../../../shared/sim/model/position.ts'
 
-/** Students who take 2 to 5 s for each key, and answer each bet by chance. They look once a second. */
+/** Students who take some seconds for each key, and answer each bet by chance. They look once a second. */
 
 export interface Sitting {
   seed: Seed
@@ -28,6 +29,10 @@ export interface Sitting {
   /** In so many percent of their looks they press some key, or none (`idle`). */
   slips?: number | 'idle'
   beliefs?: Settings['beliefs']
+  /** A start position, with its nodes and its plan. */
+  position?: string
+  /** How long a key takes, in whole seconds; absent: 2 to 5. */
+  keyS?: readonly [least: number, most: number]
   onFact?(fact: Fact, sim: Simulation): void
 }
 
@@ -67,19 +72,33 @@ function anyKeys(scenario: Scenario, self: Self, pick: (count: number) => number
 /** Plays a round under the mission's plan. `things`: of each of `seats`. The recording has no digests. */
 export function sit(
   scenario: Scenario,
-  { seed, level = 'L2', seats, durationMs = 300_000, slips = 0, beliefs, onFact }: Sitting,
+  {
+    seed,
+    level = 'L2',
+    seats,
+    durationMs = 300_000,
+    slips = 0,
+    beliefs,
+    position,
+    keyS: [soonS, lateS] = [2, 5],
+    onFact,
+  }: Sitting,
 ): { recording: Recording; things: Thing[][] } {
-  const settings = settingsFor(
-      scenario,
-      seed,
-      5,
-      durationMs,
-      level,
-      nodeIds(5).map((_, seat) => (seats.includes(seat) ? 'student' : 'bot')),
-      beliefs,
-    ),
+  const nodes = positionOf(scenario, position)?.nodes ?? 5
+  const settings = {
+      ...settingsFor(
+        scenario,
+        seed,
+        nodes,
+        durationMs,
+        level,
+        nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? 'student' : 'bot')),
+        beliefs,
+      ),
+      ...(position === undefined ? {} : { position }),
+    },
     leaders = watchLeaders(scenario),
-    plan = new RunningPlan(missionSteps(scenario, seed, durationMs)),
+    plan = new RunningPlan(missionSteps(scenario, seed, durationMs, position)),
     inputs: Input[] = [],
     students = seats.map(seat => ({
       seat,
@@ -124,7 +143,9 @@ export function sit(
         agoMs: atMs - asked.aboutMs,
       })
     const open = openQuestions(scenario, level, self).filter(({ action }) => action !== null)
-    student.dueMs = new Map(open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 2_000 + 1_000 * pick(4)]))
+    student.dueMs = new Map(
+      open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 1_000 * (soonS + pick(lateS - soonS + 1))]),
+    )
     const keys = pick(100) < slips ? anyKeys(scenario, self, pick) : [],
       action = keys[pick(keys.length)] ?? open.find(({ key }) => student.dueMs.get(key)! <= atMs)?.action ?? null,
       read = action === null ? null : actionOf({ scenario, sim }, seat, action as never)

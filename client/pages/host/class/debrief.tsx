@@ -42,8 +42,8 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
     pars = usePars(ids),
     scenario = session.scenario()
   // The lobby names the next mission and its position as soon as they are chosen.
-  const start = session.recordings.value?.start,
-    played = start === undefined ? null : missionNow(start.scenario),
+  const start = session.recordings.value,
+    played = start === null ? null : missionNow(start.scenario),
     position = positionOf(played, start?.position)
   const questions = scenario?.lesson.questions ?? [],
     question = session.question.value

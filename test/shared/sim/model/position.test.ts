@@ -1,0 +1,117 @@
+import { describe, expect, test } from 'vitest'
+import { encodePlan, PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
+import { readPlan } from '../../../../shared/chaos/validate-plan.ts'
+import { atBestSeats } from '../../../../shared/classroom/seats.ts'
+import { playRound, whereItShows } from '../../../../shared/recording/play-headless.ts'
+import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
+import { verdictsOf } from '../../../../shared/reveal/ending.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { PlanStep } from '../../../../shared/sim/model/plan.ts'
+import { wrongPosition } from '../../../../shared/sim/model/position.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { scenarioOf } from '../../scenarios/contract/rounds.ts'
+import { madeUp } from './made-up-position.ts'
+
+const election = scenarioOf('election'),
+  termOf = (disk: object): number => (disk as { term: number }).term
+const chaos: PlanStep[] = [
+  { do: 'fault', atMs: 0, type: 'partition', params: { side: ['C'] }, durationMs: null },
+  { do: 'halt', atMs: 0, when: { kind: 'reached', milestone: 'next-term' } },
+]
+const mission: Scenario = {
+  ...election,
+  positions: {
+    late: madeUp({
+      state: (_id, { disk, memory }) => ({ disk: { ...disk, term: 7 }, memory }),
+      underWay: [{ from: 'A', to: 'B', message: { kind: 'ask-vote', term: 7 } as { kind: string } }],
+      milestones: { 'next-term': disks => disks.some(disk => termOf(disk) > 7) },
+      chaos,
+    }),
+  },
+}
+const plan: RoundPlan = { seed: 1, nodes: 3, durationMs: 90_000, rules: 'good', chaos: 'default', position: 'late' }
+
+function factsOf(played: RoundPlan): Fact[] {
+  const facts: Fact[] = []
+  playRound(mission, played, fact => facts.push(fact))
+  return facts
+}
+
+describe('a start position', () => {
+  test('[POSITION-3] may have messages under way, which arrive as all others do', () => {
+    const facts = factsOf(plan)
+    expect(facts.find(({ kind }) => kind === 'sent')).toMatchObject({ atMs: 0, node: 'A', to: 'B' })
+    expect(facts.find(({ kind }) => kind === 'delivered')).toMatchObject({ node: 'B', body: { term: 7 } })
+  })
+
+  test('[POSITION-4] has milestones, for which a halt waits; without the position it waits in vain', () => {
+    const facts = factsOf(plan),
+      reachedMs = facts.find(fact => fact.kind === 'stored' && termOf(fact.disk as object) > 7)?.atMs ?? NaN,
+      healedMs = facts.find(({ kind }) => kind === 'fault-ended')?.atMs ?? NaN
+    expect(reachedMs).toBeGreaterThan(5_000)
+    expect(Math.abs(healedMs - reachedMs)).toBeLessThanOrEqual(500)
+    const { position: _none, ...plain } = plan,
+      file = { format: PLAN_FORMAT, title: 'Late', scenario: null, seed: null, steps: chaos } as const
+    expect(factsOf({ ...plain, chaos: file }).filter(({ kind }) => kind === 'fault-ended')).toEqual([])
+  })
+
+  test('[POSITION-5] a file keeps a halt that waits, and one that names no milestone of the mission is refused', () => {
+    const file = { format: PLAN_FORMAT, title: 'Late', scenario: null, seed: null, steps: chaos } as const
+    expect(readPlan(encodePlan(file), { mission })).toEqual({ ok: true, plan: file })
+    expect(readPlan(encodePlan(file), { mission: election })).toMatchObject({
+      ok: false,
+      error: { path: 'steps[1].when.milestone', expected: { code: 'milestone', names: [] } },
+    })
+  })
+
+  test.each([
+    [mission, 'late', 3, null],
+    [mission, undefined, 5, null],
+    [mission, 'late', 5, 'The start position late has 3 nodes, not 5.'],
+    [mission, 'toString', 3, 'election has no start position toString. It has late.'],
+    [election, 'late', 3, 'election has no start positions.'],
+  ])('[POSITION-6] is refused where it is unknown or of another size (%#)', (of, id, nodes, said) => {
+    expect(wrongPosition(of, id, nodes)).toBe(said)
+  })
+
+  test('is where a misconception is played that shows nowhere else', () => {
+    const eager = { ...election.misconceptions['eager']!, position: 'late' },
+      held = { ...mission, misconceptions: { eager } },
+      { position: _none, ...plain } = { ...plan, nodes: 7 }
+    expect(whereItShows(held, { ...plain, rules: 'eager' })).toMatchObject({ position: 'late', nodes: 3 })
+    expect(whereItShows(held, plain)).toEqual(plain)
+  })
+
+  test.each([
+    [
+      ['x', 'y', null, null, null],
+      ['x', null, null, null, 'y'],
+    ],
+    [
+      [null, null, 'x', null, 'y'],
+      ['x', null, null, null, 'y'],
+    ],
+    [
+      [null, null, null, null, 'x'],
+      ['x', null, null, null, null],
+    ],
+    [
+      ['w', 'x', 'y', 'z', null],
+      ['w', 'x', 'y', null, 'z'],
+    ],
+    [
+      [null, null, null, null, null],
+      [null, null, null, null, null],
+    ],
+  ])('[POSITION-7] seats students at its best nodes, and moves nobody who is at one (%#)', (seats, seated) => {
+    expect(atBestSeats({ name: 'Oak', seats }, ['A', 'E']).seats).toEqual(seated)
+  })
+
+  test('counts the clusters of a class by how they ended, the most common way first', () => {
+    const endings = ['Lost.', 'Kept.', 'Kept.'].map(verdict => ({ verdict, story: '', lostFrom: {} }))
+    expect(verdictsOf(endings)).toEqual([
+      { verdict: 'Kept.', rounds: 2 },
+      { verdict: 'Lost.', rounds: 1 },
+    ])
+  })
+})
