@@ -23,7 +23,7 @@ import type { Hidden, Undealt } from './hidden-idea.ts'
 import type { PlanStep } from '../../shared/sim/model/plan.ts'
 import { hiddenOf } from './hidden-idea.ts'
 import { watchDiaries } from '../../shared/reveal/diaries.ts'
-import { positionOf } from '../../shared/sim/model/position.ts'
+import { positionOf } from '../../shared/sim/model/shown/position.ts'
 
 /** Practice alone: any mission, against bots, of whom one may hold a wrong idea. */
 

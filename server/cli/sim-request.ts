@@ -11,7 +11,7 @@ import { chaosOf } from './chaos.ts'
 import { count, grouped } from './print.ts'
 import { shellWord } from './shell.ts'
 import { oneOf, parse, UsageError, whole } from './usage.ts'
-import { positionOf, wrongPosition } from '../../shared/sim/model/position.ts'
+import { positionOf, wrongPosition } from '../../shared/sim/model/shown/position.ts'
 
 /** Longest simulated round. */
 export const MINUTES_MAX = 60

@@ -3,7 +3,7 @@ import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import { lapsOf } from './repeat-plan.ts'
-import { positionOf } from '../sim/model/position.ts'
+import { positionOf } from '../sim/model/shown/position.ts'
 
 /** A mission's own plan, made ready for one round: as long as the round, and with times of its own. */
 

@@ -8,7 +8,7 @@ import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
 import { MINUTES_USUAL, minutesMost, simulatedMs } from './round-length.ts'
 import { nextTurn, noteSeats } from './seatings.ts'
 import { atBestSeats, formClusters } from './seats.ts'
-import { positionOf, wrongPosition } from '../sim/model/position.ts'
+import { positionOf, wrongPosition } from '../sim/model/shown/position.ts'
 
 /** From the lobby through briefing, round and debrief to the end of a class. */
 

@@ -16,7 +16,7 @@ import type { ChaosPlan } from '../chaos/plan.ts'
 import type { Entry, Recording } from './format.ts'
 import { headerOf, settingsFor } from './header.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
-import { positionOf } from '../sim/model/position.ts'
+import { positionOf } from '../sim/model/shown/position.ts'
 
 /** How bots play a round without a room: for the command line, the contract suite and the bench. */
 export interface RoundPlan {

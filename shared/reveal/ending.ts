@@ -1,5 +1,5 @@
 import type { Recording } from '../recording/format.ts'
-import type { Closing, Ending } from '../sim/model/position.ts'
+import type { Closing, Ending } from '../sim/model/shown/position.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import { playAgain } from './play-again.ts'
 

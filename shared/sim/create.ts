@@ -18,7 +18,7 @@ import type { Scenario } from './model/scenario.ts'
 import { LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/claim.ts'
-import { positionOf, wrongPosition } from './model/position.ts'
+import { positionOf, wrongPosition } from './model/shown/position.ts'
 
 /** Names of the nodes of a cluster. */
 export function nodeIds(nodes: number): NodeId[] {

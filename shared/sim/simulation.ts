@@ -23,7 +23,7 @@ import { assemble, throwDice } from './assemble.ts'
 import type { Parts } from './assemble.ts'
 import { createWorld } from './create.ts'
 import type { NodeWorld, Scheduled, ScheduledEvent, World } from './model/world.ts'
-import { positionOf } from './model/position.ts'
+import { positionOf } from './model/shown/position.ts'
 import { transmit } from './network/send.ts'
 
 /** Version of the simulation: a recording made by another one may not replay to the same facts. */
@@ -80,7 +80,7 @@ export function resume(parts: Parts, world: World): Simulation {
       const { milestones = {} } = positionOf(run.scenario, world.settings.position) ?? {}
       return (
         Object.hasOwn(milestones, milestone) &&
-        milestones[milestone]?.(world.nodes.map(({ self }) => self.disk)) === true
+        milestones[milestone]?.isReached(world.nodes.map(({ self }) => self.disk)) === true
       )
     },
     digest() {

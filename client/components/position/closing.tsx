@@ -1,6 +1,6 @@
 import type { Recording } from '../../../shared/recording/format.ts'
 import { endingSteps, verdictsOf } from '../../../shared/reveal/ending.ts'
-import type { Closing, Ending, Position } from '../../../shared/sim/model/position.ts'
+import type { Closing, Ending, Position } from '../../../shared/sim/model/shown/position.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { NodeId } from '../../../shared/sim/model/types.ts'
 import { texts } from '../../texts/reveal.ts'

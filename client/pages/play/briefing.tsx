@@ -15,7 +15,7 @@ import { timingsOf } from '../../../shared/sim/create.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '../../../shared/analysis/earned.ts'
-import { positionOf } from '../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../shared/sim/model/shown/position.ts'
 
 /** What the class chose, in a mission that sets prices on its answers. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Scenario; lobby: LobbyView }) {

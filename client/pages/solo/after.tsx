@@ -24,7 +24,7 @@ import { useSteps } from '../../components/hooks/use-steps.ts'
 import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { positionOf } from '../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../shared/sim/model/shown/position.ts'
 
 export interface AfterProps {
   solo: Solo

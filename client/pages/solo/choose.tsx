@@ -20,7 +20,7 @@ import { pathTo } from '../../link/page/paths.ts'
 import { RoleChoice, roleIn } from './role-choice.tsx'
 import { progressHere } from './opening.ts'
 import './choose.css'
-import { positionOf } from '../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../shared/sim/model/shown/position.ts'
 import { PositionField } from '../../components/position/position-field.tsx'
 
 /** What is played, at which level, and what is hidden in it. */

@@ -16,7 +16,7 @@ import { highlightSteps } from '../../../shared/reveal/highlight.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { useSteps } from '../../components/hooks/use-steps.ts'
-import { positionOf } from '../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../shared/sim/model/shown/position.ts'
 import { PositionEnd } from './position-end.tsx'
 
 /** What the key says at each step: first the question, then its answer, then each cluster by its name. */

@@ -1,5 +1,5 @@
 import type { Recording } from '../../../shared/recording/format.ts'
-import type { Closing } from '../../../shared/sim/model/position.ts'
+import type { Closing } from '../../../shared/sim/model/shown/position.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
 

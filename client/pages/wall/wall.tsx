@@ -18,7 +18,7 @@ import { lengthText } from '../../../shared/i18n/format.ts'
 import { Asking } from './asking.tsx'
 import { AfterRound } from './after-round.tsx'
 import type { Par } from '../../../shared/report/par.ts'
-import { positionOf } from '../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../shared/sim/model/shown/position.ts'
 
 const BLANK = { kind: 'blank' } as const
 

@@ -111,7 +111,7 @@ export const sentences: Sayings = {
   'The mission can be chosen between rounds.': 'La misión se elige entre rondas.',
   '{0} has no {1} to choose.': '{0} no tiene {1} que elegir.',
   '{0} must be a whole number from {1} to {2}.': '{0} debe ser un número entero de {1} a {2}.',
-  '{0} has no start positions.': '{0} no tiene posiciones iniciales.',
+  '{0} has no start position {1}, nor any other.': '{0} no tiene la posición inicial {1}, ni ninguna otra.',
   '{0} has no start position {1}. It has {2}.': '{0} no tiene la posición inicial {1}. Tiene {2}.',
   'The start position {0} has {1} nodes, not {2}.': 'La posición inicial {0} tiene {1} nodos, no {2}.',
   'There is no such mission.': 'No existe esa misión.',

@@ -1,6 +1,6 @@
 import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told, ToldRequest } from './shown/screen.ts'
 import type { MissionStep } from './plan.ts'
-import type { Position } from './position.ts'
+import type { Position } from './shown/position.ts'
 import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
 import type { Counterfactual } from './shown/counterfactual.ts'
 import type { Figure } from './figure.ts'

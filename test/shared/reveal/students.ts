@@ -16,7 +16,7 @@ import { openQuestions } from '../../../shared/analysis/decisions/open-questions
 import { runPlanned } from '../../../shared/chaos/run-plan.ts'
 import { watchBets } from '../../../client/model/student/bets.ts'
 import { watchLeaders } from '../../../shared/chaos/leaders.ts'
-import { positionOf } from '../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../shared/sim/model/shown/position.ts'
 
 /** Students who take some seconds for each key, and answer each bet by chance. They look once a second. */
 

@@ -20,8 +20,8 @@ import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { positionOf } from '../../../../shared/sim/model/position.ts'
-import type { Position } from '../../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../../shared/sim/model/shown/position.ts'
+import type { Position } from '../../../../shared/sim/model/shown/position.ts'
 import { missionNow } from '../../../localized/missions.ts'
 
 const words = hostTexts.debrief,

@@ -14,7 +14,7 @@ import { rulesAt } from '../../../../shared/scenarios/said-at.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { picked } from '../lesson/ask/picked.ts'
-import { positionOf } from '../../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../../shared/sim/model/shown/position.ts'
 
 /** A round trip above this, in ms, is worth a word. */
 const slowMs = 400

@@ -15,7 +15,7 @@ import { RoundGuide } from '../session/dock.tsx'
 import { followTime, selectedCluster } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { clockText } from '../../../../shared/i18n/format.ts'
-import { positionOf } from '../../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../../shared/sim/model/shown/position.ts'
 
 /** Where a session has put faults of its own in place of the mission's, the runbook keeps to them. */
 function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry) => Already | null): readonly Due[] {

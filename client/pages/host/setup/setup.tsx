@@ -16,7 +16,7 @@ import { Choices } from './choices.tsx'
 import { MissionField } from './mission-field.tsx'
 import type { Session } from '../state/session.ts'
 import { fittedSteps } from '../../../../shared/chaos/mission-plan.ts'
-import { positionOf } from '../../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../../shared/sim/model/shown/position.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 
 const words = texts.setup

@@ -26,7 +26,7 @@ import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { isDoubtful } from '../../../../shared/reveal/moments.ts'
 import { slumps } from '../../../../shared/reveal/slump.ts'
 import { FUTURES } from '../../../model/what-if/what-if.ts'
-import { positionOf } from '../../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../../shared/sim/model/shown/position.ts'
 import { OwnClosing } from '../../../components/position/closing.tsx'
 
 /** So long the fog lifts, in ms. A key ends that and does nothing else: it may have been meant for the round. */

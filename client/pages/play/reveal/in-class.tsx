@@ -20,7 +20,7 @@ import { playableIn } from '../../../../shared/recording/replay.ts'
 import { revealSteps } from '../../../../shared/reveal/reveal.ts'
 import { missionNow } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { positionOf } from '../../../../shared/sim/model/position.ts'
+import { positionOf } from '../../../../shared/sim/model/shown/position.ts'
 
 /** What a class's page loads while its round runs, so that the fog lifts at once. */
 

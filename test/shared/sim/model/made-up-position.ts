@@ -1,4 +1,4 @@
-import type { Position } from '../../../../shared/sim/model/position.ts'
+import type { Position } from '../../../../shared/sim/model/shown/position.ts'
 import type { Shape } from '../../../../shared/sim/model/types.ts'
 
 /** A start position of three nodes that is the mission's beginning, but for what is given. */

@@ -7,7 +7,7 @@ import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import { verdictsOf } from '../../../../shared/reveal/ending.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { PlanStep } from '../../../../shared/sim/model/plan.ts'
-import { wrongPosition } from '../../../../shared/sim/model/position.ts'
+import { wrongPosition } from '../../../../shared/sim/model/shown/position.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { scenarioOf } from '../../scenarios/contract/rounds.ts'
 import { madeUp } from './made-up-position.ts'
@@ -24,7 +24,7 @@ const mission: Scenario = {
     late: madeUp({
       state: (_id, { disk, memory }) => ({ disk: { ...disk, term: 7 }, memory }),
       underWay: [{ from: 'A', to: 'B', message: { kind: 'ask-vote', term: 7 } as { kind: string } }],
-      milestones: { 'next-term': disks => disks.some(disk => termOf(disk) > 7) },
+      milestones: { 'next-term': { isReached: disks => disks.some(disk => termOf(disk) > 7) } },
       chaos,
     }),
   },
@@ -69,7 +69,7 @@ describe('a start position', () => {
     [mission, undefined, 5, null],
     [mission, 'late', 5, 'The start position late has 3 nodes, not 5.'],
     [mission, 'toString', 3, 'election has no start position toString. It has late.'],
-    [election, 'late', 3, 'election has no start positions.'],
+    [election, 'late', 3, 'election has no start position late, nor any other.'],
   ])('[POSITION-6] is refused where it is unknown or of another size (%#)', (of, id, nodes, said) => {
     expect(wrongPosition(of, id, nodes)).toBe(said)
   })

@@ -1,6 +1,6 @@
-import type { Fact } from './facts.ts'
-import type { PlanStep } from './plan.ts'
-import type { NodeId, Self, Shape } from './types.ts'
+import type { Fact } from '../facts.ts'
+import type { PlanStep } from '../plan.ts'
+import type { NodeId, Self, Shape } from '../types.ts'
 
 /** A round that begins in the midst of things, as a chess problem does, and ends with a question. */
 
@@ -45,7 +45,7 @@ export interface Position<S extends Shape = Shape> {
   /** The faults that belong to it, played once. */
   chaos: readonly PlanStep[]
   /** What steps of a plan may wait for: each tells from the disks of all nodes, by seat, whether it is reached. */
-  milestones?: { readonly [name: string]: (disks: readonly S['disk'][]) => boolean }
+  milestones?: { readonly [name: string]: { isReached(disks: readonly S['disk'][]): boolean } }
   closing: Closing
 }
 
@@ -67,7 +67,7 @@ export function wrongPosition(
   if (id === undefined) return null
   const position = positionOf(mission, id),
     known = Object.keys(mission.positions ?? {})
-  if (known.length === 0) return `${mission.id} has no start positions.`
+  if (known.length === 0) return `${mission.id} has no start position ${id}, nor any other.`
   if (position === undefined) return `${mission.id} has no start position ${id}. It has ${known.join(', ')}.`
   return position.nodes === nodes ? null : `The start position ${id} has ${position.nodes} nodes, not ${nodes}.`
 }
