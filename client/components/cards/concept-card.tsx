@@ -1,7 +1,9 @@
 import { pictureOf } from '../../../shared/lesson/cards/deck/pictures.ts'
 import type { CardId } from '../../../shared/lesson/cards/ids.ts'
 import { CANVAS } from '../../../shared/lesson/cards/picture.ts'
-import { deck } from '../../localized/cards.ts'
+import { TABLE } from '../../../shared/lesson/cards/table.ts'
+import { cardOf, deck } from '../../localized/cards.ts'
+import { ComparingTable } from './card-table.tsx'
 import { PictureMark } from './picture-mark.tsx'
 import './concept-card.css'
 
@@ -10,16 +12,16 @@ import './concept-card.css'
  * `data-theme="light"` round it shows it as the wall does.
  */
 export function ConceptCard({ id }: { id: CardId }) {
-  const { idea, ask, summary } = deck[id]
+  const { idea, ask, summary, table } = cardOf(id)
   return (
-    <div class="concept-card" data-card={id}>
+    <div class={table === undefined ? 'concept-card' : 'concept-card has-table'} data-card={id}>
       <h2 class="concept-idea">
         <span>{idea[0]}</span> <span>{idea[1]}</span>
       </h2>
       <svg
         key={id}
         class="concept-picture"
-        viewBox={`0 0 ${CANVAS.width} ${CANVAS.height}`}
+        viewBox={`0 0 ${CANVAS.width} ${table === undefined ? CANVAS.height : TABLE.headHeight}`}
         role="img"
         aria-label={summary}
       >
@@ -27,6 +29,7 @@ export function ConceptCard({ id }: { id: CardId }) {
           <PictureMark mark={mark} />
         ))}
       </svg>
+      {table !== undefined && <ComparingTable {...table} />}
       <p class="concept-ask">{ask}</p>
     </div>
   )

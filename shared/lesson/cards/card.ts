@@ -1,6 +1,7 @@
 import type { SourceId } from '../reading/sources.ts'
 import type { CardId } from './ids.ts'
 import type { CardMark } from './picture.ts'
+import type { CardTable } from './table.ts'
 
 /** What the last row of a lecture hall can read on a wall, in characters: a line of the idea, and the question. */
 export const IDEA_LENGTH_MAX = 48
@@ -14,7 +15,7 @@ export interface Vote {
   right: number | null
 }
 
-/** All that a card says, in one language. Only `idea`, `ask` and `labels` stand on the wall. */
+/** All that a card says, in one language. Only `idea`, `ask`, `labels` and `table` stand on the wall. */
 export interface CardWords {
   idea: readonly [first: string, second: string]
   /** What the lecturer says to it. */
@@ -31,6 +32,8 @@ export interface CardWords {
   summary: string
   /** The words in the picture. */
   labels: { readonly [name: string]: string }
+  /** Of a card that compares. */
+  table?: CardTable
 }
 
 /** The words of the cards of one part. */

@@ -16,6 +16,7 @@ export const CARD_IDS = [
   'quorum',
   'lease',
   'fencing',
+  'compared',
   'idempotency',
   'backpressure',
   'circuit-breaker',

@@ -22,7 +22,7 @@ export interface CardPlaceWords {
   terms: readonly string[]
 }
 
-/** All cards. The words and the picture of each are in the folder of its part, in `deck/`. */
+/** All cards. The words and the picture of each are in `deck/`, by parts. */
 export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
   definition: {
     part: 'basics',
@@ -153,6 +153,19 @@ export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
     missions: ['election'],
     en: { title: 'Fencing tokens', terms: ['lease', 'fencing token'] },
     es: { title: 'Números de barrera', terms: ['permiso', 'número de barrera'] },
+  },
+  compared: {
+    part: 'coordination',
+    minutes: 5,
+    missions: ['quorum-store', 'election'],
+    en: {
+      title: 'Five protocols compared',
+      terms: ['safety', 'progress', 'consensus', 'compare-and-set', 'clock drift'],
+    },
+    es: {
+      title: 'Cinco protocolos comparados',
+      terms: ['seguridad', 'progreso', 'consenso', 'compare-and-set', 'deriva del reloj'],
+    },
   },
   idempotency: {
     part: 'coordination',

@@ -62,11 +62,16 @@ export const spanish: typeof english = {
       meaning:
         'Un interruptor que corta las llamadas a un servicio tras muchos fallos, y luego lo prueba (circuit breaker).',
     },
+    {
+      term: 'deriva del reloj',
+      meaning: 'Cuánto más rápido o más lento que el tiempo real va un reloj (clock drift).',
+    },
     { term: 'desfase de relojes', meaning: 'La diferencia entre dos relojes en un mismo momento (clock skew).' },
     {
       term: 'espera de confirmación',
       meaning: 'Retener una respuesta hasta que su sello de tiempo haya pasado con certeza (commit wait).',
     },
+    { term: 'compare-and-set', meaning: 'En un solo paso: escribir un valor nuevo solo si el antiguo sigue ahí.' },
     { term: 'consenso', meaning: 'Varios nodos eligen un valor, y ninguno elige nunca otro.' },
     { term: 'fallo por caída', meaning: 'Un nodo se para, y no envía nada más hasta que lo arrancan de nuevo.' },
     {
@@ -104,9 +109,11 @@ export const spanish: typeof english = {
     { term: 'fallo por omisión', meaning: 'Un nodo o un enlace pierde algunos mensajes.' },
     { term: 'p99', meaning: 'El tiempo en que se responden 99 de 100 peticiones.' },
     { term: 'fallo parcial', meaning: 'Algunas partes han fallado, y las demás siguen.' },
+    { term: 'progreso', meaning: 'Lo que se pide acaba haciéndose. También se llama vivacidad (liveness).' },
     { term: 'reconciliar', meaning: 'Hacer un solo estado de copias que cambiaron por separado.' },
     { term: 'replicación', meaning: 'Guardar los mismos datos en varios nodos.' },
     { term: 'retraso de réplica', meaning: 'Cuánto va una copia por detrás de los datos más nuevos.' },
+    { term: 'seguridad', meaning: 'Nunca pasa nada incorrecto. Un sistema que no hace nada es seguro (safety).' },
     { term: 'fragmento', meaning: 'Una parte de los datos, guardada aparte de las demás (shard).' },
     { term: 'fallo de tiempo', meaning: 'Una respuesta es correcta, pero llega tarde.' },
   ],

@@ -18,7 +18,7 @@ export function blemishes(page: Page): Promise<string[]> {
     }
     for (const card of document.querySelectorAll<HTMLElement>('.concept-card')) {
       const tell = (what: string): number => found.push(`${card.dataset['card']}: ${what}`),
-        all = [...card.querySelectorAll('.concept-idea span, .concept-ask, text')]
+        all = [...card.querySelectorAll('.concept-idea span, .concept-ask, text, tbody :is(th, td)')]
           .filter(words => words.textContent !== '')
           .map(words => ({ words, said: `"${words.textContent}"`, ink: inkOf(words) }))
       for (const [index, { words, said, ink }] of all.entries()) {

@@ -9,7 +9,7 @@ describe('the page of the cards', () => {
   test('Space and arrows turn the cards, also after a click; the answer is there only with the notes', async () => {
     const page = await here.visit('/cards#definition'),
       shown = () => page.locator('.concept-card').getAttribute('data-card')
-    await page.getByText('Card 1 of 26').waitFor()
+    await page.getByText(`Card 1 of ${CARD_IDS.length}`).waitFor()
     await page.keyboard.press('ArrowLeft')
     expect(await shown()).toBe('definition')
     expect(await page.getByText('The threads share memory').count()).toBe(0)
@@ -37,6 +37,16 @@ describe('the page of the cards', () => {
     await page.getByRole('button', { name: key }).click()
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
     expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(CARD_IDS.length)
+  })
+
+  test.each(['lang=en', 'lang=es&notes'])('one card is printed on one page, and is seen on it: %s', async query => {
+    const page = await here.visit(`/cards?${query}#compared`)
+    await page.getByRole('table').waitFor()
+    await page.emulateMedia({ media: 'print' })
+    expect((await page.locator('.concept-card').boundingBox())?.width).toBeGreaterThan(600)
+    expect(await page.getByRole('button').count()).toBe(0)
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
+    expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1)
   })
 
   test('a student comes to a card from a term of the round, and from the debrief', async () => {

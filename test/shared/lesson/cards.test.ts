@@ -9,6 +9,8 @@ import { pictureOf } from '../../../shared/lesson/cards/deck/pictures.ts'
 import { CARD_IDS, isCardId } from '../../../shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '../../../shared/lesson/sheets/ids.ts'
 import { CARD_PARTS, cardPlaces, cardsOfMission, cardsOfPart } from '../../../shared/lesson/cards/registry.ts'
+import { spanned } from '../../../shared/lesson/cards/table.ts'
+import type { CardTable } from '../../../shared/lesson/cards/table.ts'
 import { english as englishReading } from '../../../shared/lesson/reading/en.ts'
 import { spanish as spanishReading } from '../../../shared/lesson/reading/es.ts'
 import { glossaryOf, lookUp } from '../../../shared/lesson/reading/glossary.ts'
@@ -77,6 +79,14 @@ describe.each([
 test('both languages have the same right answers, among as many options', () => {
   const votes = (deck: typeof english) => CARD_IDS.map(id => [id, deck[id].vote?.right, deck[id].vote?.options.length])
   expect(votes(spanish)).toEqual(votes(english))
+})
+
+test('each row of the comparison fills its columns, and a cell holds for the same missions in both languages', () => {
+  const spansOf = ({ groups }: CardTable): number[][] =>
+      groups.flatMap(({ rows }) => rows.map(({ cells }) => cells.map(cell => spanned(cell)[0]))),
+    { table } = english.compared
+  expect(spansOf(spanish.compared.table)).toEqual(spansOf(table))
+  for (const spans of spansOf(table)) expect(spans.reduce((sum, span) => sum + span)).toBe(table.columns.length)
 })
 
 test('the parts, one after the other, are the deck', () => expect(CARD_PARTS.flatMap(cardsOfPart)).toEqual(CARD_IDS))

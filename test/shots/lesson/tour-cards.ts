@@ -18,4 +18,7 @@ export async function cards({ look, visit }: Walk): Promise<void> {
   const spanish = await visit('/cards?lang=es&notes#vectors')
   await spanish.getByRole('button', { name: 'Claro' }).click()
   await look('cards-notes-light-es', spanish, true)
+  await spanish.goto(spanish.url().replace('#vectors', '#compared'))
+  await spanish.getByRole('table').waitFor()
+  await look('cards-compared-notes-es', spanish, true)
 }

@@ -4,6 +4,7 @@ import { english as replication } from './replication/en.ts'
 import { english as consistency } from './consistency/en.ts'
 import { english as time } from './time/en.ts'
 import { english as coordination } from './coordination/en.ts'
+import { english as compared } from './compared/en.ts'
 import { english as observability } from './observability/en.ts'
 import { english as further } from './further/en.ts'
 
@@ -15,6 +16,7 @@ export const english = {
   ...consistency,
   ...time,
   ...coordination,
+  ...compared,
   ...observability,
   ...further,
 }

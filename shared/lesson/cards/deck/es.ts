@@ -4,6 +4,7 @@ import { spanish as replication } from './replication/es.ts'
 import { spanish as consistency } from './consistency/es.ts'
 import { spanish as time } from './time/es.ts'
 import { spanish as coordination } from './coordination/es.ts'
+import { spanish as compared } from './compared/es.ts'
 import { spanish as observability } from './observability/es.ts'
 import { spanish as further } from './further/es.ts'
 
@@ -15,6 +16,7 @@ export const spanish = {
   ...consistency,
   ...time,
   ...coordination,
+  ...compared,
   ...observability,
   ...further,
 }

@@ -2,6 +2,7 @@ import type { Pictures } from '../card.ts'
 import type { CardId } from '../ids.ts'
 import type { CardMark } from '../picture.ts'
 import { pictures as basics } from './basics/pictures.ts'
+import { pictures as compared } from './compared/pictures.ts'
 import { pictures as consistency } from './consistency/pictures.ts'
 import { pictures as coordination } from './coordination/pictures.ts'
 import type { english } from './en.ts'
@@ -21,6 +22,7 @@ const pictures: Pictures<Deck> = {
   ...consistency,
   ...time,
   ...coordination,
+  ...compared,
   ...observability,
   ...further,
 }

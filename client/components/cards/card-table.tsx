@@ -1,0 +1,50 @@
+import { CANVAS } from '../../../shared/lesson/cards/picture.ts'
+import { spanned, TABLE } from '../../../shared/lesson/cards/table.ts'
+import type { CardTable } from '../../../shared/lesson/cards/table.ts'
+
+/** A length of the picture's canvas as a share of the card's width. */
+const share = (px: number): string => `${(100 * px) / CANVAS.width}cqw`
+
+/** The table of a card that compares. The picture above it names its columns to the eye. */
+export function ComparingTable({ columns, groups }: CardTable) {
+  const widths = [TABLE.group, TABLE.row, ...columns.map(() => TABLE.column)]
+  return (
+    <table
+      class="concept-table"
+      style={{ marginInline: share(TABLE.edge), width: share(CANVAS.width - 2 * TABLE.edge) }}
+    >
+      <colgroup>
+        {widths.map(width => (
+          <col style={{ width: share(width) }} />
+        ))}
+      </colgroup>
+      <thead>
+        <tr>
+          <td colSpan={2} />
+          {columns.map(name => (
+            <th scope="col">
+              <span class="sr-only">{name}</span>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      {groups.map(group => (
+        <tbody>
+          {group.rows.map(({ name, cells }, at) => (
+            <tr>
+              {at === 0 && (
+                <th scope="rowgroup" rowSpan={group.rows.length} colSpan={name === undefined ? 2 : 1}>
+                  {group.name}
+                </th>
+              )}
+              {name !== undefined && <th scope="row">{name}</th>}
+              {cells.map(spanned).map(([span, words]) => (
+                <td colSpan={span}>{words}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      ))}
+    </table>
+  )
+}

@@ -1,0 +1,132 @@
+import type { CardTable } from '../../table.ts'
+import type { english } from './en.ts'
+
+const missions = {
+  store: 'Quórum',
+  paxos: 'Paxos',
+  log: 'Registro replicado',
+  election: 'Elección',
+  lease: 'Permiso',
+}
+
+const table: CardTable = {
+  columns: Object.values(missions),
+  groups: [
+    {
+      name: 'Ofrece',
+      rows: [
+        {
+          cells: [
+            'Lectura y escritura linealizables, sin compare-and-set',
+            'Un valor, elegido para siempre: consenso',
+            'Un solo orden de comandos, y así compare-and-set',
+            'A lo sumo un líder por mandato. Atiende con un permiso',
+            'Un titular cada vez, y un número que frena a los anteriores',
+          ],
+        },
+      ],
+    },
+    {
+      name: 'Para ser seguro',
+      rows: [
+        {
+          name: 'relojes',
+          cells: [
+            [3, 'Nada: un reloj que va mal solo cuesta tiempo'],
+            [2, 'Un permiso: deriva acotada y sin saltos.\nMandatos y números de barrera: nada'],
+          ],
+        },
+        {
+          name: 'enlaces',
+          cells: [[5, 'Pueden perder, retrasar, repetir y desordenar mensajes, pero no cambiarlos ni inventarlos']],
+        },
+        { name: 'nodos', cells: [[5, 'Pueden detenerse, caer y volver, pero no mentir ni perder su disco']] },
+        {
+          name: 'en disco',
+          cells: [
+            'Valor, versión',
+            'Promesa, aceptado',
+            'Mandato, voto, registro',
+            'Mandato, voto',
+            'Titular, mayor número',
+          ],
+        },
+      ],
+    },
+    {
+      name: 'Para avanzar',
+      rows: [
+        {
+          cells: [
+            'Quórums de lectura y escritura que respondan, aun tarde',
+            [
+              3,
+              'Una mayoría que responda a tiempo, y un proponente o líder al que nadie interrumpa. Sin cota para los retrasos, ningún consenso determinista garantiza acabar si un nodo puede caer (FLP)',
+            ],
+            'Cerrojo y almacén que respondan, y trabajo que quepa en el plazo',
+          ],
+        },
+      ],
+    },
+    {
+      name: 'Úsalo para',
+      rows: [
+        {
+          cells: [
+            'Valores que se leen o se sobrescriben',
+            'Una decisión que no debe cambiar',
+            'Cambios que dependen de lo anterior',
+            'Un coordinador que se pueda relevar',
+            'Un solo trabajador en un recurso externo',
+          ],
+        },
+      ],
+    },
+  ],
+}
+
+export const spanish: typeof english = {
+  compared: {
+    idea: ['Un quórum es seguro sin relojes.', 'Un permiso, no.'],
+    say: 'Seguridad: nada sale mal. Progreso: algo se hace. Los tres primeros son seguros porque los quórums se tocan (el almacén: R + W > N, y quien lee reescribe). Un permiso se fía del reloj para no preguntar cada vez.',
+    ask: 'Cada mensaje tarda ahora un minuto. ¿Cuáles dejan de ser seguros?',
+    answer:
+      'Ninguno. Van lentos o se paran: las esperas vencidas interrumpen a proponentes y líderes, y un permiso caduca antes de llegar.',
+    vote: { options: ['Ninguno', 'La elección y el permiso', 'Paxos y el registro', 'Los cinco'], right: 0 },
+    heard: [
+      {
+        said: 'Con buenos relojes basta un permiso.',
+        reply: 'El titular puede detenerse tras mirar el reloj. Solo el almacén frena esa escritura, por su número.',
+      },
+      {
+        said: 'Leer y luego escribir ya es compare-and-set.',
+        reply: 'Dos pueden leer lo mismo y escribir ambos. Que gane solo uno es consenso.',
+      },
+      {
+        said: 'Raft no necesita permiso. ¿Por qué nuestra elección sí?',
+        reply: 'Su líder responde solo. En nuestro registro hasta leer es una entrada, y espera a una mayoría.',
+      },
+    ],
+    sources: {
+      'attiya-1995': 'ABD',
+      'ongaro-2014': 'Raft',
+      'fischer-1985': 'FLP',
+    },
+    summary:
+      'Cinco misiones encabezan las columnas de una tabla. Con promesas, las dos fases del quórum se vuelven Paxos. Muchas decisiones en orden son un registro. La elección da su líder al registro, y un permiso deja que un líder responda solo. Un registro puede guardar el cerrojo que da los permisos; el nuestro es un solo nodo.',
+    labels: {
+      ...missions,
+      storeIs: 'algoritmo ABD',
+      paxosIs: 'de un solo decreto',
+      logIs: 'Raft, como en etcd',
+      electionIs: 'de Raft, con permiso',
+      leaseIs: 'como en Chubby',
+      promises: 'añade promesas',
+      many: 'muchos, en orden',
+      leader: 'le da el líder',
+      alone: 'deja responder solo',
+      keeps: 'puede guardar el cerrojo (el nuestro es un nodo)',
+    },
+    table,
+  },
+}

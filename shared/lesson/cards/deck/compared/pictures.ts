@@ -1,0 +1,49 @@
+import { box, line, text } from '../../../../scenarios/marks.ts'
+import type { Pictures } from '../../card.ts'
+import { arrow, note } from '../../picture.ts'
+import type { CardMark } from '../../picture.ts'
+import { columnX, TABLE } from '../../table.ts'
+import type { english } from './en.ts'
+
+const HEAD_TOP = 62
+
+/** The head of a column: a mission, and what it is called outside the game. */
+const head = (column: number, name: string, known: string): CardMark[] => [
+  box([columnX(column) - TABLE.column / 2 + 2, HEAD_TOP], TABLE.column - 4, TABLE.headHeight - HEAD_TOP, 'told'),
+  text([columnX(column), HEAD_TOP + 13], name, { sizePx: 16, ink: 'on-told' }),
+  text([columnX(column), HEAD_TOP + 31], known, { sizePx: 13, ink: 'on-told' }),
+]
+
+/** An arrow from one head to another that runs along `y`. It begins and ends `inset` nearer than their middles. */
+function hop(from: number, to: number, words: string, y = 42, inset = 24): CardMark[] {
+  const side = Math.sign(to - from),
+    [fromX, toX] = [columnX(from) + side * inset, columnX(to) - side * inset]
+  return [
+    line(
+      [
+        [fromX, HEAD_TOP],
+        [fromX, y],
+        [toX, y],
+        [toX, y + 1],
+      ],
+      { ink: 'strong' },
+    ),
+    ...arrow([toX, y], [toX, HEAD_TOP - 2]),
+    note([(fromX + toX) / 2, y - 11], words, { sizePx: 14, ink: 'strong' }),
+  ]
+}
+
+export const pictures: Pictures<typeof english> = {
+  compared: say => [
+    ...head(0, say.store, say.storeIs),
+    ...head(1, say.paxos, say.paxosIs),
+    ...head(2, say.log, say.logIs),
+    ...head(3, say.election, say.electionIs),
+    ...head(4, say.lease, say.leaseIs),
+    ...hop(0, 1, say.promises),
+    ...hop(1, 2, say.many),
+    ...hop(3, 2, say.leader),
+    ...hop(4, 3, say.alone),
+    ...hop(2, 4, say.keeps, 19, 0),
+  ],
+}
