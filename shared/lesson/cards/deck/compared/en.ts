@@ -104,8 +104,10 @@ export const english = {
     ],
     sources: {
       'attiya-1995': 'ABD',
+      'lamport-2001': '',
       'ongaro-2014': 'Raft',
       'fischer-1985': 'FLP',
+      'burrows-2006': '',
     },
     summary:
       'Five missions head the columns of a table. With promises, the two phases of the quorum store become Paxos. Many decisions in order are a log. The election gives the log its leader, and a lease lets a leader answer alone. A log can keep the lock that gives leases; ours is one node.',

@@ -75,7 +75,7 @@ const table: CardTable = {
           cells: [
             'Valores que se leen o se sobrescriben',
             'Una decisión que no debe cambiar',
-            'Cambios que dependen de lo anterior',
+            'Cambios que parten del estado anterior',
             'Un coordinador que se pueda relevar',
             'Un solo trabajador en un recurso externo',
           ],
@@ -109,8 +109,10 @@ export const spanish: typeof english = {
     ],
     sources: {
       'attiya-1995': 'ABD',
+      'lamport-2001': '',
       'ongaro-2014': 'Raft',
       'fischer-1985': 'FLP',
+      'burrows-2006': '',
     },
     summary:
       'Cinco misiones encabezan las columnas de una tabla. Con promesas, las dos fases del quórum se vuelven Paxos. Muchas decisiones en orden son un registro. La elección da su líder al registro, y un permiso deja que un líder responda solo. Un registro puede guardar el cerrojo que da los permisos; el nuestro es un solo nodo.',
