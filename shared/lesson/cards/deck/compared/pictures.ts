@@ -10,7 +10,7 @@ const HEAD_TOP = 62
 /** The head of a column: a mission, and what it is called outside the game. */
 const head = (column: number, name: string, known: string): CardMark[] => [
   box([columnX(column) - TABLE.column / 2 + 2, HEAD_TOP], TABLE.column - 4, TABLE.headHeight - HEAD_TOP, 'told'),
-  text([columnX(column), HEAD_TOP + 13], name, { sizePx: 16, ink: 'on-told' }),
+  text([columnX(column), HEAD_TOP + 13], name, { sizePx: 15, ink: 'on-told' }),
   text([columnX(column), HEAD_TOP + 31], known, { sizePx: 13, ink: 'on-told' }),
 ]
 
@@ -29,7 +29,7 @@ function hop(from: number, to: number, words: string, y = 42, inset = 24): CardM
       { ink: 'strong' },
     ),
     ...arrow([toX, y], [toX, HEAD_TOP - 2]),
-    note([(fromX + toX) / 2, y - 11], words, { sizePx: 14, ink: 'strong' }),
+    note([(fromX + toX) / 2, y - 11], words, { sizePx: 15, ink: 'strong' }),
   ]
 }
 
