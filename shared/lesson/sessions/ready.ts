@@ -1,12 +1,12 @@
 import { SESSION_FORMAT } from '../../classroom/session/plan.ts'
 import type { Cue, SessionMission, SessionPlan, SessionStep, WhenLate } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/shown.ts'
+import type { Stop } from '../../scenarios/place.ts'
 import { stops } from '../../scenarios/registry.ts'
-import { assert } from '../../sim/model/assert.ts'
 import type { CardId } from '../cards/ids.ts'
 import type { SheetId } from '../sheets/ids.ts'
 
-/** The ready session plans: the first lesson, a class of play, and the nine classes of three weeks. */
+/** The ready session plans: the first lesson, a class of play, and a class for each mission of the course. */
 
 /** Ready words for a step: what students do, and what the instructor says. */
 export type ScriptId =
@@ -125,45 +125,33 @@ function played(
 
 const election: Played = { mission: { scenario: 'election' }, cards: ['silence', 'lease', 'loop'], sheet: 'leader-map' }
 
-/**
- * Classes 2 to 9. Each plays the mission that has its number on the course map; `mission` says what else holds for it,
- * and `untilThen` what is played while the map has none.
- */
-const CLASSES: readonly (Omit<Played, 'mission'> & {
-  mission?: Partial<SessionMission>
-  untilThen?: Played['mission']
-})[] = [
-  { cards: ['slow-or-dead', 'measure-first'], sheet: 'detector', hasLab: true },
-  { cards: ['vectors', 'dynamo'], sheet: 'stamps' },
-  { cards: ['cap', 'ladder'], sheet: 'reflection', question: 3 },
-  { cards: election.cards, sheet: 'leader-map' },
-  {
-    cards: ['fencing', 'truetime'],
-    sheet: 'reflection',
-    question: 2,
-    untilThen: { scenario: 'election', faults: 'leader-paused' },
-  },
-  { cards: ['idempotency', 'backpressure', 'kafka'], sheet: 'reflection', question: 4 },
-  { cards: ['copy-or-split', 'crdt'], sheet: 'explain' },
-  { cards: ['tail', 'circuit-breaker'], sheet: 'time-budget', mission: { level: 'L3' } },
-]
+/** The classes after the first, by the id of their mission. `mission` says what else holds for its rounds. */
+const CLASSES: { readonly [scenario: string]: Omit<Played, 'mission'> & { mission?: Partial<SessionMission> } } = {
+  heartbeat: { cards: ['slow-or-dead', 'measure-first'], sheet: 'detector', hasLab: true },
+  'logical-clocks': { cards: ['vectors', 'dynamo'], sheet: 'stamps' },
+  cap: { cards: ['cap', 'ladder'], sheet: 'reflection', question: 3 },
+  election,
+  lease: { cards: ['fencing', 'compared', 'truetime'], sheet: 'reflection', question: 2 },
+  'exactly-once': { cards: ['idempotency', 'backpressure', 'kafka'], sheet: 'reflection', question: 4 },
+  sharding: { cards: ['copy-or-split', 'crdt'], sheet: 'explain' },
+  'latency-budget': { cards: ['tail', 'circuit-breaker'], sheet: 'time-budget', mission: { level: 'L3' } },
+  'replicated-log': { cards: ['ladder', 'idempotency'], sheet: 'reflection', question: 5 },
+  paxos: { cards: ['quorum', 'compared'], sheet: 'reflection', question: 1 },
+}
 
 export const readyPlans = { lesson, game: played('game', election) } as const
 
-/** The plans of the course's classes: the first is that of class 1. */
-export const coursePlans: readonly SessionPlan[] = [
-  { ...lesson, ready: 'class-1' },
-  ...CLASSES.map(({ mission, untilThen, ...rest }, index) => {
-    const classNumber = index + 2,
-      stop = stops.find(one => one.classNumber === classNumber),
-      toPlay = stop === undefined ? untilThen : { ...mission, scenario: stop.id }
-    assert(toPlay !== undefined, `class ${classNumber} has no mission`)
-    return played(`class-${classNumber}`, { ...rest, mission: toPlay })
-  }),
-]
+const readyIdOf = ({ classNumber }: Stop): string => `class-${classNumber}`
 
-/** Which class of the course a plan is, or was made from; null for none. */
+/** The plans of the course's classes, in the order of the map. A mission without a line in `CLASSES` has none. */
+export const coursePlans: readonly SessionPlan[] = stops.flatMap(stop => {
+  if (stop.plan === 'lesson') return { ...lesson, ready: readyIdOf(stop) }
+  const one = CLASSES[stop.id]
+  return one === undefined ? [] : played(readyIdOf(stop), { ...one, mission: { ...one.mission, scenario: stop.id } })
+})
+
+/** Which class of the course a plan is, or was made from, counted as on the map; null for none. */
 export function classNumberOf({ ready }: SessionPlan): number | null {
-  const index = coursePlans.findIndex(plan => plan.ready === ready)
+  const index = stops.findIndex(stop => readyIdOf(stop) === ready)
   return index < 0 ? null : index + 1
 }

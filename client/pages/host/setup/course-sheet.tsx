@@ -35,7 +35,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
   const progress = { course: followed.value, played: new Set(played === 'unknown' ? [] : played) },
     chosen = stopOf(picked ?? nextStop(stops, progress)?.id ?? current)
   if (chosen === undefined) return null
-  const plan = coursePlans[chosen.classNumber - 1]
+  const plan = coursePlans.find(({ mission }) => mission.scenario === chosen.id)
   const run = (wanted: SessionPlan): void => {
     onClose()
     void session.command({ kind: 'session', plan: wanted })
@@ -63,7 +63,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
             {texts.plans[chosen.plan](classMinutes(chosen))} {texts.anyTime}{' '}
             {plan !== undefined && (
               <button type="button" class="link" onClick={() => run(plan)}>
-                {sessionTexts.choose.ofStop(chosen.classNumber)}
+                {sessionTexts.choose.ofStop(stops.indexOf(chosen) + 1)}
               </button>
             )}
           </p>

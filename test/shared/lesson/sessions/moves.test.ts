@@ -7,7 +7,7 @@ import type { RunningSession, SessionPlan, SessionStep } from '../../../../share
 import { behindMs, minutesOf, stepLeftMs, stepToShorten } from '../../../../shared/lesson/sessions/clock.ts'
 import { cueAt, placesFrom, placesOf } from '../../../../shared/lesson/sessions/cues.ts'
 import { beginSession, blank, followClass, goTo, shorten, show } from '../../../../shared/lesson/sessions/moves.ts'
-import { coursePlans, readyPlans } from '../../../../shared/lesson/sessions/ready.ts'
+import { classNumberOf, coursePlans, readyPlans } from '../../../../shared/lesson/sessions/ready.ts'
 import { holdsAt } from '../../../../shared/lesson/sessions/script-cues.ts'
 import { isFilledBy, isSheetId } from '../../../../shared/lesson/sheets/ids.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
@@ -128,10 +128,9 @@ test('[SESSION-9] every ready plan can be walked to its end, takes its time, and
   }
 })
 
-test('[SESSION-10] each mission of the course map is played in the class that has its number', () => {
-  expect(coursePlans).toHaveLength(9)
-  for (const { id, classNumber } of stops.filter(stop => stop.classNumber <= coursePlans.length))
-    expect(coursePlans[classNumber - 1]?.mission.scenario).toBe(id)
+test('[SESSION-10] each mission of the course map is played in the class that has its number there', () => {
+  const classes = coursePlans.map(plan => [classNumberOf(plan), plan.mission.scenario])
+  expect(classes).toEqual(stops.map(({ id }, index) => [index + 1, id]))
 })
 
 test('[SESSION-16] a plan whose round could not be played is refused when it begins, not when the round is due', () => {

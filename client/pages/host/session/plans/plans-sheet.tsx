@@ -3,11 +3,10 @@ import type { SessionPlan } from '../../../../../shared/classroom/session/plan.t
 import type { Slide } from '../../../../../shared/classroom/session/shown.ts'
 import { CARD_IDS } from '../../../../../shared/lesson/cards/ids.ts'
 import type { ReadSession } from '../../../../../shared/lesson/sessions/read-plan.ts'
-import { classNumberOf, coursePlans, readyPlans } from '../../../../../shared/lesson/sessions/ready.ts'
+import { coursePlans, readyPlans } from '../../../../../shared/lesson/sessions/ready.ts'
 import { SHEET_IDS } from '../../../../../shared/lesson/sheets/ids.ts'
 import { Button, FilePick, Notice, Sheet } from '../../../../components/index.ts'
 import { dropPlan, keptPlans, sessionInFile, sessionInFragment } from '../../../../link/storage/session-plans.ts'
-import { stopOf } from '../../../../localized/course.ts'
 import { texts as directTexts } from '../../../../texts/direct.ts'
 import { texts } from '../../../../texts/session.ts'
 import type { InRound } from '../../state/session.ts'
@@ -117,12 +116,11 @@ interface PlanRowProps {
 
 function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
   const name = planNameAndLength(plan),
-    shown = plan.steps.flatMap(({ cues }) => cues).filter(({ kind }) => ['round', 'card', 'sheet'].includes(kind)),
-    isStandIn = coursePlans.includes(plan) && stopOf(plan.mission.scenario)?.classNumber !== classNumberOf(plan)
+    shown = plan.steps.flatMap(({ cues }) => cues).filter(({ kind }) => ['round', 'card', 'sheet'].includes(kind))
   return (
     <li>
       <div>
-        <b>{name}</b> {isStandIn && <small>{words.untilThen}</small>}
+        <b>{name}</b>
         <p class="quiet">{[...new Set(shown.map(cue => cueName(plan, cue)))].join(' · ')}</p>
       </div>
       {onRemove !== undefined && (
