@@ -6,6 +6,7 @@ import { place as heartbeat } from './heartbeat/place.ts'
 import { place as latencyBudget } from './latency-budget/place.ts'
 import { place as logicalClocks } from './logical-clocks/place.ts'
 import { place as quorumStore } from './quorum-store/place.ts'
+import { place as replicatedLog } from './replicated-log/place.ts'
 import { place as sharding } from './sharding/place.ts'
 import type { Place, Stop } from './place.ts'
 
@@ -74,6 +75,11 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./latency-budget/index.ts'),
     () => import('./latency-budget/words/es.ts'),
     latencyBudget,
+  ),
+  'replicated-log': mission(
+    () => import('./replicated-log/index.ts'),
+    () => import('./replicated-log/words/es.ts'),
+    replicatedLog,
   ),
 }
 

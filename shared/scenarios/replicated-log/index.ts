@@ -74,7 +74,12 @@ export function replicatedLogIn(words: LogWords): Scenario<ReplicatedLog> {
     ...wordedIn(base, words),
     title: words.title,
     lesson: words.lesson,
-    actions: { ...followerActionsIn(keys), ...leaderActionsIn(keys), ...voterActionsIn(keys), ...serviceActionsIn(keys) },
+    actions: {
+      ...followerActionsIn(keys),
+      ...leaderActionsIn(keys),
+      ...voterActionsIn(keys),
+      ...serviceActionsIn(keys),
+    },
     refusals: words.refusals,
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.log.length },

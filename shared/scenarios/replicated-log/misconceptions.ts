@@ -55,9 +55,10 @@ export const misconceptions: { readonly [id: string]: Misconception<ReplicatedLo
       append: {
         ...rules.append,
         act: self =>
-          unlogged(self).map(
-            ({ n, operation }): Action => ({ kind: operation.kind === 'read' ? 'answer' : 'append', request: n }),
-          ),
+          unlogged(self).map(({ n, operation }): Action => ({
+            kind: operation.kind === 'read' ? 'answer' : 'append',
+            request: n,
+          })),
       },
     },
     breaks: ['linearizable'],

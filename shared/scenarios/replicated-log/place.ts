@@ -5,7 +5,10 @@ export const place: Place = {
   plan: 'game',
   part: 'coordination',
   needs: ['election'],
-  mark: { line: 'M7 -6h10v12h-10z', solid: 'M-18 -7h10v14h-10zM-6 -7h10v14h-10z' },
+  mark: {
+    line: 'M5 -3h6v6h-6z',
+    solid: 'M-16 -14h8v8h-8zm10 0h8v8h-8zm10 0h8v8h-8zM-16 -4h8v8h-8zm10 0h8v8h-8zM-16 6h8v8h-8zm10 0h8v8h-8z',
+  },
   en: { name: 'Replicated log', question: 'What is committed?' },
   es: { name: 'Registro replicado', question: '¿Qué está confirmado?' },
 }

@@ -12,14 +12,14 @@ export type AskVote = { kind: 'ask-vote'; term: number }
 export type Vote = { kind: 'vote'; term: number; granted: boolean }
 
 export const ballotMessages: { 'ask-vote': MessageSpec<AskVote>; vote: MessageSpec<Vote> } = {
-    'ask-vote': { letter: 'R', family: 'ask', name: 'REQUEST_VOTE', about: message => `${message.term}` },
-    vote: {
-      letter: 'V',
-      family: 'answer',
-      name: 'VOTE',
-      about: message => `${message.term}`,
-      hollow: message => !message.granted,
-    },
+  'ask-vote': { letter: 'R', family: 'ask', name: 'REQUEST_VOTE', about: message => `${message.term}` },
+  vote: {
+    letter: 'V',
+    family: 'answer',
+    name: 'VOTE',
+    about: message => `${message.term}`,
+    hollow: message => !message.granted,
+  },
 }
 
 /** How many nodes are more than half of the cluster. */

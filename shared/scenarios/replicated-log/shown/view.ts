@@ -67,8 +67,7 @@ function tellAppend(self: Self, letter: AppendLetter, say: Say): Told {
   const { from, message } = letter,
     { log } = self.disk,
     { prev } = message,
-    text =
-      message.commands.length === 0 ? say.beats(from) : say.sends(from, prev.index + 1, endOf(message), message.of)
+    text = message.commands.length === 0 ? say.beats(from) : say.sends(from, prev.index + 1, endOf(message), message.of)
   if (!letter.handled && isOvertaken(self, letter)) return { text, why: say.hasThem, stale: true }
   const own = (index: number): string => {
       const term = termAt(log, index)

@@ -51,6 +51,7 @@ export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
   },
   linearizable: {
     ...linearizableInSpanish,
-    prevention: 'Pon también las lecturas en el registro, y responde solo cuando la entrada esté confirmada y aplicada.',
+    prevention:
+      'Pon también las lecturas en el registro, y responde solo cuando la entrada esté confirmada y aplicada.',
   },
 }

@@ -154,7 +154,8 @@ export const english = {
     redirect: 'If you do not lead, send the customer to the leader, unless its request is in your log.',
     beat: (time: Time) => `A leader sends a heartbeat after ${time('beatMs')} without a letter.`,
     'ask-again': (time: Time) => `A candidate asks again every ${time('beatMs')}: messages get lost.`,
-    stand: (time: Time) => `No leader heard for your timeout, which is at least ${time('timeoutMs')}: start an election.`,
+    stand: (time: Time) =>
+      `No leader heard for your timeout, which is at least ${time('timeoutMs')}: start an election.`,
   },
   claims,
   facts,

@@ -133,7 +133,8 @@ export const spanish: LogWords = {
     refuse: 'Si te falta la entrada anterior, o la tuya tiene otro mandato, rechaza. El líder irá más atrás.',
     'catch-up': 'Envía a un seguidor lo que le falta, mandato a mandato. Tras un rechazo, empieza más atrás.',
     append: 'Como líder, añade cada petición una vez a tu registro, también las lecturas, y envíala a todos.',
-    commit: 'Confirma una entrada de tu propio mandato cuando la tenga una mayoría. Con ella se confirman las anteriores.',
+    commit:
+      'Confirma una entrada de tu propio mandato cuando la tenga una mayoría. Con ella se confirman las anteriores.',
     apply: 'Aplica lo confirmado, en el orden del registro.',
     answer: 'Responde a un cliente cuando su entrada esté aplicada.',
     redirect: 'Si no mandas, envía al cliente al líder, salvo que su petición esté en tu registro.',

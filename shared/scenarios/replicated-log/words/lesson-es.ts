@@ -13,7 +13,10 @@ export const lesson: Lesson = {
     ],
   },
   runbook: [
-    { atMs: 0, say: 'Los registros están vacíos. El primer líder empieza con una entrada vacía; luego, una por petición.' },
+    {
+      atMs: 0,
+      say: 'Los registros están vacíos. El primer líder empieza con una entrada vacía; luego, una por petición.',
+    },
     {
       atMs: 20_000,
       say: 'Pierde algunas cartas del líder.',
@@ -68,7 +71,12 @@ export const lesson: Lesson = {
     {
       ask: 'Una lectura no cambia nada. ¿Por qué pasó por el registro?',
       facts: 'linearizable',
-      answers: ['Para contar las lecturas', 'Puede haber ya otro líder', 'Para ir más rápido', 'Los seguidores la necesitan'],
+      answers: [
+        'Para contar las lecturas',
+        'Puede haber ya otro líder',
+        'Para ir más rápido',
+        'Los seguidores la necesitan',
+      ],
     },
   ],
   glossary: {
@@ -78,7 +86,8 @@ export const lesson: Lesson = {
     confirmada: 'A salvo para siempre: todo líder posterior tendrá esta entrada.',
     'máquina de estados': 'Aquello sobre lo que actúan las órdenes: aquí, los valores de x e y.',
     'prueba de consistencia': 'Un seguidor acepta entradas solo si tiene la anterior, con el mismo mandato.',
-    'entrada vacía': 'La primera entrada de un líder nuevo. Al confirmarse, se confirma todo lo anterior. También: no-op.',
+    'entrada vacía':
+      'La primera entrada de un líder nuevo. Al confirmarse, se confirma todo lo anterior. También: no-op.',
     Raft: 'Un algoritmo de consenso en el que un líder elegido copia su registro a los demás nodos.',
   },
 }
