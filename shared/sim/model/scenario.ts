@@ -17,6 +17,7 @@ import type {
   Self,
   Settings,
   Shape,
+  SimMs,
   Timings,
   Trigger,
   Roles,
@@ -158,7 +159,7 @@ export interface Workload<S extends Shape> {
   /**
    * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
    * `round`: the numbers that hold for the whole cluster now. `roles`: empty where all nodes are alike.
-   * `crowd`: dice that fall alike for all customers.
+   * `crowd`: dice that fall alike for all customers. `nowMs`: when it asks.
    */
   operation(
     customer: number,
@@ -168,6 +169,7 @@ export interface Workload<S extends Shape> {
     round: Timings,
     roles: Roles,
     crowd: Dice,
+    nowMs: SimMs,
   ): S['operation']
   /**
    * What a customer keeps of an answer and brings along with its next request; null for nothing new. Absent: customers
@@ -333,7 +335,7 @@ export interface Scenario<S extends Shape = Shape> {
   pay: {
     wrongCosts: number
     figure?: string
-    payer?(breach: FactOf<'breached'>): NodeId
+    payer?(breach: FactOf<'breached'>): NodeId | undefined
     partner?: string
     priceOf?(reply: S['reply'] | null, round: Timings): number
   }
