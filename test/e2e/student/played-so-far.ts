@@ -15,9 +15,9 @@ export async function takeUp(
 ): Promise<void> {
   const {
       seed,
-      settings: { level, nodes, durationMs },
+      settings: { level, nodes, durationMs, position },
     } = header,
-    search = searchOf({ mission, seed, level, nodes, minutes: durationMs / 60_000, chaos: true, hidden }),
+    search = searchOf({ mission, seed, level, nodes, minutes: durationMs / 60_000, chaos: true, hidden, position }),
     text = encodeRecording({
       header,
       entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),
