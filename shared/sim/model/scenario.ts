@@ -18,6 +18,7 @@ import type {
   Self,
   Settings,
   Shape,
+  SimMs,
   Timings,
   Trigger,
   Roles,
@@ -166,7 +167,7 @@ export interface Workload<S extends Shape> {
   /**
    * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
    * `round`: the numbers that hold for the whole cluster now. `roles`: empty where all nodes are alike.
-   * `crowd`: dice that fall alike for all customers.
+   * `crowd`: dice that fall alike for all customers. `nowMs`: when it asks.
    */
   operation(
     customer: number,
@@ -176,6 +177,7 @@ export interface Workload<S extends Shape> {
     round: Timings,
     roles: Roles,
     crowd: Dice,
+    nowMs: SimMs,
   ): S['operation']
   /**
    * What a customer keeps of an answer and brings along with its next request; null for nothing new. Absent: customers
@@ -332,7 +334,7 @@ export interface Scenario<S extends Shape = Shape> {
   pay: {
     wrongCosts: number
     figure?: string
-    payer?(breach: FactOf<'breached'>): NodeId
+    payer?(breach: FactOf<'breached'>): NodeId | undefined
     partner?: string
     priceOf?(reply: S['reply'] | null, round: Timings): number
   }
