@@ -24,7 +24,6 @@ import type { Parts } from './assemble.ts'
 import { createWorld } from './create.ts'
 import type { NodeWorld, Scheduled, ScheduledEvent, World } from './model/world.ts'
 import { positionOf } from './model/shown/position.ts'
-import { transmit } from './network/send.ts'
 
 /** Version of the simulation: a recording made by another one may not replay to the same facts. */
 export const SIM_VERSION = 6
@@ -198,8 +197,6 @@ function tellStart(run: Run, seat: number): void {
     { n: 0, atMs: 0, kind: 'stored', node: id, disk: cloneJson(disk), before: since(node), because: [] },
     {},
   )
-  for (const { from, to, message } of positionOf(run.scenario, run.world.settings.position)?.underWay ?? [])
-    if (from === id) transmit(run, seat, run.ids.indexOf(to), cloneJson(message))
 }
 
 function submit(run: Run, input: Input): void {

@@ -13,6 +13,8 @@ import { chaos } from './chaos.ts'
 import { claims, history } from './claims.ts'
 import { figures, leading } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
+import { figure7In } from './positions/figure-7.ts'
+import { figure8In } from './positions/figure-8.ts'
 import { levels, rules } from './rules.ts'
 import { drawing } from './shown/drawing.ts'
 import { tellingIn } from './shown/view.ts'
@@ -80,6 +82,7 @@ export function replicatedLogIn(words: LogWords): Scenario<ReplicatedLog> {
       ...voterActionsIn(keys),
       ...serviceActionsIn(keys),
     },
+    positions: { 'figure-7': figure7In(words.positions), 'figure-8': figure8In(words.positions) },
     refusals: words.refusals,
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.log.length },

@@ -1,6 +1,6 @@
 import type { Misconception } from '../../sim/model/scenario.ts'
 import { onAppend, onAsk, rules, unlogged } from './rules.ts'
-import { answerTo, isLeader, isVoteFree } from './state.ts'
+import { answerTo, copiedUpTo, isLeader, isVoteFree } from './state.ts'
 import type { Action, Append, ReplicatedLog, Self } from './types.ts'
 import { english } from './words/en.ts'
 
@@ -48,6 +48,13 @@ export const misconceptions: { readonly [id: string]: Misconception<ReplicatedLo
     },
     breaks: ['no-lost-commit'],
     heldBy: 'one',
+  },
+  'counts-old-terms': {
+    idea: english.ideas['counts-old-terms'],
+    replaces: { commit: { ...rules.commit, when: self => isLeader(self) && copiedUpTo(self) > self.memory.commit } },
+    breaks: ['no-lost-commit'],
+    heldBy: 'all',
+    position: 'figure-8',
   },
   'reads-alone': {
     idea: english.ideas['reads-alone'],

@@ -56,6 +56,12 @@ export function standAtMs(self: Self): ClockMs {
   return waitsSinceMs + Math.round(term > 0 ? waitMs : Math.max(0, waitMs / FIRST_SOONER.times - FIRST_SOONER.byMs))
 }
 
+/** A memory with other timeouts from a term on, one a term: so many percent longer than the least. */
+export const withWaits = (memory: Self['memory'], term: number, percents: readonly number[]): Self['memory'] => ({
+  ...memory,
+  draws: percents.reduce((draws, percent, n) => draws.with((term + n) % DRAWS, percent), memory.draws),
+})
+
 export const isLeader = (self: Self): boolean => self.memory.role === 'leader'
 export const votesOf = (self: Self): number => Object.values(self.memory.votes).filter(Boolean).length
 export const hasWon = (self: Self): boolean => self.memory.role === 'candidate' && votesOf(self) >= majority(self)

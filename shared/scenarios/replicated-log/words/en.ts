@@ -5,6 +5,7 @@ import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { Role } from '../../voting/ballots.ts'
 import type { ClaimId } from '../claims.ts'
+import { english as positions } from '../positions/words-en.ts'
 import type { ReplicatedLog, Reply, Spot } from '../types.ts'
 import { english as claims } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
@@ -133,6 +134,7 @@ export const english = {
     'takes-all': 'A follower takes what the leader sends. Why look at the entry before?',
     'ack-before-disk': 'I have the entry, so I say ok. The disk can wait.',
     'commits-alone': 'I am the leader. What I have written is decided.',
+    'counts-old-terms': 'What a majority has is committed, whatever its term.',
     'reads-alone': 'A read changes nothing, so the leader can answer it from its own copy.',
   },
   rules: {
@@ -159,6 +161,7 @@ export const english = {
   },
   claims,
   facts,
+  positions,
   figures: {
     'answer-time': 'Time to an answer',
     elections: 'Elections started',

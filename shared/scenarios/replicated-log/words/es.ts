@@ -1,4 +1,5 @@
 import { ofNeeded } from '../../../i18n/format.ts'
+import { spanish as positions } from '../positions/words-es.ts'
 import { spanish as claims } from './claims-es.ts'
 import type { LogWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
@@ -118,6 +119,7 @@ export const spanish: LogWords = {
     'takes-all': 'Un seguidor acepta lo que envía el líder. ¿Para qué mirar la entrada anterior?',
     'ack-before-disk': 'Tengo la entrada, así que digo que sí. El disco puede esperar.',
     'commits-alone': 'Soy el líder. Lo que he escrito está decidido.',
+    'counts-old-terms': 'Lo que tiene una mayoría está confirmado, sea cual sea su mandato.',
     'reads-alone': 'Una lectura no cambia nada, así que el líder puede responderla con su propia copia.',
   },
   rules: {
@@ -144,6 +146,7 @@ export const spanish: LogWords = {
   },
   claims,
   facts,
+  positions,
   figures: {
     'answer-time': 'Tiempo de respuesta',
     elections: 'Elecciones iniciadas',

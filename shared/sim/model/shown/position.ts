@@ -40,8 +40,6 @@ export interface Position<S extends Shape = Shape> {
   seats: readonly NodeId[]
   /** What a node has at time 0. `fresh`: what it would have at the mission's beginning. */
   state(id: NodeId, fresh: Pick<Self<S>, 'disk' | 'memory' | 'clockMs'>): Pick<Self<S>, 'disk' | 'memory'>
-  /** Messages that leave at time 0, before any fault begins. */
-  underWay?: readonly { from: NodeId; to: NodeId; message: S['message'] }[]
   /** The faults that belong to it, played once. */
   chaos: readonly PlanStep[]
   /** What steps of a plan may wait for: each tells from the disks of all nodes, by seat, whether it is reached. */

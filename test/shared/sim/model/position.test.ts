@@ -23,7 +23,6 @@ const mission: Scenario = {
   positions: {
     late: madeUp({
       state: (_id, { disk, memory }) => ({ disk: { ...disk, term: 7 }, memory }),
-      underWay: [{ from: 'A', to: 'B', message: { kind: 'ask-vote', term: 7 } as { kind: string } }],
       milestones: { 'next-term': { isReached: disks => disks.some(disk => termOf(disk) > 7) } },
       chaos,
     }),
@@ -38,12 +37,6 @@ function factsOf(played: RoundPlan): Fact[] {
 }
 
 describe('a start position', () => {
-  test('[POSITION-3] may have messages under way, which arrive as all others do', () => {
-    const facts = factsOf(plan)
-    expect(facts.find(({ kind }) => kind === 'sent')).toMatchObject({ atMs: 0, node: 'A', to: 'B' })
-    expect(facts.find(({ kind }) => kind === 'delivered')).toMatchObject({ node: 'B', body: { term: 7 } })
-  })
-
   test('[POSITION-4] has milestones, for which a halt waits; without the position it waits in vain', () => {
     const facts = factsOf(plan),
       reachedMs = facts.find(fact => fact.kind === 'stored' && termOf(fact.disk as object) > 7)?.atMs ?? NaN,

@@ -1,0 +1,85 @@
+import type { Words } from '../../../i18n/catalogue.ts'
+import { and } from '../../../i18n/format.ts'
+
+/** All that is said of the start positions, in English. No brief tells what its position is a trap for. */
+
+type Line = { atMs: number; say: string }
+/** How many entries a node lost. */
+type Cut = { node: string; count: number }
+
+export const english = {
+  picture: { legend: 'The logs at the start: each entry shows its term.', lost: 'Struck out: cut in this round.' },
+  figure7: {
+    told: {
+      title: 'Raft’s Figure 7: seven logs',
+      brief:
+        'Leaders came and crashed, and left seven different logs. Some lack entries. Some have entries that nobody else has. Now all nodes are back, and nobody leads. Look at the end of your log before you vote. Then help the new leader to make all logs the same. Who can win? What will be cut?',
+      runbook: [
+        {
+          atMs: 0,
+          say: 'Seven logs, no leader. G stands first, with eleven entries, then F. Ask who will vote for them.',
+        },
+        {
+          atMs: 40_000,
+          say: 'A new leader goes back in each log until it fits, and replaces the rest. Watch F and G.',
+        },
+        { atMs: 90_000, say: 'When all logs are mended, the plan crashes the leader. Ask who can be elected now.' },
+      ] as Line[],
+    },
+    closing: {
+      question: 'Who can be elected, what is cut, and what survives?',
+      answer:
+        'A, B, D or E: only they can get four votes. The last term counts first, so the long log of G is the worst. All four have entries 1 to 9, so these survive. F always loses its last two entries, and G its last eight. What becomes of entries 10 to 12 depends on who wins.',
+    },
+    nobody: 'Nobody was elected.',
+    won: (node: string): string => `${node} was elected first.`,
+    wonWrongly: (node: string): string => `${node} was elected first, against the rules.`,
+    inVain: (nodes: readonly string[]): string => `${and(nodes)} stood, and did not win.`,
+    cut: (cuts: readonly Cut[]): string =>
+      cuts.length === 0
+        ? 'Nothing was cut.'
+        : `Entries cut: ${and(cuts.map(({ node, count }) => `${count} at ${node}`))}.`,
+    commonKept: 'Entries 1 to 9 of the majority survived.',
+    commonCut: 'Even some of the majority’s entries 1 to 9 were cut.',
+  },
+  figure8: {
+    told: {
+      title: 'Raft’s Figure 8: an old entry',
+      brief:
+        'You join in term 4, after two leaders crashed. A leads now. Its log has an entry from term 2 that was never committed, and A has been copying it to the others. If you are A: decide what you commit, and when. Everybody else: vote and take entries by the rules. Watch what becomes of entry 2.',
+      runbook: [
+        {
+          atMs: 0,
+          say: 'A knows that three of five have entry 2. It has half a minute. Do not help: both choices teach.',
+        },
+        {
+          atMs: 30_000,
+          say: 'A is cut off, and E is back with another entry 2, of term 3. Only E can get a majority.',
+        },
+        {
+          atMs: 60_000,
+          say: 'When a majority follows E, the network heals. Look at the log of A, then end the round.',
+        },
+      ] as Line[],
+    },
+    closing: {
+      question: 'Entry 2, of an old term, is on three of five disks. Is it committed?',
+      answer:
+        'No. The log of E ends in term 3, which is newer than 2. So B, C and D may elect E, and E replaces entry 2. A must first get entry 3, of its own term, onto a majority. Then E cannot win, and entry 2 is committed with entry 3.',
+    },
+    verdicts: {
+      lost: 'Entry 2 was committed too early, and was overwritten.',
+      lucky: 'Entry 2 was committed too early. This time it stayed.',
+      waited: 'Entry 2 was never committed, so it was safe to overwrite.',
+      kept: 'Entry 2 was committed with a newer entry, as it must be.',
+      open: 'Entry 2 was neither committed nor overwritten.',
+    },
+    committed: (node: string, time: string): string => `${node} committed it at ${time}.`,
+    elected: (node: string, term: number, time: string): string => `${node} won term ${term} at ${time}.`,
+    cut: (time: string): string => `At ${time} the entry lost its majority.`,
+    atEnd: (disks: number): string => `In the end ${disks} of 5 disks had it.`,
+  },
+}
+
+/** The same in any language. */
+export type PositionWords = Words<typeof english>

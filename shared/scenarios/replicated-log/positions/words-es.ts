@@ -1,0 +1,85 @@
+import { and } from '../../../i18n/format.ts'
+import type { PositionWords } from './words-en.ts'
+
+export const spanish: PositionWords = {
+  picture: {
+    legend: 'Los registros al empezar: cada entrada muestra su mandato.',
+    lost: 'Tachadas: cortadas en esta ronda.',
+  },
+  figure7: {
+    told: {
+      title: 'Figura 7 de Raft: siete registros',
+      brief:
+        'Varios líderes cayeron y dejaron siete registros distintos. A unos les faltan entradas. Otros tienen entradas que nadie más tiene. Ahora todos los nodos han vuelto y nadie manda. Mira el final de tu registro antes de votar. Luego ayuda al nuevo líder a igualar los registros. ¿Quién puede ganar? ¿Qué se cortará?',
+      runbook: [
+        {
+          atMs: 0,
+          say: 'Siete registros, ningún líder. Se presenta G, con once entradas, y luego F. Pregunta quién los votará.',
+        },
+        {
+          atMs: 40_000,
+          say: 'Un líder nuevo retrocede en cada registro hasta que encaja, y sustituye el resto. Mirad a F y G.',
+        },
+        {
+          atMs: 90_000,
+          say: 'Con todos los registros reparados, el plan tumba al líder. Pregunta quién puede ganar ahora.',
+        },
+      ],
+    },
+    closing: {
+      question: '¿Quién puede ganar, qué se corta y qué sobrevive?',
+      answer:
+        'A, B, D o E: solo ellos pueden reunir cuatro votos. Primero cuenta el último mandato, así que el largo registro de G es el peor. Los cuatro tienen las entradas 1 a 9, que sobreviven. F siempre pierde sus dos últimas entradas, y G sus ocho últimas. La suerte de las entradas 10 a 12 depende de quién gane.',
+    },
+    nobody: 'Nadie fue elegido.',
+    won: node => `${node} ganó primero.`,
+    wonWrongly: node => `${node} ganó primero, contra las reglas.`,
+    inVain: nodes => `${and(nodes, 'y')} ${nodes.length > 1 ? 'se presentaron' : 'se presentó'} sin ganar.`,
+    cut: cuts =>
+      cuts.length === 0
+        ? 'No se cortó nada.'
+        : `Entradas cortadas: ${and(
+            cuts.map(({ node, count }) => `${count} en ${node}`),
+            'y',
+          )}.`,
+    commonKept: 'Las entradas 1 a 9 de la mayoría sobrevivieron.',
+    commonCut: 'Se cortó incluso parte de las entradas 1 a 9 de la mayoría.',
+  },
+  figure8: {
+    told: {
+      title: 'Figura 8 de Raft: una entrada antigua',
+      brief:
+        'Llegas en el mandato 4, tras la caída de dos líderes. Ahora manda A. Su registro tiene una entrada del mandato 2 que nunca se confirmó, y A la ha ido copiando a los demás. Si eres A, decide qué confirmas y cuándo. Los demás: votad y aceptad entradas según las reglas. ¿Qué será de la entrada 2?',
+      runbook: [
+        {
+          atMs: 0,
+          say: 'A sabe que tres de cinco tienen la entrada 2. Tiene medio minuto. No ayudes: las dos opciones enseñan.',
+        },
+        {
+          atMs: 30_000,
+          say: 'A está aislado, y E vuelve con otra entrada 2, del mandato 3. Solo E puede reunir una mayoría.',
+        },
+        {
+          atMs: 60_000,
+          say: 'Cuando una mayoría sigue a E, la red se cura. Mirad el registro de A, y luego termina la ronda.',
+        },
+      ],
+    },
+    closing: {
+      question: 'La entrada 2, de un mandato antiguo, está en tres de cinco discos. ¿Está confirmada?',
+      answer:
+        'No. El registro de E acaba en el mandato 3, más reciente que el 2. Así que B, C y D pueden elegir a E, y E sustituye la entrada 2. Antes, A debe llevar a una mayoría la entrada 3, de su propio mandato. Entonces E ya no puede ganar, y la 2 se confirma con la 3.',
+    },
+    verdicts: {
+      lost: 'La entrada 2 se confirmó antes de tiempo, y fue sustituida.',
+      lucky: 'La entrada 2 se confirmó antes de tiempo. Esta vez se quedó.',
+      waited: 'La entrada 2 nunca se confirmó, así que se podía sustituir.',
+      kept: 'La entrada 2 se confirmó con otra más reciente, como debe ser.',
+      open: 'La entrada 2 ni se confirmó ni fue sustituida.',
+    },
+    committed: (node, time) => `${node} la confirmó en ${time}.`,
+    elected: (node, term, time) => `${node} ganó el mandato ${term} en ${time}.`,
+    cut: time => `En ${time} la entrada perdió su mayoría.`,
+    atEnd: disks => `Al final la tenían ${disks} de 5 discos.`,
+  },
+}
