@@ -61,7 +61,7 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
     { priceOf } = mission.pay,
     { nodes, timings, roles = {} } = clusterOf(mission, round),
     seats = new Map(nodes.map(node => [node, newSeat()])),
-    partners = [...seats].filter(([node]) => node in roles && roles[node] === mission.pay.partner)
+    partners = [...seats].filter(([node]) => mission.pay.partners?.includes(roles[node] ?? '') === true)
   const count = (what: keyof typeof cluster, by: number, node: NodeId | undefined): void => {
     cluster[what] += by
     const seat = node === undefined ? undefined : seats.get(node)

@@ -187,7 +187,7 @@ function isAble({ nodes, down, cuts }: ScoreState, id: NodeId, needs: Need): boo
       peer === id || (down[peer] === undefined && !closed.has(`${id}>${peer}`) && !closed.has(`${peer}>${id}`))
   if (down[id] !== undefined) return false
   if (needs === 'itself') return true
-  return needs === 'majority' ? nodes.filter(reaches).length > nodes.length / 2 : reaches(needs.node)
+  return needs === 'majority' ? nodes.filter(reaches).length > nodes.length / 2 : needs.nodes.every(reaches)
 }
 
 /** Who can be served now, after a change of nodes or links; notes the stretches that end here. */

@@ -6,6 +6,7 @@ import type { Input } from '../sim/model/inputs.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import type { World } from '../sim/model/world.ts'
 import { registry } from '../faults/index.ts'
+import type { Holder } from './leaders.ts'
 import { resolve } from './targets.ts'
 
 /** How often a step that waits for a condition looks for it, in simulated ms. */
@@ -21,6 +22,8 @@ export interface Scene {
   ids: readonly NodeId[]
   /** Who leads, to the eye from above; null for nobody. */
   leader: NodeId | null
+  /** Who took the lock last; absent or null for nobody. */
+  holder?: Holder | null
   /** Absent where all nodes are alike. */
   roles?: Roles | undefined
 }
@@ -33,7 +36,7 @@ export const idOf = (step: PlanStep, place: number): string =>
 export function inputOf(
   planned: PlannedFault,
   id: string,
-  { world, ids, leader, roles }: Scene,
+  { world, ids, leader, holder, roles }: Scene,
   seed: Seed = world.seed,
 ): FaultInput {
   const fault = registry[planned.type]
@@ -42,7 +45,7 @@ export function inputOf(
   const params =
     fault === undefined
       ? planned.params
-      : resolve(fault, planned.params, { ids, leader: leader ?? ids[0] ?? '', roles, pick })
+      : resolve(fault, planned.params, { ids, leader: leader ?? ids[0] ?? '', holder: holder?.node, roles, pick })
   return {
     kind: 'fault',
     atMs: world.nowMs,
@@ -173,7 +176,7 @@ export class RunningPlan {
     return this.#name === '' || id.startsWith(`${this.#name}.`)
   }
 
-  #holds(when: PlanCondition, { world }: Scene): boolean {
+  #holds(when: PlanCondition, { world, holder }: Scene): boolean {
     const since = (fromMs: SimMs | null | undefined, ms: number): boolean =>
       fromMs !== null && fromMs !== undefined && world.nowMs - fromMs >= ms
     switch (when.kind) {
@@ -181,6 +184,8 @@ export class RunningPlan {
         return since(this.#ledSinceMs, when.forMs)
       case 'no-leader':
         return since(this.#leaderlessSinceMs, when.forMs)
+      case 'holder-at-work':
+        return holder?.isAtWork === true
       case 'after':
         return since(this.#ended.get(this.#full(when.fault)), when.ms)
       case 'breach':

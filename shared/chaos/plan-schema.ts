@@ -74,10 +74,11 @@ const when = z.discriminatedUnion(
   [
     z.strictObject({ kind: z.literal('leader'), forMs: ms }),
     z.strictObject({ kind: z.literal('no-leader'), forMs: ms }),
+    z.strictObject({ kind: z.literal('holder-at-work') }),
     z.strictObject({ kind: z.literal('after'), fault: stepName, ms }),
     z.strictObject({ kind: z.literal('breach'), claim: word({ code: 'claim-name-or-null' }).nullable() }),
   ],
-  either('leader', 'no-leader', 'after', 'breach'),
+  either('leader', 'no-leader', 'holder-at-work', 'after', 'breach'),
 )
 
 const step = z.discriminatedUnion(

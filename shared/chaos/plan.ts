@@ -34,6 +34,8 @@ function ordered(step: PlanStep): { [field: string]: Json } {
     case 'leader':
     case 'no-leader':
       return { ...begun, when: { kind: when.kind, forMs: when.forMs } }
+    case 'holder-at-work':
+      return { ...begun, when: { kind: when.kind } }
     case 'after':
       return { ...begun, when: { kind: when.kind, fault: when.fault, ms: when.ms } }
     case 'breach':

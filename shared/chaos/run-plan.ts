@@ -9,6 +9,7 @@ export const sceneOf = ({ world, ids }: Simulation, leaders: Leaders): Scene => 
   world,
   ids,
   leader: leaders.now()[0] ?? null,
+  holder: leaders.holder(),
   roles: world.nodes[0]?.self.roles,
 })
 

@@ -6,6 +6,8 @@ export interface Cast {
   ids: readonly NodeId[]
   /** Who leads, or a node to take instead. */
   leader: NodeId
+  /** Who took the lock last; absent where nobody did. */
+  holder?: NodeId | undefined
   /** Absent where all nodes are alike, or before the roles are dealt. */
   roles?: Roles | undefined
   /** A whole number from `least` to `most`; the same `what` gives the same number. */
@@ -55,6 +57,9 @@ export const TARGET_WORDS = {
     ),
   bank: cast => ofRole(cast, 'bank'),
   'any-till': cast => some(cast, 'any till', ofRole(cast, 'till'), 1),
+  lock: cast => ofRole(cast, 'lock'),
+  file: cast => ofRole(cast, 'file'),
+  holder: cast => (cast.holder === undefined ? some(cast, 'any worker', ofRole(cast, 'worker'), 1) : [cast.holder]),
 } as const satisfies { readonly [word: string]: (cast: Cast) => NodeId[] }
 export type TargetWord = keyof typeof TARGET_WORDS
 
@@ -62,7 +67,13 @@ export const isTargetWord = (value: unknown): value is TargetWord =>
   typeof value === 'string' && Object.hasOwn(TARGET_WORDS, value)
 
 /** The role that a word aims at. */
-const ROLE_AIMED_AT: { readonly [W in TargetWord]?: string } = { bank: 'bank', 'any-till': 'till' }
+const ROLE_AIMED_AT: { readonly [W in TargetWord]?: string } = {
+  bank: 'bank',
+  'any-till': 'till',
+  lock: 'lock',
+  file: 'file',
+  holder: 'worker',
+}
 
 /** The words that mean something in a mission with these roles. */
 export const targetWordsWith = (roles: readonly string[]): TargetWord[] =>

@@ -232,6 +232,7 @@ function wrongCondition(
   switch (when.kind) {
     case 'leader':
     case 'no-leader':
+    case 'holder-at-work':
       return null
     case 'after': {
       const others = steps.flatMap((step, at) => (step.do === 'fault' && at !== place ? [idOf(step, at)] : []))

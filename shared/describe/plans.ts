@@ -22,6 +22,9 @@ export const targetWords: { readonly [W in TargetWord]: string } = {
   'leaders-majority': 'the leader with a majority',
   bank: 'the bank',
   'any-till': 'one till',
+  lock: 'the lock',
+  file: 'the file',
+  holder: 'the holder of the lock',
 }
 const told = (value: Json): Json =>
   Array.isArray(value) ? (value as readonly Json[]).map(told) : isTargetWord(value) ? targetWords[value] : value
@@ -44,6 +47,8 @@ export function conditionWords(when: PlanCondition): string {
       return when.forMs === 0 ? 'when somebody leads' : `when somebody has led for ${inSeconds(when.forMs)} s`
     case 'no-leader':
       return when.forMs === 0 ? 'when nobody leads' : `when nobody has led for ${inSeconds(when.forMs)} s`
+    case 'holder-at-work':
+      return 'when the holder of the lock is at work'
     case 'after':
       return when.ms === 0 ? `when ${when.fault} is over` : `${inSeconds(when.ms)} s after the end of ${when.fault}`
     case 'breach':

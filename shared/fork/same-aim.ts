@@ -1,4 +1,4 @@
-import { watchLeaders } from '../chaos/leaders.ts'
+import { foremost, watchLeaders } from '../chaos/leaders.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
@@ -9,12 +9,12 @@ import type { FaultInput } from './run.ts'
  * that cut is harmless: so A and C change places in it.
  */
 
-/** By the id of each fault of a round, the node that led when it began; none where nobody did. */
+/** By the id of each fault of a round, the node that led or held the lock when it began; none where nobody did. */
 export function leadersAtFaults(mission: Scenario, facts: readonly Fact[]): ReadonlyMap<string, NodeId> {
   const leaders = watchLeaders(mission),
     led = new Map<string, NodeId>()
   for (const fact of facts) {
-    const leader = fact.kind === 'fault-started' ? leaders.now()[0] : undefined
+    const leader = fact.kind === 'fault-started' ? foremost(leaders) : undefined
     if (fact.kind === 'fault-started' && leader !== undefined) led.set(fact.fault, leader)
     leaders.take(fact)
   }

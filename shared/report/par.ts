@@ -7,7 +7,7 @@ import { broughtTo, originOf, runFork } from '../fork/run.ts'
 import type { Origin } from '../fork/run.ts'
 import { nearestRank } from './watch.ts'
 import { leadersAtFaults, withSwapped } from '../fork/same-aim.ts'
-import { watchLeaders } from '../chaos/leaders.ts'
+import { foremost, watchLeaders } from '../chaos/leaders.ts'
 import { clusterOf, createWorld } from '../sim/create.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
@@ -70,7 +70,7 @@ export function parRounds(origin: Origin): (n: number) => ParRound {
         earned.take(fact)
         leaders.take(fact)
       },
-      aim: fault => withSwapped(fault, led.get(fault.id), leaders.now()[0]),
+      aim: fault => withSwapped(fault, led.get(fault.id), foremost(leaders)),
     })
     return earned.result()
   }

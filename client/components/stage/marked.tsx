@@ -39,6 +39,16 @@ export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' 
           </text>
         </g>
       )
+    case 'arc': {
+      const { radius, from, to } = mark,
+        at = (turn: number): string =>
+          `${x + radius * Math.sin(2 * Math.PI * turn)} ${y - radius * Math.cos(2 * Math.PI * turn)}`,
+        // In two halves: one arc cannot close a ring.
+        halves = [(from + to) / 2, to].map(turn => `A${radius} ${radius} 0 0 1 ${at(turn)}`)
+      return (
+        <path class={classes('mark-arc', mark.tone)} d={`M${at(from)}${halves.join('')}`} stroke-width={mark.width} />
+      )
+    }
     case 'cross':
       return <path class="mark-line is-strong" d={`M${x - 8} ${y - 8}l16 16m0-16l-16 16`} />
     default:

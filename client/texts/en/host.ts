@@ -175,6 +175,7 @@ export const texts = {
         seconds === '0' ? 'when somebody leads' : `when somebody has led for ${seconds} s`,
       noLeader: (seconds: string): string =>
         seconds === '0' ? 'when nobody leads' : `when nobody has led for ${seconds} s`,
+      holderAtWork: 'when the holder of the lock is at work',
       after: (seconds: string, fault: string): string =>
         seconds === '0' ? `when ${fault} is over` : `${seconds} s after the end of ${fault}`,
       breach: (claim: string | null): string => `when ${claim ?? 'a claim'} breaks`,

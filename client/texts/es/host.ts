@@ -170,6 +170,7 @@ export const texts: Words<typeof english> = {
     waits: {
       leader: seconds => (seconds === '0' ? 'cuando alguien mande' : `cuando alguien lleve ${seconds} s al mando`),
       noLeader: seconds => (seconds === '0' ? 'cuando nadie mande' : `cuando nadie haya mandado en ${seconds} s`),
+      holderAtWork: 'cuando trabaje quien tiene el cerrojo',
       after: (seconds, fault) =>
         seconds === '0' ? `cuando acabe ${fault}` : `${seconds} s después del fin de ${fault}`,
       breach: claim => `cuando se rompa ${claim ?? 'una promesa'}`,

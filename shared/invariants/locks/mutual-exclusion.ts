@@ -10,16 +10,19 @@ import { seconds } from '../common/words.ts'
 /**
  * A lock is taken, or left. `untilMs`: the true time at which it falls free by itself, as a lease does (Gray and
  * Cheriton, "Leases", 1989); null for never. Who takes a lock again holds it until the new time.
+ * `clockMs`: when it is taken by the clock of a lock service, where `untilMs` is by that clock too. `grant`: where
+ * grants have numbers, to leave an earlier one leaves nothing, and each that comes too soon is a breach of its own.
  */
 export type Holding =
-  | { change: 'taken'; lock: string; holder: string; untilMs: SimMs | null }
-  | { change: 'left'; lock: string; holder: string }
+  | { change: 'taken'; lock: string; holder: string; untilMs: SimMs | null; clockMs?: number; grant?: number }
+  | { change: 'left'; lock: string; holder: string; grant?: number }
 
 interface Holder {
   holder: string
   fact: FactNo
   atMs: SimMs
   untilMs: SimMs | null
+  grant: number | null
 }
 interface Holders {
   locks: Table<Holder[]>
@@ -39,23 +42,29 @@ export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Claim<H
   ...own,
   init: () => ({ locks: {} }),
   folds: foldsOf(holdings, (state, event, fact, judge) => {
-    const { lock, holder } = event
-    const others = entryAt(state.locks, lock, () => []).filter(
-      one => one.holder !== holder && (one.untilMs === null || one.untilMs > fact.atMs),
-    )
-    setEntry(state.locks, lock, others)
-    if (event.change === 'left') return
+    const { lock, holder, grant = null } = event,
+      holders = entryAt(state.locks, lock, () => [])
+    if (event.change === 'left') {
+      setEntry(
+        state.locks,
+        lock,
+        holders.filter(one => one.holder !== holder || one.grant !== grant),
+      )
+      return
+    }
+    const { clockMs = fact.atMs } = event,
+      others = holders.filter(one => one.holder !== holder && (one.untilMs === null || one.untilMs > clockMs))
     for (const one of others) {
-      judge.breach(`${lock} ${one.holder} ${holder}`, [one.fact, fact.n], {
+      judge.breach(`${lock} ${one.holder} ${holder}${grant === null ? '' : ` ${grant}`}`, [one.fact, fact.n], {
         lock,
         first: one.holder,
         firstMs: one.atMs,
-        untilMs: one.untilMs,
+        untilMs: one.untilMs === null ? null : one.untilMs - clockMs + fact.atMs,
         second: holder,
         secondMs: fact.atMs,
       })
     }
-    setEntry(state.locks, lock, [...others, { holder, fact: fact.n, atMs: fact.atMs, untilMs: event.untilMs }])
+    setEntry(state.locks, lock, [...others, { holder, fact: fact.n, atMs: fact.atMs, untilMs: event.untilMs, grant }])
   }),
   // A lock is taken by another than the last to take it.
   trials: trials<{ last: Table<string> }>({

@@ -58,10 +58,10 @@ const base: Omit<
   levels,
   misconceptions,
   workload,
-  needs: ({ bank }) => ({ node: bank }),
+  needs: ({ bank }) => ({ nodes: [bank] }),
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
   // No wrong idea serves more customers than good play, so any price will do. At 3 a guess must be right 3 times in 4.
-  pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partner: 'bank' },
+  pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partners: ['bank'] },
   claims,
   figures,
   bentClocks: false,

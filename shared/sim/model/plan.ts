@@ -32,6 +32,8 @@ export type PlanCondition =
   | { kind: 'leader'; forMs: number }
   /** Nobody has led for so long. */
   | { kind: 'no-leader'; forMs: number }
+  /** The holder of the lock has read, and not yet written. */
+  | { kind: 'holder-at-work' }
   /** So long ago the fault of another step ended. */
   | { kind: 'after'; fault: string; ms: number }
   /** A claim broke: this one, or with null any. */

@@ -208,10 +208,10 @@ export interface HistorySpec<S extends Shape> {
 }
 
 /**
- * What a request needs to be served: a majority that the node asked can reach, that node alone, or another one that it
- * can reach.
+ * What a request needs to be served: a majority that the node asked can reach, that node alone, or certain others that
+ * it can reach.
  */
-export type Need = 'majority' | 'itself' | { node: NodeId }
+export type Need = 'majority' | 'itself' | { nodes: readonly NodeId[] }
 
 /** A place in the midst of things at which a round may begin, such as the logs of Figure 8 of the Raft paper. */
 export interface Position<S extends Shape = Shape> {
@@ -241,6 +241,17 @@ export interface Leading {
   timeWithout?: string
 }
 
+/** Who holds a lock, as far as facts can say: a fold over them, for plans that aim at the holder. */
+export interface Locking {
+  /** Plain state, before the first fact. */
+  init(): object
+  fold(state: object, fact: Fact): void
+  /** Who took the lock last; null before anybody did. */
+  holder(state: object): NodeId | null
+  /** Whether the holder is between its read and its write, where a fault teaches most. */
+  isAtWork(state: object): boolean
+}
+
 /** A number that the whole cluster shares. It is chosen before the round. */
 export interface Choice {
   /** What is chosen, in a few words. */
@@ -263,6 +274,8 @@ export interface Scenario<S extends Shape = Shape> {
   nodes: { min: number; usual: number; max: number }
   /** Tells who leads. Absent where nobody ever does: then no screen speaks of a leader. */
   leading?: Leading
+  /** Tells who holds the lock. Absent where there is none. */
+  locking?: Locking
   /** Named durations. One has a meaning for the world too: no clock begins more than `clockErrorMs` off. */
   timings(level: Level): Timings
   /** Where a round begins with numbers that students are to improve: those with which bots play for par. */
@@ -327,14 +340,14 @@ export interface Scenario<S extends Shape = Shape> {
    * What playing well is paid with: customers served. `wrongCosts`: so many of them for each wrong answer, found by
    * measuring (`npm run bench -- par`). `figure`: what is paid instead where nobody asks for anything.
    * `payer`: the node that pays for a breach; absent: the one that gave the wrong answer, or else the cluster alone.
-   * `partner`: a role that customers never ask, and that has a part in every answer: it earns each of them too.
+   * `partners`: roles that customers never ask, and that have a part in every answer: they earn each of them too.
    * `priceOf`: what it costs to give a customer less than it came for, or (null) to let it leave; absent: nothing.
    */
   pay: {
     wrongCosts: number
     figure?: string
     payer?(breach: FactOf<'breached'>): NodeId
-    partner?: string
+    partners?: readonly string[]
     priceOf?(reply: S['reply'] | null, round: Timings): number
   }
   /** What a request needs of the cluster; absent where each needs a majority. Who could not be served is excused. */

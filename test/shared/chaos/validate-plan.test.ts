@@ -352,7 +352,7 @@ describe('what is wrong is said with its path', () => {
     [
       'an unknown condition',
       condition({ kind: 'friday' }),
-      'steps[1].when.kind must be one of leader, no-leader, after, breach, not "friday".',
+      'steps[1].when.kind must be one of leader, no-leader, holder-at-work, after, breach, not "friday".',
     ],
     ['a condition that is none', condition('leader'), 'steps[1].when must be an object, not "leader".'],
     [

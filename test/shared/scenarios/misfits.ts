@@ -24,6 +24,8 @@ function areaOf(mark: Mark): Area {
       const [xs, ys] = [mark.points.map(([x]) => x), mark.points.map(([, y]) => y)]
       return { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) }
     }
+    case 'arc':
+      return around(mark.at, 2 * mark.radius + mark.width, 2 * mark.radius + mark.width)
     case 'tie':
       return around(mark.at, 0, 0)
     case 'cross':

@@ -257,6 +257,8 @@ export function waitsFor(when: PlanCondition): string {
       return waits.leader(inSeconds(when.forMs))
     case 'no-leader':
       return waits.noLeader(inSeconds(when.forMs))
+    case 'holder-at-work':
+      return waits.holderAtWork
     case 'after':
       return waits.after(inSeconds(when.ms), when.fault)
     case 'breach':

@@ -68,6 +68,8 @@ export type Mark =
   /** One line of words. `at`: its anchor, at half its height. */
   | ({ kind: 'text'; at: Point; text: string } & TextStyle)
   | ({ kind: 'line'; points: readonly Point[] } & LineStyle)
+  /** A part of a ring round `at`. `from`, `to`: 0 to 1 of the way round, clockwise from the top. */
+  | { kind: 'arc'; at: Point; radius: number; width: number; from: number; to: number; tone: Tone }
   /** A node in small, 40 px wide, as a part of a story. */
   | { kind: 'node'; at: Point; id: NodeId; own: boolean }
   /** A message of the mission, by its kind, 30 px wide. */
