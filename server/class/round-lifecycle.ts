@@ -178,7 +178,8 @@ export class RoundLifecycle {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId })),
-      played = { round: playing.round, scenario: playing.setUp.scenario }
+      { scenario, position } = playing.setUp,
+      played = { round: playing.round, scenario, ...(position === undefined ? {} : { position }) }
     this.#class.connections.toHosts('recordings', { ...played, recordings: all })
     for (const [id, page] of this.#class.connections.students) {
       const at = seatOf(this.#class.record, id)

@@ -26,6 +26,8 @@ export interface Scene {
   holder?: Holder | null
   /** Absent where all nodes are alike. */
   roles?: Roles | undefined
+  /** Whether the cluster is at a milestone of its start position; absent: at none. */
+  hasReached?: (milestone: string) => boolean
 }
 
 /** A step is named by itself, or by its place in the plan. */
@@ -56,7 +58,7 @@ export function inputOf(
   }
 }
 
-const conditionOf = (step: PlanStep): PlanCondition | null => (step.do === 'fault' ? (step.when ?? null) : null)
+const conditionOf = (step: PlanStep): PlanCondition | null => step.when ?? null
 
 /** A step that is still to come; `dueMs`: its time, the earliest one if it waits for a condition. */
 interface Waiting {
@@ -176,7 +178,7 @@ export class RunningPlan {
     return this.#name === '' || id.startsWith(`${this.#name}.`)
   }
 
-  #holds(when: PlanCondition, { world, holder }: Scene): boolean {
+  #holds(when: PlanCondition, { world, holder, hasReached }: Scene): boolean {
     const since = (fromMs: SimMs | null | undefined, ms: number): boolean =>
       fromMs !== null && fromMs !== undefined && world.nowMs - fromMs >= ms
     switch (when.kind) {
@@ -188,6 +190,8 @@ export class RunningPlan {
         return holder?.isAtWork === true
       case 'after':
         return since(this.#ended.get(this.#full(when.fault)), when.ms)
+      case 'reached':
+        return hasReached?.(when.milestone) === true
       case 'breach':
         return when.claim === null
           ? Object.values(world.broken).some(keys => keys.length > 0)

@@ -51,6 +51,8 @@ export function conditionWords(when: PlanCondition): string {
       return 'when the holder of the lock is at work'
     case 'after':
       return when.ms === 0 ? `when ${when.fault} is over` : `${inSeconds(when.ms)} s after the end of ${when.fault}`
+    case 'reached':
+      return `when ${when.milestone} is reached`
     case 'breach':
       return when.claim === null ? 'when a claim breaks' : `when ${when.claim} breaks`
   }

@@ -88,6 +88,7 @@ export const texts: Words<typeof english> = {
     title: 'Próxima ronda',
     mission: 'Misión',
     help: 'Ayuda',
+    position: { label: 'Empezar en', beginning: 'El principio' },
     helpLevel: 'Nivel de ayuda',
     nodes: 'Nodos',
     speed: (times, seconds) => `El tiempo va a ${times}x: un minuto simulado dura ${seconds} s.`,
@@ -173,6 +174,7 @@ export const texts: Words<typeof english> = {
       holderAtWork: 'cuando trabaje quien tiene el cerrojo',
       after: (seconds, fault) =>
         seconds === '0' ? `cuando acabe ${fault}` : `${seconds} s después del fin de ${fault}`,
+      reached: milestone => `al llegar a ${milestone}`,
       breach: claim => `cuando se rompa ${claim ?? 'una promesa'}`,
     },
     monkeyTitle: seed => `Mono ${seed}`,

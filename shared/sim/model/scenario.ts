@@ -1,5 +1,6 @@
 import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told, ToldRequest } from './shown/screen.ts'
-import type { MissionStep, PlanStep } from './plan.ts'
+import type { MissionStep } from './plan.ts'
+import type { Position } from './shown/position.ts'
 import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
 import type { Counterfactual } from './shown/counterfactual.ts'
 import type { Figure } from './figure.ts'
@@ -17,6 +18,7 @@ import type {
   Self,
   Settings,
   Shape,
+  SimMs,
   Timings,
   Trigger,
   Roles,
@@ -91,8 +93,8 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    */
   option?(self: Self<S>, word: string): { label: string; consequence: string }
   /**
-   * For an action that asks for a peer, or for one word of many: those that have a key now, in a row from `key` on.
-   * Null leaves a number free. Absent: a word of few has its key always, and a peer is picked on the stage.
+   * For an action that asks for a peer, a whole number or one word of many: those that have a key now, in a row from
+   * `key` on. Null leaves a number free. Absent: a word of few has its key always, and a peer is picked on the stage.
    */
   row?(self: Self<S>): readonly (string | null)[]
   /** Whether the button is on the screen now. Keeps a screen at six; never a check. */
@@ -101,6 +103,11 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
   refusal?(self: Self<S>, action: A): S['refusal'] | null
   /** A slip that breaks the protocol: shown at L1 and above, a second press does it all the same. */
   warning?(self: Self<S>, action: A): string | null
+  /**
+   * What its fact tells besides its fields, from the state just before it is performed, e.g. the term of the entry that
+   * is committed. Claims read facts alone, and a witness of a few facts must be enough for them.
+   */
+  noted?(self: Self<S>, action: A): { readonly [name: string]: Json }
   perform(self: Self<S>, action: A, out: Out<S>): void
 }
 
@@ -125,6 +132,8 @@ export interface Misconception<S extends Shape> {
   breaks: readonly string[]
   misses?: string
   heldBy: 'one' | 'all'
+  /** The start position from which it shows, where a night that begins at the beginning hardly ever gets there. */
+  position?: string
 }
 
 /** What a kind of message looks like, and what it is about. */
@@ -158,7 +167,7 @@ export interface Workload<S extends Shape> {
   /**
    * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
    * `round`: the numbers that hold for the whole cluster now. `roles`: empty where all nodes are alike.
-   * `crowd`: dice that fall alike for all customers.
+   * `crowd`: dice that fall alike for all customers. `nowMs`: when it asks.
    */
   operation(
     customer: number,
@@ -168,6 +177,7 @@ export interface Workload<S extends Shape> {
     round: Timings,
     roles: Roles,
     crowd: Dice,
+    nowMs: SimMs,
   ): S['operation']
   /**
    * What a customer keeps of an answer and brings along with its next request; null for nothing new. Absent: customers
@@ -212,15 +222,6 @@ export interface HistorySpec<S extends Shape> {
  * it can reach.
  */
 export type Need = 'majority' | 'itself' | { nodes: readonly NodeId[] }
-
-/** A place in the midst of things at which a round may begin, such as the logs of Figure 8 of the Raft paper. */
-export interface Position<S extends Shape = Shape> {
-  title: string
-  /** What each node finds on its disk. */
-  disk(id: NodeId, peers: readonly NodeId[]): S['disk']
-  /** The faults that belong to it, played once; absent: the mission's plan. */
-  chaos?: readonly PlanStep[]
-}
 
 /**
  * Who leads, as far as facts can say: a fold over them. A node leads until it lays the role down or crashes; whoever is
@@ -346,7 +347,7 @@ export interface Scenario<S extends Shape = Shape> {
   pay: {
     wrongCosts: number
     figure?: string
-    payer?(breach: FactOf<'breached'>): NodeId
+    payer?(breach: FactOf<'breached'>): NodeId | undefined
     partners?: readonly string[]
     priceOf?(reply: S['reply'] | null, round: Timings): number
   }

@@ -27,7 +27,7 @@ function textOf(
   const { idea, heldBy } = scenario.misconceptions[plan.rules] ?? { idea: '', heldBy: 'one' }
   return [
     `${scenario.title} ${heldBy === 'one' ? 'One who believes' : 'All believe'} "${idea}" ${what}`,
-    `plan: seed ${plan.seed}, ${plan.nodes} nodes, chaos ${String(plan.chaos)}, ${plan.durationMs} ms`,
+    `plan: seed ${plan.seed}, ${plan.nodes} nodes, chaos ${String(plan.chaos)}, ${plan.durationMs} ms${plan.position === undefined ? '' : `, from ${plan.position}`}`,
     `repeat: ${repeat(scenario.id, plan)}`,
     `Lines with a star are the witness. Chores are left out: ${facts.length} facts in all.`,
     '',
