@@ -38,6 +38,8 @@ function waiting(begun: { [field: string]: Json }, when: PlanCondition | undefin
     case 'leader':
     case 'no-leader':
       return { ...begun, when: { kind: when.kind, forMs: when.forMs } }
+    case 'holder-at-work':
+      return { ...begun, when: { kind: when.kind } }
     case 'after':
       return { ...begun, when: { kind: when.kind, fault: when.fault, ms: when.ms } }
     case 'reached':
