@@ -130,7 +130,7 @@ export function createWorld(scenario: Scenario, seed: Seed, settings: Settings):
     const clockMs = clockAt(clock, 0)
     const dice = diceOf(seed, id)
     const fresh = scenario.state(id, peers, clockMs, timings, false, dice),
-      begun = position?.state(id, { ...fresh, clockMs }) ?? fresh,
+      begun = position?.state(id, { ...fresh, clockMs, timings }) ?? fresh,
       disk = cloneJson(begun.disk),
       memory = position === undefined ? fresh.memory : cloneJson(begun.memory),
       role = roles?.[id]

@@ -4,7 +4,7 @@ import type { Closing, Position } from '../../../sim/model/shown/position.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { lastOf } from '../log.ts'
 import { withWaits } from '../state.ts'
-import type { Acted, ReplicatedLog } from '../types.ts'
+import type { Acted, Disk, ReplicatedLog, Timing } from '../types.ts'
 import { diskWith, LogsWatch } from './logs.ts'
 import type { Drawn } from './logs.ts'
 import type { PositionWords } from './words-en.ts'
@@ -17,6 +17,8 @@ import type { PositionWords } from './words-en.ts'
 const LOGS: Drawn = { A: [1, 2, 4], B: [1, 2], C: [1, 2], D: [1], E: [1, 3] }
 const TERM = 4,
   MAJORITY = 3
+/** For so long E is away, and A can decide in peace. In ms. */
+const AWAY_MS = 30_000
 /** The entry in question. */
 const OLD = { index: 2, term: 2 }
 
@@ -27,7 +29,7 @@ const OLD = { index: 2, term: 2 }
  */
 const chaos: readonly PlanStep[] = [
   { do: 'fault', id: 'a-is-gone', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: null },
-  { do: 'fault', id: 'e-is-away', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: 30_000 },
+  { do: 'fault', id: 'e-is-away', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: AWAY_MS },
   {
     do: 'fault',
     id: 'only-e',
@@ -37,24 +39,35 @@ const chaos: readonly PlanStep[] = [
     durationMs: null,
   },
   // From then on A cannot be elected again, and bring its entry back.
-  { do: 'halt', atMs: 30_000, when: { kind: 'reached', milestone: 'new-term-on-majority' } },
+  { do: 'halt', atMs: AWAY_MS, when: { kind: 'reached', milestone: 'new-term-on-majority' } },
 ]
 
-const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs }) => {
+/**
+ * E stands as it comes back, and then waits a minute for votes. B, C and D wait two minutes: with the usual timeouts,
+ * voters who take 20 s for a key would stand themselves before E has won, again and again.
+ */
+const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs, timings }) => {
   const disk = diskWith(LOGS[id] ?? [], TERM, id === 'E' ? null : 'A'),
     known = { ...memory, commit: 1, applied: 1 },
-    ok = { atMs: clockMs, term: TERM, says: 'ok' } as const
-  // E stands as it comes back, and waits long for votes. The others wait longer, so that slow voters are in time.
-  if (id === 'E') return { disk, memory: withWaits(known, TERM, [65, 100]) }
-  if (id !== 'A')
+    patient = (timeoutMs: number): Disk => ({ ...disk, timing: { timeoutMs, beatMs: (timings as Timing).beatMs } }),
+    ok = { atMs: clockMs, term: TERM, says: 'ok' } as const,
+    match = { B: 2, C: 2, D: 1 }
+  if (id === 'E') return { disk: patient(AWAY_MS), memory: withWaits(known, TERM, [0, 100]) }
+  if (id === 'A')
     return {
       disk,
-      memory: withWaits({ ...known, leader: 'A', heard: { A: { ...ok, says: 'append' } } }, TERM, [200, 200]),
+      memory: {
+        ...known,
+        role: 'leader',
+        leader: 'A',
+        heard: { B: ok, C: ok, D: ok },
+        match,
+        sent: { ...match, E: 1 },
+      },
     }
-  const match = { B: 2, C: 2, D: 1 }
   return {
-    disk,
-    memory: { ...known, role: 'leader', leader: 'A', heard: { B: ok, C: ok, D: ok }, match, sent: { ...match, E: 1 } },
+    disk: patient(2 * AWAY_MS),
+    memory: withWaits({ ...known, leader: 'A', heard: { A: { ...ok, says: 'append' } } }, TERM, [100, 100]),
   }
 }
 

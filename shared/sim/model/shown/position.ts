@@ -39,7 +39,7 @@ export interface Position<S extends Shape = Shape> {
   /** The nodes that are most worth a student, the best first. One practises alone at the first. */
   seats: readonly NodeId[]
   /** What a node has at time 0. `fresh`: what it would have at the mission's beginning. */
-  state(id: NodeId, fresh: Pick<Self<S>, 'disk' | 'memory' | 'clockMs'>): Pick<Self<S>, 'disk' | 'memory'>
+  state(id: NodeId, fresh: Pick<Self<S>, 'disk' | 'memory' | 'clockMs' | 'timings'>): Pick<Self<S>, 'disk' | 'memory'>
   /** The faults that belong to it, played once. */
   chaos: readonly PlanStep[]
   /** What steps of a plan may wait for: each tells from the disks of all nodes, by seat, whether it is reached. */
