@@ -1,7 +1,7 @@
 import { triggerOf } from '../../analysis/decisions/pending-rules.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { isLetter, letterOf, requestOf } from '../usual/in-hand.ts'
-import { endOf, indexOf } from './log.ts'
+import { endOf, indexOf, keptBy } from './log.ts'
 import { rules } from './rules.ts'
 import type { LogRule } from './rules.ts'
 import { answerFor, answerTo, hasWon, isLeader, mayCommit, mayGrant, standAtMs, timingOf } from './state.ts'
@@ -16,13 +16,15 @@ export function isSound(self: Self, action: Action): boolean {
     case 'grant':
     case 'deny':
       return mayGrant(self, letterOf(self, action.letter, 'ask-vote')) === (action.kind === 'grant')
-    case 'take':
-    case 'cut':
     case 'refuse':
-      return (
-        answerTo(self, letterOf(self, action.letter, 'append').message) === action.kind &&
-        (action.kind === 'refuse' || action.durable)
-      )
+      return answerTo(self, letterOf(self, action.letter, 'append').message) === 'refuse'
+    case 'take':
+    case 'cut': {
+      const { message } = letterOf(self, action.letter, 'append'),
+        // A cut that drops nothing is a taking.
+        does = action.kind === 'cut' && keptBy(self.disk.log, message) < self.disk.log.length ? 'cut' : 'take'
+      return action.durable && answerTo(self, message) === does
+    }
     case 'stand':
       return (
         !isLeader(self) &&

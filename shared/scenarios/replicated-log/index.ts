@@ -14,7 +14,10 @@ import { claims, history } from './claims.ts'
 import { figures, leading } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, rules } from './rules.ts'
+import { betsIn } from './shown/bets.ts'
+import { diaryIn } from './shown/diary.ts'
 import { drawing } from './shown/drawing.ts'
+import { hindsightIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
 import { alarms, arrive, state, timings } from './state.ts'
 import type { ReplicatedLog } from './types.ts'
@@ -83,6 +86,9 @@ export function replicatedLogIn(words: LogWords): Scenario<ReplicatedLog> {
     refusals: words.refusals,
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.log.length },
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
     tellFact: factsIn(words.facts),
     drawing: (self, canvas) => drawing(self, canvas, words.picture),
     ...tellingIn(words.screen),

@@ -26,6 +26,10 @@ export function conflictIn(log: Log, append: Append): number | null {
   return null
 }
 
+/** How many entries a log keeps when it is made to end as a letter does. */
+export const keptBy = (log: Log, append: Append): number =>
+  Math.min(log.length, (conflictIn(log, append) ?? endOf(append) + 1) - 1)
+
 /**
  * After which entry a leader should try again when its letter did not fit: the end of a log that is too short, or else
  * before the whole term that differs, so that a term costs one letter and not one for each entry (section 5.3).

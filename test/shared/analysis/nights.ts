@@ -46,6 +46,11 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'exactly-once': {
     paid: { on: ['request'], when: () => true, ...turnAway('unpaid') },
   },
+  'replicated-log': {
+    take: { when: () => false },
+    cut: { when: () => false },
+    refuse: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+  },
   'latency-budget': { degrade: { on: ['request'], when: () => true, ...turnAway('degrade') } },
 }
 
@@ -98,6 +103,10 @@ const agreeing: typeof refusing = {
     give: { act: ({ peers }) => [{ kind: 'give', to: peers[0] }, { kind: 'serve-on' }] },
   },
   'exactly-once': { paid: { on: ['request'], when: () => true, ...turnAway('paid') } },
+  'replicated-log': {
+    grant: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+    take: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+  },
   'latency-budget': { whole: { on: ['request'], when: () => true, ...turnAway('whole') } },
 }
 

@@ -2,7 +2,7 @@ import { durable, letter } from '../../../sim/model/fields.ts'
 import type { Out } from '../../../sim/model/scenario.ts'
 import { isLetter, letterOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
-import { backFrom, conflictIn, endOf, fits } from '../log.ts'
+import { backFrom, conflictIn, endOf, fits, keptBy } from '../log.ts'
 import { commitUpTo, isLeader } from '../state.ts'
 import type { Append, AppendLetter, ReplicatedLog, Self } from '../types.ts'
 import type { LogWords } from '../words/en.ts'
@@ -11,13 +11,9 @@ import type { Specs } from './specs.ts'
 
 const isOpen = (on: On<ReplicatedLog>): on is AppendLetter => isLetter(on, 'append') && !on.handled
 
-/** How many entries a log keeps when it is made to end as a letter does. */
-export const keptBy = ({ disk: { log } }: Self, append: Append): number =>
-  Math.min(log.length, (conflictIn(log, append) ?? endOf(append) + 1) - 1)
-
 function cutOff(self: Self, { from, message }: AppendLetter): void {
   const { disk, memory } = self,
-    kept = keptBy(self, message),
+    kept = keptBy(self.disk.log, message),
     terms = disk.log.splice(kept).map(({ term }) => term)
   if (terms.length === 0) return
   memory.lost = { index: kept + 1, terms, atMs: self.clockMs, by: from }
@@ -70,9 +66,9 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       key: 3,
       fields: { letter: letter('append'), durable: durable() },
       label: () => say.cut,
-      consequence: (self, on) => (isOpen(on) ? say.drops(keptBy(self, on.message) + 1, self.disk.log.length) : ''),
+      consequence: (self, on) => (isOpen(on) ? say.drops(keptBy(self.disk.log, on.message) + 1, self.disk.log.length) : ''),
       offered: (self, on) =>
-        isOpen(on) && on.message.commands.length > 0 && keptBy(self, on.message) < self.disk.log.length,
+        isOpen(on) && on.message.commands.length > 0 && keptBy(self.disk.log, on.message) < self.disk.log.length,
       warning: (self, action) => misfit(self, letterOf(self, action.letter, 'append').message),
       perform(self, action, out) {
         const sent = letterOf(self, action.letter, 'append')

@@ -9,6 +9,7 @@ import type { ReplicatedLog, Reply, Spot } from '../types.ts'
 import { english as claims } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
+import { hindsight } from './hindsight-en.ts'
 import { lesson } from './lesson-en.ts'
 import { command, count, end, entries } from './names-en.ts'
 
@@ -159,6 +160,7 @@ export const english = {
   },
   claims,
   facts,
+  hindsight,
   figures: {
     'answer-time': 'Time to an answer',
     elections: 'Elections started',

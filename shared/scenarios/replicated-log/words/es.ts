@@ -2,6 +2,7 @@ import { ofNeeded } from '../../../i18n/format.ts'
 import { spanish as claims } from './claims-es.ts'
 import type { LogWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
+import { hindsight } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 import { command, count, end, entries } from './names-es.ts'
 
@@ -144,6 +145,7 @@ export const spanish: LogWords = {
   },
   claims,
   facts,
+  hindsight,
   figures: {
     'answer-time': 'Tiempo de respuesta',
     elections: 'Elecciones iniciadas',

@@ -1,0 +1,45 @@
+import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
+import { letterOf, requestOf } from '../../usual/in-hand.ts'
+import { isSound } from '../allows.ts'
+import { endOf, keptBy, lastOf } from '../log.ts'
+import { answerFor, copiesOf } from '../state.ts'
+import type { Action, Self } from '../types.ts'
+import type { HindsightWords } from '../words/hindsight-en.ts'
+import { spotIn } from './truth.ts'
+
+function noteOf(self: Self, action: Action, say: HindsightWords['diary']): string | null {
+  const { log } = self.disk
+  switch (action.kind) {
+    case 'grant':
+    case 'deny': {
+      const { from, message } = letterOf(self, action.letter, 'ask-vote')
+      return message.term < self.disk.term ? null : `${say.logs(from, message.last, lastOf(log))} ${say[action.kind]}`
+    }
+    case 'take':
+    case 'cut':
+    case 'refuse': {
+      const { message } = letterOf(self, action.letter, 'append'),
+        dropped = action.kind === 'cut' ? log.length - keptBy(log, message) : 0
+      if (message.commands.length === 0 && dropped === 0) return null
+      const does =
+        action.kind === 'refuse' ? say.refuse : dropped > 0 ? say.cut(dropped) : action.durable ? say.take : say.takeUnsaved
+      return `${say.letter(message.prev, endOf(message), lastOf(log))} ${does}`
+    }
+    case 'commit':
+      return say.commit(spotIn(self, action.index), copiesOf(self, action.index), self.disk.term)
+    case 'answer': {
+      const request = requestOf(self, action.request)
+      return say.answer(request.operation, answerFor(self, request)?.index ?? null)
+    }
+    default:
+      return null
+  }
+}
+
+/** What a bot notes of its own play. */
+export const diaryIn =
+  ({ diary }: HindsightWords) =>
+  (self: Self, action: Action | null): DiaryLine | null => {
+    const text = action === null ? null : noteOf(self, action, diary)
+    return action === null || text === null ? null : { text, isClue: !isSound(self, action) }
+  }

@@ -1,0 +1,152 @@
+import { secondsText } from '../../../i18n/format.ts'
+import { isSame } from '../../../sim/engine/disk.ts'
+import type { Hindsight, Review, Surprise } from '../../../sim/model/shown/screen.ts'
+import { letterOf, requestOf } from '../../usual/in-hand.ts'
+import { majority, otherVote } from '../../voting/ballots.ts'
+import { isSound } from '../allows.ts'
+import { conflictIn, endOf, fits, isUpToDate, keptBy, lastOf } from '../log.ts'
+import { isLeader } from '../state.ts'
+import type { Action, ReplicatedLog, Self } from '../types.ts'
+import type { HindsightWords } from '../words/hindsight-en.ts'
+import { awake, committedIn, copiesIn, has, lackedBy, leaderIn, spotIn } from './truth.ts'
+import type { Cluster } from './truth.ts'
+
+type Of<K extends Action['kind']> = Extract<Action, { kind: K }>
+
+/** A log that lacks so many committed entries is behind by more than the way of a letter. */
+const BEHIND = 3
+
+function reviewVote(self: Self, action: Of<'grant' | 'deny'>, truth: Cluster, { did, was }: HindsightWords): Review {
+  const letter = letterOf(self, action.letter, 'ask-vote'),
+    { from, message } = letter,
+    committed = committedIn(truth),
+    other = otherVote(self, letter),
+    isBehind = !isUpToDate(message.last, lastOf(self.disk.log)),
+    lacks = truth.nodes.some(({ self: one }) => one.id === from && !has(one, committed))
+  return {
+    did: did[action.kind](from, message.last),
+    was:
+      message.term < self.disk.term
+        ? was.termOver(message.term)
+        : other !== null
+          ? was.votedFor(other)
+          : isBehind
+            ? `${was.further(lastOf(self.disk.log))}${lacks ? ` ${was.lacked(from, committed.index)}` : ''}`
+            : lacks
+              ? was.lacked(from, committed.index)
+              : was.hadAll(from),
+    fitted: action.kind === 'grant' ? !lacks && other === null : lacks || isSound(self, action),
+    weight: isBehind ? 8 : 3,
+  }
+}
+
+function reviewLetter(
+  self: Self,
+  action: Of<'take' | 'cut' | 'refuse'>,
+  truth: Cluster,
+  { did, was }: HindsightWords,
+): Review {
+  const { from, message } = letterOf(self, action.letter, 'append'),
+    { log } = self.disk,
+    conflict = conflictIn(log, message),
+    kept = keptBy(log, message),
+    fitted = isSound(self, action),
+    what =
+      action.kind === 'cut' && kept < log.length
+        ? did.cut(kept + 1, log.length)
+        : did[action.kind === 'refuse' ? 'refuse' : 'take'](from, message.prev.index + 1, endOf(message)),
+    told = (truly: string, weight: number): Review => ({ did: what, was: truly, fitted, weight })
+  if (message.term < self.disk.term) return told(was.termOver(message.term), 4)
+  if (!fits(log, message)) return told(was.noPrev(message.prev), 5)
+  if (conflict !== null)
+    return told(was.differed(conflict, from, copiesIn(truth, spotIn(self, conflict)), truth.nodes.length), 9)
+  if (kept < log.length) return told(was.late(from), 6)
+  const leader = leaderIn(truth)
+  return leader !== undefined && leader.disk.term > message.term
+    ? { ...told(was.led(leader.id, leader.disk.term), 7), fitted: action.kind === 'refuse' }
+    : told(was.fitted, 1)
+}
+
+function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did, was }: HindsightWords): Review {
+  const spot = spotIn(self, index),
+    copies = copiesIn(truth, spot),
+    isOld = spot.term < self.disk.term,
+    // Who lacks the entry and ends in a later term can get the votes of those who have it (figure 8).
+    rival = truth.nodes.find(({ self: one }) => !has(one, spot) && lastOf(one.disk.log).term > spot.term)?.self,
+    onDisks = was.copies(copies, truth.nodes.length)
+  return {
+    did: did.commit(spot),
+    was: isOld ? `${onDisks} ${rival === undefined ? was.oldTerm(self.disk.term) : was.rival(rival.id)}` : onDisks,
+    fitted: copies >= majority(self) && !(isOld && rival !== undefined),
+    weight: index > self.memory.commit + 1 ? 6 : 2,
+  }
+}
+
+function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
+  const { did, was } = words,
+    leader = leaderIn(truth),
+    led = leader === undefined ? was.nobodyLed : was.led(leader.id, leader.disk.term),
+    fitted = isSound(self, action)
+  switch (action.kind) {
+    case 'grant':
+    case 'deny':
+      return reviewVote(self, action, truth, words)
+    case 'take':
+    case 'cut':
+    case 'refuse':
+      return reviewLetter(self, action, truth, words)
+    case 'commit':
+      return reviewCommit(self, action, truth, words)
+    case 'stand':
+      return { did: did.stand(self.disk.term + 1), was: led, fitted: leader === undefined, weight: 4 }
+    case 'lead':
+      return { did: did.lead(self.disk.term), was: fitted ? was.elected : was.notElected, fitted, weight: 3 }
+    case 'answer': {
+      const { operation } = requestOf(self, action.request)
+      return { did: did.answer(operation), was: fitted ? was.applied : was.notApplied, fitted, weight: 1 }
+    }
+    case 'set-timing':
+      return { did: did.timing(secondsText(action.timeoutMs), secondsText(action.beatMs)), was: led, fitted, weight: 9 }
+    default:
+      return null
+  }
+}
+
+const surprising = (weight: number, [believed = '', was = '']: readonly string[]): Surprise => ({
+  headline: [believed, was],
+  weight,
+})
+
+/** The gravest first. */
+function surprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {
+  const { disk, memory } = self,
+    own = spotIn(self, memory.commit),
+    copies = copiesIn(truth, own),
+    leader = leaderIn(truth),
+    last = lastOf(disk.log)
+  if (copies < majority(self)) return surprising(100, say.notSafe(own.index, copies, truth.nodes.length))
+  const twin = awake(truth).find(
+    one => has(one, last) && !isSame(one.disk.log[last.index - 1]?.command, disk.log.at(-1)?.command),
+  )
+  if (twin !== undefined) return surprising(95, say.otherCommand(last.index, twin.id))
+  if (leader !== undefined && leader.disk.term > last.term) {
+    const doomed = lackedBy(leader, self)
+    if (doomed > 0)
+      return surprising(Math.min(90, 75 + doomed), say.doomed(last.index - doomed + 1, last.index, leader.id))
+    if (isLeader(self) && leader.id !== self.id) return surprising(70, say.replaced(disk.term, leader.id))
+  }
+  const committed = committedIn(truth).index
+  return committed >= last.index + BEHIND
+    ? surprising(Math.min(69, 50 + committed - last.index), say.behind(last.index, committed))
+    : null
+}
+
+/** What a node believed and did, beside what was the case. */
+export const hindsightIn = (words: HindsightWords): Hindsight<ReplicatedLog> => ({
+  review: (self, action, truth) => review(self, action, truth, words),
+  surprise: (self, truth) => surprise(self, truth, words.headlines),
+  peer: (self, peer) => ({
+    was: words.was.log(lastOf(peer.disk.log), isLeader(peer)),
+    differs: isLeader(peer) !== (self.memory.leader === peer.id) || (lackedBy(peer, self) > 0 && lackedBy(self, peer) > 0),
+  }),
+})
