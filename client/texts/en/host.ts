@@ -176,6 +176,7 @@ export const texts = {
         seconds === '0' ? 'when somebody leads' : `when somebody has led for ${seconds} s`,
       noLeader: (seconds: string): string =>
         seconds === '0' ? 'when nobody leads' : `when nobody has led for ${seconds} s`,
+      holderAtWork: 'when the holder of the lock is at work',
       after: (seconds: string, fault: string): string =>
         seconds === '0' ? `when ${fault} is over` : `${seconds} s after the end of ${fault}`,
       reached: (milestone: string): string => `when ${milestone} is reached`,
