@@ -2,9 +2,10 @@ import type { Rule } from '../../sim/model/scenario.ts'
 import type { Letter, NodeEvent, OpenRequest } from '../../sim/model/types.ts'
 import { isLetter } from '../usual/in-hand.ts'
 import { callsForMore } from './actions/leader.ts'
+import { isEarly, isOvertaken } from './letters.ts'
 import { endOf, indexOf } from './log.ts'
 import { answerFor, answerTo, copiedUpTo, hasWon, isLeader, mayCommit, mayGrant } from './state.ts'
-import type { Append, Ask, Operation, ReplicatedLog, Self } from './types.ts'
+import type { Append, AppendLetter, Ask, Operation, ReplicatedLog, Self } from './types.ts'
 import { english } from './words/en.ts'
 
 export type LogRule = Rule<ReplicatedLog>
@@ -33,14 +34,14 @@ export const onAsk = (
 export const onAppend = (
   kind: 'take' | 'cut' | 'refuse',
   name: Named,
-  holds: (self: Self, append: Append) => boolean,
+  holds: (self: Self, append: Append, letter: AppendLetter) => boolean,
   durable = true,
 ): LogRule => ({
   ...name,
   on: ['message append'],
   when(self, event) {
     const letter = openLetter(event)
-    return isLetter(letter, 'append') && holds(self, letter.message)
+    return isLetter(letter, 'append') && holds(self, letter.message, letter)
   },
   act: (_self, event) =>
     event.on !== 'message'
@@ -49,7 +50,7 @@ export const onAppend = (
 })
 
 /** A heartbeat that fits, or a letter with just the entries in which the log ends: to say ok changes no entry. */
-export const isRoutine = (self: Self, append: Append): boolean =>
+const isRoutine = (self: Self, append: Append): boolean =>
   answerTo(self, append) === 'take' && (append.commands.length === 0 || endOf(append) === self.disk.log.length)
 
 /** Customers whose operations are not in the own log. One that is may be committed yet, so its customer stays. */
@@ -80,9 +81,9 @@ export const rules = {
   },
   'take-plain': onAppend('take', named('take-plain', 'chore'), isRoutine),
   'refuse-plain': onAppend('refuse', named('refuse-plain', 'chore'), (self, { term }) => term < self.disk.term),
-  take: onAppend('take', named('take', 'judgement'), (self, append) => answerTo(self, append) === 'take'),
+  take: onAppend('take', named('take', 'judgement'), (self, append, letter) => answerTo(self, append) === 'take' && !isOvertaken(self, letter)),
   cut: onAppend('cut', named('cut', 'judgement'), (self, append) => answerTo(self, append) === 'cut'),
-  refuse: onAppend('refuse', named('refuse', 'judgement'), (self, append) => answerTo(self, append) === 'refuse'),
+  refuse: onAppend('refuse', named('refuse', 'judgement'), (self, append, letter) => answerTo(self, append) === 'refuse' && !isEarly(self, letter)),
   'catch-up': {
     ...named('catch-up', 'chore'),
     on: ['message ok', 'message no'],
@@ -122,7 +123,7 @@ export const rules = {
   beat: {
     ...named('beat', 'chore'),
     on: ['alarm beat'],
-    when: self => isLeader(self) && self.memory.spokeAtMs < self.clockMs,
+    when: isLeader,
     act: () => [{ kind: 'beat' }],
   },
   'ask-again': {

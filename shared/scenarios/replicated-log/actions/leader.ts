@@ -7,7 +7,7 @@ import { isLetter, isRequest, requestOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
 import { majority } from '../../voting/ballots.ts'
 import { indexOf, runAfter, termAt } from '../log.ts'
-import { commitUpTo, copiedUpTo, copiesOf, hasWon, isLeader, votesOf } from '../state.ts'
+import { commitUpTo, copiedUpTo, copiesOf, hasWon, isLeader, timingOf, votesOf } from '../state.ts'
 import type { Command, ReplicatedLog, Self } from '../types.ts'
 import type { LogWords } from '../words/en.ts'
 import { write } from './specs.ts'
@@ -36,28 +36,26 @@ function replicate({ disk: { term, log }, memory }: Self, to: NodeId, out: Out<R
   })
 }
 
-function replicateToAll(self: Self, out: Out<ReplicatedLog>): void {
-  self.memory.spokeAtMs = self.clockMs
-  for (const to of self.peers) replicate(self, to, out)
-}
-
-/** The leader counts its own copy, so its disk has the entry before anybody hears of it. */
+/**
+ * The entry leaves with the next heartbeat, together with all that came since the last: a letter for each would flood
+ * a follower who is a person. The leader counts its own copy, so its disk has the entry before anybody hears of it.
+ */
 function append(self: Self, command: Command, out: Out<ReplicatedLog>): void {
   write(self.disk, self.disk.term, command)
   out.sync()
-  replicateToAll(self, out)
 }
 
 /**
- * Whether a peer's answer calls for the next letter at once. After a no that leads no further back, the next heartbeat
- * tries again: or else a follower that always says no would be asked without end.
+ * Whether a peer's answer calls for the next letter at once: a no, or an ok up to the end of a term. After a no that
+ * leads no further back the next heartbeat tries again, or a follower that always says no would be asked without end.
  */
 export function callsForMore(self: Self, on: On<ReplicatedLog>): boolean {
   if (!isLetter(on, 'ok') && !isLetter(on, 'no')) return false
   const { from, message } = on,
     sent = self.memory.sent[from] ?? Infinity
   if (on.handled || message.term !== self.disk.term || sent >= self.disk.log.length) return false
-  return message.kind === 'ok' ? message.match === sent : message.back < message.prev
+  if (message.kind === 'no') return message.back < message.prev
+  return message.match === sent && termAt(self.disk.log, sent + 1) !== termAt(self.disk.log, sent)
 }
 
 /** The entries that have a key: all that wait, or of many those around the last one that a majority has. */
@@ -112,6 +110,8 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
         memory.leader = self.id
         memory.match = {}
         memory.sent = Object.fromEntries(self.peers.map(peer => [peer, self.disk.log.length]))
+        // The first heartbeat is due at once.
+        memory.spokeAtMs = self.clockMs - timingOf(self).beatMs
         append(self, null, out)
       },
     },
@@ -128,10 +128,14 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
       key: 9,
       fields: {},
       label: () => say.beat,
+      consequence: () => say.withEntries,
       offered: isLeader,
       refusal,
       noted,
-      perform: (self, _action, out) => replicateToAll(self, out),
+      perform(self, _action, out) {
+        self.memory.spokeAtMs = self.clockMs
+        for (const to of self.peers) replicate(self, to, out)
+      },
     },
     'catch-up': {
       key: 1,

@@ -2,9 +2,8 @@ import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
 import { box, inkOn, labelled, line, text } from '../../marks.ts'
 import { lastOf } from '../log.ts'
 import { copiedUpTo, isLeader } from '../state.ts'
-import type { Self } from '../types.ts'
+import type { Command, Self } from '../types.ts'
 import type { LogWords } from '../words/en.ts'
-import { shortText } from './desk.ts'
 import { focusOf, rowsOf } from './rows.ts'
 import type { Focus, Row } from './rows.ts'
 
@@ -18,6 +17,10 @@ const GAP = 4
 const LETTER = 6.8
 /** For so long the picture tells of entries that were cut off, in ms. */
 const LOST_MS = 12_000
+
+/** A command in the few letters that fit an entry: `x=8` writes, `x?` reads, and a dash does nothing. */
+export const shortText = (command: Command): string =>
+  command === null ? '–' : command.kind === 'write' ? `${command.key}=${command.value}` : `${command.key}?`
 
 interface Grid {
   /** The indexes shown. */
@@ -84,15 +87,21 @@ function peerRow(row: Row, place: number, grid: Grid, say: Say): Mark[] {
   const { pitch } = grid.peers,
     y = grid.peers.y + place * pitch,
     height = pitch - (pitch > 24 ? 8 : 3),
-    left = grid.x(grid.indexes[0] ?? 1)
+    [first = 1] = grid.indexes,
+    isUnknown = (index: number): boolean => row.termAt(index) === null && index <= (row.endsAt ?? Infinity)
   return [
-    text([left - 8, y + height / 2], row.peer, { anchor: 'end', ink: 'strong', sizePx: pitch > 24 ? 18 : 13 }),
+    text([grid.x(first) - 8, y + height / 2], row.peer, { anchor: 'end', ink: 'strong', sizePx: pitch > 24 ? 18 : 13 }),
     ...grid.indexes.flatMap(index => {
       const term = row.termAt(index),
         x = grid.x(index)
       if (term !== null) return labelled([x, y], grid.cell, height, 'told', grid.termText(term))
-      if (row.endsAt === null || index <= row.endsAt) return [box([x, y], grid.cell, height, 'unknown')]
-      return index === row.endsAt + 1 ? [text([x + grid.cell / 2, y + height / 2], say.ends)] : []
+      if (isUnknown(index)) {
+        // One field of dots for each run of entries of which nothing is known.
+        if (index > first && isUnknown(index - 1)) return []
+        const next = grid.indexes.find(one => one > index && !isUnknown(one)) ?? first + grid.indexes.length
+        return [box([x, y], grid.x(next) - x - GAP, height, 'unknown')]
+      }
+      return index - 1 === row.endsAt ? [text([x + grid.cell / 2, y + height / 2], say.ends)] : []
     }),
   ]
 }

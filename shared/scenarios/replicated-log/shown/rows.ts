@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import { conflictIn, endOf, fits, termAt } from '../log.ts'
 import type { Self, Spot } from '../types.ts'
-import { appendInHand, asksOf } from './desk.ts'
+import { appendInHand, asksOf } from '../letters.ts'
 
 /** What a node knows of the logs of its peers, for the drawing. */
 

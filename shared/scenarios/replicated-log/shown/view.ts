@@ -6,7 +6,7 @@ import { endOf, indexOf, lastOf, termAt } from '../log.ts'
 import { answerFor, copiedUpTo, copiesOf, isLeader, standAtMs, timingOf, votesOf } from '../state.ts'
 import type { AppendLetter, Message, Operation, ReplicatedLog, Self } from '../types.ts'
 import type { LogWords } from '../words/en.ts'
-import { appendInHand, isOvertaken } from './desk.ts'
+import { appendInHand, isOvertaken } from '../letters.ts'
 
 type Say = LogWords['screen']
 
@@ -56,7 +56,7 @@ function view(self: Self, say: Say): StudentView {
       { label: say.plate.committed, value: String(memory.commit), where: 'memory' },
     ],
     peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, say)])),
-    ring: isLeader(self) ? null : { label: say.election, fromMs: memory.waitsSinceMs, dueMs: standAtMs(self) },
+    ring: isLeader(self) ? null : { label: say.election(disk.term), fromMs: memory.waitsSinceMs, dueMs: standAtMs(self) },
     aim: isLeader(self) ? null : memory.leader,
     ...nowOf(self, say),
   }

@@ -1,17 +1,13 @@
-import type { Letter } from '../../../sim/model/types.ts'
-import { isLetter } from '../../usual/in-hand.ts'
-import { endOf } from '../log.ts'
-import { answerTo } from '../state.ts'
-import type { Append, AppendLetter, Ask, Command, Self } from '../types.ts'
+import type { Letter } from '../../sim/model/types.ts'
+import { isLetter } from '../usual/in-hand.ts'
+import { endOf, fits, termAt } from './log.ts'
+import { answerTo } from './state.ts'
+import type { Append, AppendLetter, Ask, Self } from './types.ts'
 
-/** Which letters lie before the student: the cards and the drawing must speak of the same one. */
+/** Which letters lie before the student: rules, cards and drawing must speak of the same one. */
 
 /** A page holds a card out for so long, in ms. */
 const WAITS_MS = 20_000
-
-/** A command in the few letters that fit an entry: `x=8` writes, `x?` reads, and a dash does nothing. */
-export const shortText = (command: Command): string =>
-  command === null ? '–' : command.kind === 'write' ? `${command.key}=${command.value}` : `${command.key}?`
 
 const isSame = (one: Append, other: Append): boolean =>
   one.term === other.term && one.prev.index === other.prev.index && endOf(one) === endOf(other)
@@ -35,6 +31,20 @@ export function appendInHand(self: Self): AppendLetter | null {
   }
   return null
 }
+
+/** Whether a letter that does not fit may yet: an earlier one that does still waits for the student. */
+export const isEarly = (self: Self, { n }: AppendLetter): boolean =>
+  self.inbox.some(
+    one =>
+      one.n < n &&
+      !one.handled &&
+      isLetter(one, 'append') &&
+      self.clockMs - one.atMs < WAITS_MS &&
+      one.message.term === self.disk.term &&
+      fits(self.disk.log, one.message) &&
+      termAt(self.disk.log, endOf(one.message)) !== one.message.of &&
+      one.message.commands.length > 0,
+  )
 
 /** Requests for votes in the own term while nobody leads it, oldest first. */
 export const asksOf = ({ inbox, disk, memory }: Self): Letter<Ask>[] =>
