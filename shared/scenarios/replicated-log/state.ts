@@ -6,8 +6,8 @@ import type { Append, Ask, Message, Operation, ReplicatedLog, Reply, Self, Timin
 
 /** Timeouts that a node draws when it wakes up. Then they come again: two nodes hardly draw so many alike. */
 const DRAWS = 8
-/** Before the first term nobody can be disturbed, so a timeout is so many times shorter, and begins sooner. */
-const FIRST_SOONER = { times: 1.5, byMs: 9_000 }
+/** Before the first term nodes stand by their seats: the first after so many heartbeats, the next so many later. */
+const FIRST_BEATS = { first: 0.5, apart: 2 }
 
 /** Durations in ms. */
 export function timings(level: Level): Timings & Timing {
@@ -52,8 +52,10 @@ export const timingOf = (self: Self): Timing => self.disk.timing ?? (self.timing
 export function standAtMs(self: Self): ClockMs {
   const { term } = self.disk,
     { draws, waitsSinceMs } = self.memory,
-    waitMs = (timingOf(self).timeoutMs * (100 + (draws[term % DRAWS] ?? 0))) / 100
-  return waitsSinceMs + Math.round(term > 0 ? waitMs : Math.max(0, waitMs / FIRST_SOONER.times - FIRST_SOONER.byMs))
+    { timeoutMs, beatMs } = timingOf(self)
+  if (term > 0) return waitsSinceMs + Math.round((timeoutMs * (100 + (draws[term % DRAWS] ?? 0))) / 100)
+  const seat = self.peers.filter(peer => peer < self.id).length
+  return waitsSinceMs + Math.round(beatMs * (FIRST_BEATS.first + seat * FIRST_BEATS.apart))
 }
 
 export const isLeader = (self: Self): boolean => self.memory.role === 'leader'
@@ -140,6 +142,9 @@ export function arrive(self: Self, from: NodeId, message: Message): void {
     memory.leader = from
     memory.waitsSinceMs = self.clockMs
   }
+  // Raft waits anew when it grants its vote. A person takes seconds to grant, and would be told to stand meanwhile.
+  if (message.kind === 'ask-vote' && self.disk.votedFor === null && isUpToDate(message.last, lastOf(self.disk.log)))
+    memory.waitsSinceMs = self.clockMs
   if (message.kind === 'vote' && memory.role === 'candidate') memory.votes[from] ||= message.granted
   if (message.kind === 'ok' && isLeader(self)) noteMatch(self, from, message.match)
   if (message.kind === 'no' && isLeader(self)) memory.sent[from] = Math.min(memory.sent[from] ?? 0, message.back)
