@@ -16,7 +16,10 @@ import { misconceptions } from './misconceptions.ts'
 import { figure7In } from './positions/figure-7.ts'
 import { figure8In } from './positions/figure-8.ts'
 import { levels, rules } from './rules.ts'
+import { betsIn } from './shown/bets.ts'
+import { diaryIn } from './shown/diary.ts'
 import { drawing } from './shown/drawing.ts'
+import { hindsightIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
 import { alarms, arrive, state, timings } from './state.ts'
 import type { ReplicatedLog } from './types.ts'
@@ -86,6 +89,9 @@ export function replicatedLogIn(words: LogWords): Scenario<ReplicatedLog> {
     refusals: words.refusals,
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.log.length },
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
     tellFact: factsIn(words.facts),
     drawing: (self, canvas) => drawing(self, canvas, words.picture),
     ...tellingIn(words.screen),

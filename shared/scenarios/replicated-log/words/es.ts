@@ -3,6 +3,7 @@ import { spanish as positions } from '../positions/words-es.ts'
 import { spanish as claims } from './claims-es.ts'
 import type { LogWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
+import { hindsight } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 import { command, count, end, entries } from './names-es.ts'
 
@@ -17,7 +18,7 @@ const screen: LogWords['screen'] = {
   },
   badge: (role, length) => `${roles[role]}, ${count(length)}`,
   plate: { term: 'Mandato', entries: 'Entradas', committed: 'Confirmadas' },
-  election: 'elección',
+  election: term => `mandato ${term}, elección`,
   nobodyLeads: 'No has oído a ningún líder en toda tu espera.',
   votesOf: (votes, majority) => `Tienes ${ofNeeded(votes, majority, 'de')} votos.`,
   waitsForCommit: (index, term, copies, nodes) =>
@@ -60,7 +61,7 @@ const keys: LogWords['keys'] = {
   setTiming: 'Ajustar los tiempos',
   timeout: 'Espera mínima a un líder',
   beatEvery: 'Un latido cada',
-  timingPrice: 'espera corta: elecciones de más; larga: mucho tiempo sin líder',
+  timingPrice: 'menos: más elecciones, o más cartas',
   take: 'Aceptar',
   refuse: 'Rechazar',
   cut: 'Cortar y aceptar',
@@ -73,6 +74,7 @@ const keys: LogWords['keys'] = {
   append: 'Añadir',
   asEntry: index => `como entrada ${index}`,
   beat: 'Enviar latido',
+  withEntries: 'con las entradas nuevas',
   catchUp: 'Enviar lo que falta',
   entry: 'Entrada',
   commit: 'Confirmar',
@@ -134,19 +136,20 @@ export const spanish: LogWords = {
     cut: 'Si la anterior encaja, pero una tuya tiene otro mandato que la del líder: corta ahí, y acepta.',
     refuse: 'Si te falta la entrada anterior, o la tuya tiene otro mandato, rechaza. El líder irá más atrás.',
     'catch-up': 'Envía a un seguidor lo que le falta, mandato a mandato. Tras un rechazo, empieza más atrás.',
-    append: 'Como líder, añade cada petición una vez a tu registro, también las lecturas, y envíala a todos.',
+    append: 'Como líder, añade cada petición una vez a tu registro, también las lecturas.',
     commit:
       'Confirma una entrada de tu propio mandato cuando la tenga una mayoría. Con ella se confirman las anteriores.',
     apply: 'Aplica lo confirmado, en el orden del registro.',
     answer: 'Responde a un cliente cuando su entrada esté aplicada.',
     redirect: 'Si no mandas, envía al cliente al líder, salvo que su petición esté en tu registro.',
-    beat: time => `Un líder envía un latido tras ${time('beatMs')} sin cartas.`,
+    beat: time => `Un líder envía un latido cada ${time('beatMs')}. Las entradas nuevas van con él.`,
     'ask-again': time => `Un candidato pide otra vez cada ${time('beatMs')}: los mensajes se pierden.`,
     stand: time => `Si no oyes a un líder en tu espera, que es de al menos ${time('timeoutMs')}, preséntate.`,
   },
   claims,
   facts,
   positions,
+  hindsight,
   figures: {
     'answer-time': 'Tiempo de respuesta',
     elections: 'Elecciones iniciadas',
