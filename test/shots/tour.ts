@@ -18,6 +18,7 @@ import { term } from '../e2e/marks/tour-term.ts'
 import { session } from '../e2e/lesson/tour-session.ts'
 import { newContext } from '../e2e/laptops.ts'
 import { reveal } from './tour-reveal.ts'
+import { positions } from './lesson/tour-positions.ts'
 
 /**
  * A walk through every page and state, by what a person would see and press. Whoever walks along looks at each in turn.
@@ -33,7 +34,7 @@ export type Look = (stop: Stop) => Promise<void>
 
 /**
  * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
- * other colours, the end of a round of each mission, the middle of one, and the map of the course.
+ * other colours, the end of a round of each mission, the middle of one, start positions, and the map of the course.
  */
 const PARTS = {
   session,
@@ -44,6 +45,7 @@ const PARTS = {
   others,
   reveal,
   missions,
+  positions,
   course,
   cards,
   sheets,

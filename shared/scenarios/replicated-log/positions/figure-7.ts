@@ -50,7 +50,7 @@ function watch(say: PositionWords['figure7']): ReturnType<Closing['watch']> {
     ending() {
       const {
           lostFrom,
-          elected: [first],
+          elected: [first, ...later],
         } = logs,
         losers = [...stood].filter(node => node !== first?.node),
         cuts = Object.entries(LOGS).flatMap(([node, terms]) => {
@@ -67,6 +67,7 @@ function watch(say: PositionWords['figure7']): ReturnType<Closing['watch']> {
               : say.wonWrongly(first.node),
         story: [
           ...(losers.length === 0 ? [] : [say.inVain(losers)]),
+          ...(later.length === 0 ? [] : [say.later(later.map(({ node }) => node))]),
           say.cut(cuts.map(({ node, from, terms }) => ({ node, count: terms.length - from }))),
           isCommonCut ? say.commonCut : say.commonKept,
         ].join(' '),

@@ -35,6 +35,7 @@ export const english = {
     won: (node: string): string => `${node} was elected first.`,
     wonWrongly: (node: string): string => `${node} was elected first, against the rules.`,
     inVain: (nodes: readonly string[]): string => `${and(nodes)} stood, and did not win.`,
+    later: (nodes: readonly string[]): string => `Later leaders: ${nodes.join(', ')}.`,
     cut: (cuts: readonly Cut[]): string =>
       cuts.length === 0
         ? 'Nothing was cut.'

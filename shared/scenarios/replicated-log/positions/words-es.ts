@@ -35,6 +35,7 @@ export const spanish: PositionWords = {
     won: node => `${node} ganó primero.`,
     wonWrongly: node => `${node} ganó primero, contra las reglas.`,
     inVain: nodes => `${and(nodes, 'y')} ${nodes.length > 1 ? 'se presentaron' : 'se presentó'} sin ganar.`,
+    later: nodes => `Líderes posteriores: ${nodes.join(', ')}.`,
     cut: cuts =>
       cuts.length === 0
         ? 'No se cortó nada.'

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import { countedInFigure8, mission } from '../../shared/scenarios/replicated-log/counting.ts'
+import { site } from '../browser.ts'
+import { takeUp } from '../student/played-so-far.ts'
+
+const here = site('position-alone')
+
+test('[POSITION-12] alone, a position is chosen, stands in the address, seats the student, and outlives a reload', async () => {
+  const page = await here.visit('/solo?mission=replicated-log')
+  await page.getByLabel('Start from').selectOption('figure-7')
+  await page.getByText('You are F, one of 7 nodes.').waitFor()
+  await page.locator('button[type=submit]').click()
+  await page.getByText('follower in term 7').first().waitFor()
+  expect(page.url()).toContain('position=figure-7')
+  await page.reload()
+  await page.getByRole('button', { name: 'Go on' }).click()
+  await page.getByRole('button', { name: /^End/ }).click()
+  await page.getByRole('heading', { name: /Who can be elected/ }).waitFor()
+})
+
+test('[POSITION-13] who committed the old entry of Figure 8 cuts it from the own log, and the end says so', async () => {
+  const { recording, cutAtMs } = countedInFigure8(),
+    page = await here.visit('/solo'),
+    cut = page.getByRole('button', { name: /Cut/ })
+  await takeUp(page, mission, recording, cutAtMs - 1)
+  await page.getByRole('button', { name: 'Go on' }).click()
+  await cut.waitFor()
+  await page.waitForTimeout(STEADY_MS)
+  await cut.click()
+  await cut.waitFor({ state: 'detached' })
+  await page.getByRole('button', { name: /^End/ }).click()
+  await page.getByText('Entry 2 was committed too early, and was overwritten.').waitFor()
+  expect(await page.locator('.position-picture tr:has(.is-own) del').allTextContents()).toEqual(['2', '4'])
+})

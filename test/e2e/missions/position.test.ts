@@ -1,0 +1,41 @@
+import { describe, expect, test } from 'vitest'
+import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import { needs } from '../../needs.ts'
+import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
+import { fitsAt, low, site } from '../browser.ts'
+
+describe.skipIf(needs('chromium'))('a class plays a start position', () => {
+  const at = site('position', () => ({ newSeed: () => 1 }))
+
+  test('[POSITION-11] the cockpit chooses Figure 8, A commits by counting, and laptop and cockpit answer its question with that', async () => {
+    const { code, secret } = await openAt(at.served.url),
+      host = await joinAt(at.served.url, code, { role: 'host', secret })
+    await done(host.command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3 }))
+    const [cockpit, ada] = await Promise.all([
+      at.visit(`/host#${code}.${secret}`),
+      at.visit(`/play?code=${code}#name=Ada`),
+    ])
+    await cockpit.getByLabel('Start from').selectOption('figure-8')
+    await until('Ada, and five nodes', () => host.lobby.here === 1 && host.lobby.clusterSize === 5)
+    await done(host.command({ kind: 'brief' }))
+    await ada.getByRole('heading', { name: /Figure 8/ }).waitFor()
+    // So slowly that E is still away when the round is ended, however slow the page is.
+    await done(host.command({ kind: 'start', chaos: true }))
+    await done(host.command({ kind: 'speed', speed: 0.25 }))
+
+    const commit = ada.getByRole('button', { name: /Commit up to 2/ })
+    await commit.waitFor()
+    const isCommitted = async (): Promise<boolean> => {
+      if ((await commit.count()) > 0) await ada.keyboard.press('4')
+      return (await commit.count()) === 0
+    }
+    await expect.poll(isCommitted, { timeout: 30_000, interval: STEADY_MS }).toBe(true)
+    await done(host.command({ kind: 'end' }))
+    for (const page of [ada, cockpit]) {
+      await page.getByRole('heading', { name: /Is it committed\?/ }).waitFor()
+      await page.locator('.closing-round', { hasText: /committed too early.*A committed it at 0:/ }).waitFor()
+    }
+    await ada.locator('.reveal:not(.is-lifting)').waitFor()
+    await fitsAt(ada, [low])
+  })
+})

@@ -1,0 +1,49 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { readRecording, replay } from '../../../shared/recording/replay.ts'
+import { begunIn, endedIn, passed, refused } from '../harness/chaos.ts'
+import { classOf, done, joinAt, until } from '../harness/classroom.ts'
+import { Programs } from '../harness/program.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-')),
+  programs = new Programs(folder)
+afterAll(() => {
+  programs.killAll()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+test('[POSITION-9] a class begins at a position of its size, with students at its best seats, and its plan goes on after a kill -9', async () => {
+  const first = await programs.serve(),
+    { opened, host } = await classOf(first.url, 7),
+    wish = { kind: 'set-up', scenario: 'replicated-log', level: 'L3', clusterSize: 5, position: 'figure-8' } as const
+  expect(await host.command({ ...wish, position: 'figure-9' })).toEqual(refused('It has figure-7, figure-8.'))
+  expect(await host.command({ ...wish, clusterSize: 7 })).toEqual(refused('figure-8 has 5 nodes, not 7.'))
+  await done(host.command(wish))
+  await done(host.command({ kind: 'brief' }))
+  await until('the briefing', () => host.lobby.phase === 'briefing')
+  expect(
+    host.lobby.clusters.map(({ seats }) => seats.flatMap(({ node, student }) => (student ? [node] : [])).join('')),
+  ).toEqual(['ABCE', 'ABE'])
+  await done(host.command({ kind: 'start', chaos: true }))
+  await passed(host, 5_000)
+  await done(host.command({ kind: 'pause' }))
+  first.child.kill('SIGKILL')
+  await first.exited
+
+  const second = await programs.serve(),
+    again = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
+  await again.first('cockpit')
+  expect(begunIn(again).map(({ fault }) => fault)).toEqual(['a-is-gone', 'e-is-away', 'only-e'])
+  expect(endedIn(again)).not.toContain('a-is-gone')
+  await done(again.command({ kind: 'resume' }))
+  await until('the network to heal at its milestone', () => endedIn(again).includes('a-is-gone'))
+  await done(again.command({ kind: 'end' }))
+  const { position, recordings } = await again.first('recordings'),
+    read = readRecording(await (await fetch(`${second.url}/api/recordings/${recordings[0]?.id}`)).text())
+  expect(position).toBe('figure-8')
+  if (!read.ok) throw new Error('the recording cannot be read')
+  expect(read.recording.header.settings.position).toBe('figure-8')
+  expect(replay(read.recording)).toMatchObject({ divergedAtFact: null })
+})

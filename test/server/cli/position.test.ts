@@ -1,0 +1,36 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { commandFor, requestOf } from '../../../server/cli/sim-request.ts'
+import { netsplit } from './run.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-')),
+  LOG = ['--scenario', 'replicated-log']
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+test('[POSITION-10] a failure from a position is shrunk there, and its file replays and is exported', async () => {
+  const wrong = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1'],
+    found = await netsplit(
+      ['sim', ...LOG, ...wrong, '--seeds', '2', '--jobs', '1', '--quiet', '--out', 'f.jsonl'],
+      folder,
+    )
+  expect(found).toMatchObject({ status: 1, out: expect.stringContaining('--position figure-8') })
+  expect(readFileSync(join(folder, 'f.jsonl'), 'utf8')).toContain('"position":"figure-8"')
+  expect((await netsplit(['replay', 'f.jsonl'], folder)).out).toContain('committed entry 2 of term 2')
+  expect(await netsplit(['export', 'f.jsonl', '--format', 'shiviz'], folder)).toMatchObject({ status: 0 })
+})
+
+test.each([
+  [[...LOG, '--position', 'nine'], 'replicated-log has no start position nine. It has figure-7, figure-8.'],
+  [[...LOG, '--position', 'figure-7', '--nodes', '5'], 'The start position figure-7 has 7 nodes, not 5.'],
+  [['--position', 'figure-8'], 'election has no start position figure-8, nor any other.'],
+])('%j is refused', async (args, said) => {
+  expect(await netsplit(['sim', ...args])).toMatchObject({ status: 2, err: expect.stringContaining(said) })
+})
+
+test('of all rules, one that shows only from a position is played from there', () => {
+  const request = requestOf([...LOG, '--rules', 'all', '--nodes', '3'])!
+  expect(commandFor(request, 1, 'counts-old-terms')).toMatch(/--nodes 5 .*--position figure-8$/)
+  expect(commandFor(request, 1, 'any-log')).toMatch(/--nodes 3 --level L2$/)
+})

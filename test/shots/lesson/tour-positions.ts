@@ -1,0 +1,66 @@
+import { takeUp } from '../../e2e/student/played-so-far.ts'
+import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
+import { sit } from '../../shared/reveal/students.ts'
+import { countedInFigure8, mission } from '../../shared/scenarios/replicated-log/counting.ts'
+import type { Walk } from '../tour-class.ts'
+
+/** The start positions of `replicated-log`: alone from their start to their end, and one in a class. */
+export async function positions(walk: Walk): Promise<void> {
+  if (walk.wants('position-alone')) await alone(walk)
+  if (walk.wants('position-class')) await inClass(walk)
+}
+
+async function alone({ visit, look }: Walk): Promise<void> {
+  const page = await visit('/solo?mission=replicated-log&position=figure-8'),
+    eight = countedInFigure8(),
+    seven = sit(mission, { seed: 1, seats: [5], position: 'figure-7', durationMs: 180_000 })
+  await page.getByText('You are A,').waitFor()
+  await look('position-alone-choice', page, true)
+  for (const [name, { recording }, atMs] of [
+    ['8-start', eight, 1_000],
+    ['8-cut', eight, eight.cutAtMs + 500],
+    ['7-start', seven, 8_000],
+  ] as const) {
+    await takeUp(page, mission, recording, atMs)
+    await page.getByRole('button', { name: 'Go on' }).waitFor()
+    await look(`position-alone-${name}`, page, true)
+    await page.goto(new URL('/', page.url()).href)
+  }
+  for (const [name, { recording }] of [
+    ['8-end', eight],
+    ['7-end', seven],
+  ] as const) {
+    await takeUp(page, mission, recording, recording.header.settings.durationMs)
+    await page.locator('.position-picture del').first().waitFor()
+    await look(`position-alone-${name}`, page, true)
+    await page.goto(new URL('/', page.url()).href)
+  }
+}
+
+/** Three clusters at L3, where the rules play at ten times the speed. */
+async function inClass({ url, visit, look }: Walk): Promise<void> {
+  const { code, secret } = await openAt(url, 'Raft'),
+    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
+    wall = await visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`),
+    cockpit = await visit(`/host#${code}.${secret}`),
+    student = await visit(`/play?code=${code}#name=Ada`)
+  for (let n = 1; n < 16; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
+  await done(host.command({ kind: 'set-up', scenario: mission.id, level: 'L3', clusterSize: 7, position: 'figure-7' }))
+  await cockpit.getByLabel('Start from').waitFor()
+  await look('position-class-set-up', cockpit, true)
+  await done(host.command({ kind: 'brief' }))
+  await student.getByRole('heading', { name: /Figure 7/ }).waitFor()
+  await look('position-class-briefing', student, true)
+  await look('position-class-wall-briefing', wall, true)
+  await student.close()
+  await done(host.command({ kind: 'start', chaos: true }))
+  await until('a minute', () => host.all('times').some(({ nowMs }) => (nowMs[0] ?? 0) > 60_000))
+  await done(host.command({ kind: 'end' }))
+  await wall.locator('.position-picture').waitFor()
+  await look('position-class-wall-question', wall, true)
+  await wall.keyboard.press('Space')
+  for (const page of [wall, cockpit]) await page.locator('.closing-round').waitFor()
+  await look('position-class-wall-answer', wall, true)
+  await look('position-class-debrief', cockpit)
+  await done(host.command({ kind: 'close' }))
+}
