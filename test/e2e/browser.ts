@@ -8,7 +8,7 @@ import type { StartOptions } from '../../server/start.ts'
 import { serve } from '../server/harness/classroom.ts'
 import type { Served } from '../server/harness/classroom.ts'
 import { browserPath } from '../needs.ts'
-import { giveBack, newLaptop, takeLaptop } from './laptops.ts'
+import { drawing, giveBack, newLaptop, takeLaptop } from './laptops.ts'
 import { misfits } from '../shots/fits.ts'
 import { browsers, findBrowser } from '../tools/browsers.ts'
 
@@ -30,8 +30,33 @@ const FLAGS = [
   // Letters as a browser with windows draws them; without this the headless shell draws them wider.
   '--font-render-hinting=slight',
 ]
+/**
+ * A page under test lives for seconds, so what a browser invests in a page never pays: code is not optimized, garbage
+ * has more room, and a new address keeps the frame of the old one. That spares a quarter of the processor's time.
+ */
+const SHORT_LIVED_FLAGS = [
+  '--js-flags=--no-opt --no-maglev --max-lazy --min-semi-space-size=16 --single-threaded-gc --no-memory-reducer',
+  // Each list takes the place of Playwright's own, whose entries are those from `CDPScreenshotNewSurface` and
+  // `AvoidUnnecessaryBeforeUnloadCheckSync` on.
+  '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface',
+  `--disable-features=${[
+    'RenderDocument',
+    'ProactivelySwapBrowsingInstance',
+    'SpareRendererForSitePerProcess',
+    'AvoidUnnecessaryBeforeUnloadCheckSync',
+    'AvoidCorsURLLoaderRestartOnRedirect',
+    'HttpsUpgrades',
+    'NetworkTimeServiceQuerying',
+    'OptimizationHints',
+    'PaintHolding',
+    'ThirdPartyStoragePartitioning',
+  ].join()}`,
+]
+
+const usualBrowser = (): string => findBrowser(browsers.headless) ?? browserPath('chromium')
+
 /** Starts a browser of the caller's own, who closes it: one without windows where there is one. */
-export function launch(executablePath = findBrowser(browsers.headless) ?? browserPath('chromium')): Promise<Browser> {
+export function launch(executablePath = usualBrowser()): Promise<Browser> {
   return chromium.launch({ executablePath, args: FLAGS })
 }
 
@@ -43,7 +68,7 @@ let ours: Promise<Browser> | null = null
  */
 export async function sharedBrowser(): Promise<Browser> {
   if (ours !== null && !(await ours).isConnected()) ours = null
-  ours ??= launch()
+  ours ??= chromium.launch({ executablePath: usualBrowser(), args: [...FLAGS, ...SHORT_LIVED_FLAGS] })
   return ours
 }
 
@@ -104,11 +129,12 @@ export interface Site {
 
 /**
  * A site for the tests of the `describe` that calls this; it goes when they are through. `options`: how its server is
- * started.
+ * started. `asForPeople`: for tests that judge speed, in a browser that spares nothing and draws every frame.
  */
 export function site(
   name: string,
   options: () => Partial<StartOptions> | Promise<Partial<StartOptions>> = () => ({}),
+  { asForPeople = false } = {},
 ): Site {
   const open: Page[] = []
   const made: Partial<Site> = {}
@@ -123,14 +149,17 @@ export function site(
     return page
   }
   beforeAll(async () => {
+    drawing.everyFrame = asForPeople
     made.folder = mkdtempSync(join(tmpdir(), `netsplit-${name}-`))
     made.served = await serve({ folder: made.folder, ...(await options()) })
-    made.browser = await sharedBrowser()
+    made.browser = await (asForPeople ? launch() : sharedBrowser())
   })
   afterEach(async () => {
     await Promise.all(open.splice(0).map(page => giveBack(page, part('served').url)))
   })
   afterAll(async () => {
+    drawing.everyFrame = false
+    if (asForPeople) await made.browser?.close()
     await made.served?.stop()
     if (made.folder !== undefined) rmSync(made.folder, { recursive: true, force: true })
   })

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { encodeRecording } from '../../shared/recording/format.ts'
 import { recordRound } from '../../shared/recording/play-headless.ts'
 import { replay } from '../../shared/recording/replay.ts'
@@ -8,7 +8,6 @@ import { scenarios } from '../../shared/scenarios/index.ts'
 import { needs } from '../needs.ts'
 import { classOf, done, startRound, until } from '../server/harness/classroom.ts'
 import { site } from './browser.ts'
-import { drawing } from './laptops.ts'
 import { annAt, back, inRound, seatOf } from './student/ann.ts'
 
 /**
@@ -41,13 +40,7 @@ function longestTaskMs(trace: Buffer): number {
 }
 
 describe.skipIf(needs('chromium'))('how soon', () => {
-  beforeAll(() => {
-    drawing.everyFrame = true
-  })
-  afterAll(() => {
-    drawing.everyFrame = false
-  })
-  const all = site('speed', () => ({ dropMs: 1_000 })),
+  const all = site('speed', () => ({ dropMs: 1_000 }), { asForPeople: true }),
     playing = annAt(all)
 
   test('[BACK-10] a laptop that slept for ten minutes is in its seat within five seconds', async () => {
