@@ -18,7 +18,6 @@ import type {
   Self,
   Settings,
   Shape,
-  SimMs,
   Timings,
   Trigger,
   Roles,
@@ -162,7 +161,7 @@ export interface Workload<S extends Shape> {
   /**
    * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
    * `round`: the numbers that hold for the whole cluster now. `roles`: empty where all nodes are alike.
-   * `crowd`: dice that fall alike for all customers. `nowMs`: when it asks.
+   * `crowd`: dice that fall alike for all customers.
    */
   operation(
     customer: number,
@@ -172,7 +171,6 @@ export interface Workload<S extends Shape> {
     round: Timings,
     roles: Roles,
     crowd: Dice,
-    nowMs: SimMs,
   ): S['operation']
   /**
    * What a customer keeps of an answer and brings along with its next request; null for nothing new. Absent: customers

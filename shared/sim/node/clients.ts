@@ -49,7 +49,6 @@ export function ask(run: Run, customer: number): void {
       nodeAt(run, 0).self.timings,
       run.cluster.roles ?? {},
       crowd,
-      now,
     ),
     startedMs: now,
     deadlineMs: now + workload.deadlineMs,

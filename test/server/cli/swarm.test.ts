@@ -301,9 +301,9 @@ describe('a seed that cannot be played', () => {
     ...election,
     workload: {
       ...election.workload,
-      operation(customer, n, dice, carried, round, roles, crowd, nowMs) {
+      operation(customer, n, dice, carried, round, roles, crowd) {
         if (dice.between('crack', 'here', 0, 3) === 0) throw new Error('the stamp is broken')
-        return election.workload.operation(customer, n, dice, carried, round, roles, crowd, nowMs)
+        return election.workload.operation(customer, n, dice, carried, round, roles, crowd)
       },
     },
   }

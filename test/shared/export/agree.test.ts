@@ -85,7 +85,7 @@ function kept(keeping: Keeping, values: number | null): Scenario {
   }
   const low = (value: number): number => (values === null ? value : value % values)
   const operation: Scenario['workload']['operation'] = (customer, n, dice) => {
-    const wish = shop.workload.operation(customer, n, dice, null, {}, {}, dice, 0) as unknown as Wish
+    const wish = shop.workload.operation(customer, n, dice, null, {}, {}, dice) as unknown as Wish
     const told: Wish =
       wish.kind === 'put'
         ? { ...wish, value: low(wish.value) }
