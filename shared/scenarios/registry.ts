@@ -5,6 +5,7 @@ import { place as exactlyOnce } from './exactly-once/place.ts'
 import { place as heartbeat } from './heartbeat/place.ts'
 import { place as latencyBudget } from './latency-budget/place.ts'
 import { place as logicalClocks } from './logical-clocks/place.ts'
+import { place as paxos } from './paxos/place.ts'
 import { place as quorumStore } from './quorum-store/place.ts'
 import { place as sharding } from './sharding/place.ts'
 import type { Place, Stop } from './place.ts'
@@ -74,6 +75,11 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./latency-budget/index.ts'),
     () => import('./latency-budget/words/es.ts'),
     latencyBudget,
+  ),
+  paxos: mission(
+    () => import('./paxos/index.ts'),
+    () => import('./paxos/words/es.ts'),
+    paxos,
   ),
 }
 

@@ -1,6 +1,7 @@
 import { watchEarned } from '../../../shared/analysis/earned.ts'
 import type { Earned } from '../../../shared/analysis/earned.ts'
 import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
+import { proposing } from '../../../shared/scenarios/paxos/rules.ts'
 import type { Rule, Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Shape } from '../../../shared/sim/model/types.ts'
 
@@ -17,6 +18,7 @@ const turnAway = (kind: string): Changed => ({
   act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
 })
 type Changed = Partial<Rule<Shape>>
+const isOpenLetter: Rule<Shape>['when'] = (_self, event) => event.on === 'message' && !event.letter.handled
 /** The one key that every withdrawal gets at once in `cap`, and the one for every balance. */
 const atTheBank = (withdraw: string, balance: string): { readonly [rule: string]: Changed } => ({
   ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
@@ -42,6 +44,7 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'quorum-store': { query: turnAway('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
   cap: atTheBank('refuse', 'refuse'),
+  paxos: { promise: { when: () => false }, accept: { when: () => false }, no: { when: isOpenLetter } },
   sharding: { take: { when: () => false }, volunteer: { when: () => false } },
   'exactly-once': {
     paid: { on: ['request'], when: () => true, ...turnAway('unpaid') },
@@ -92,6 +95,12 @@ const agreeing: typeof refusing = {
     },
   },
   cap: atTheBank('pay', 'say-sure'),
+  paxos: {
+    promise: { when: isOpenLetter },
+    accept: { when: isOpenLetter },
+    no: { when: () => false },
+    propose: { act: proposing((_highest, wish) => wish).act as Rule<Shape>['act'] },
+  },
   sharding: {
     take: { when: (_self, event) => event.on === 'message' },
     confirm: { when: () => false },

@@ -1,0 +1,75 @@
+import { fail } from '../../sim/model/assert.ts'
+import { durable, letter } from '../../sim/model/fields.ts'
+import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Letter, NodeId, OpenRequest } from '../../sim/model/types.ts'
+import { isAsk, letterAt, notesToWrite, openAsk, slotOf, slotToWrite } from './state.ts'
+import type { AcceptorAction, Ask, Message, Operation, Paxos, Refusal, Self } from './types.ts'
+import type { PaxosWords } from './words/en.ts'
+
+type On = Letter<Message> | OpenRequest<Operation> | null
+const askOn = (on: On): Ask | undefined => (on !== null && 'message' in on ? openAsk(on) : undefined)
+
+function askedIn(self: Self, n: number): { from: NodeId; ask: Ask } {
+  const { from, message } = letterAt(self, n) ?? fail(`letter ${n} is gone`)
+  return isAsk(message) ? { from, ask: message } : fail(`letter ${n} asks nothing`)
+}
+
+const refusal = (self: Self, action: AcceptorAction): Refusal | null =>
+  letterAt(self, action.letter)?.handled === true ? { code: 'answered-already' } : null
+
+/**
+ * The verbs of an acceptor: phases 1b and 2b. None of them warns: to compare the number with the promise is the
+ * decision.
+ */
+export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Scenario<Paxos>['actions'], AcceptorAction['kind']> {
+  return {
+    promise: {
+      key: 1,
+      fields: { letter: letter('prepare'), durable: durable() },
+      label: () => say.promise,
+      consequence: (_self, on) => say.nothingBelow(askOn(on)?.number ?? 0),
+      offered: (_self, on) => askOn(on)?.kind === 'prepare',
+      refusal,
+      perform(self, action, out) {
+        const { from, ask } = askedIn(self, action.letter),
+          { flight, number } = ask,
+          slot = slotToWrite(self.disk, flight)
+        slot.promised = Math.max(slot.promised, number)
+        if (action.durable) out.sync()
+        out.send(from, { kind: 'promise', flight, number, accepted: slot.accepted && { ...slot.accepted } })
+      },
+    },
+    accept: {
+      key: 1,
+      fields: { letter: letter('accept'), durable: durable() },
+      label: () => say.accept,
+      consequence: (_self, on) => say.under(askOn(on)?.number ?? 0),
+      offered: (_self, on) => askOn(on)?.kind === 'accept',
+      refusal,
+      perform(self, action, out) {
+        const { from, ask } = askedIn(self, action.letter),
+          { flight, number, gate } = ask.kind === 'accept' ? ask : fail('a prepare has no gate'),
+          slot = slotToWrite(self.disk, flight)
+        if (number < slot.promised) notesToWrite(self, flight).broken = { number, promised: slot.promised }
+        // To accept is to promise too: a lower proposal that comes late must not take the place of this one.
+        slot.promised = Math.max(slot.promised, number)
+        slot.accepted = { number, gate }
+        if (action.durable) out.sync()
+        out.send(from, { kind: 'accepted', flight, number, gate })
+      },
+    },
+    no: {
+      key: 2,
+      fields: { letter: letter('prepare', 'accept') },
+      label: () => say.no,
+      consequence: (self, on) => say.promised(slotOf(self.disk, askOn(on)?.flight ?? 0).promised),
+      offered: (_self, on) => askOn(on) !== undefined,
+      refusal,
+      perform(self, action, out) {
+        const { from, ask } = askedIn(self, action.letter),
+          { kind, flight, number } = ask
+        out.send(from, { kind: 'no', to: kind, flight, number, promised: slotOf(self.disk, flight).promised })
+      },
+    },
+  }
+}

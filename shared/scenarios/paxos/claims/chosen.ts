@@ -1,0 +1,115 @@
+import type { Table } from '../../../invariants/common/table.ts'
+import { eachTries, trials } from '../../../invariants/common/trials.ts'
+import { inOrder } from '../../../invariants/common/witness.ts'
+import type { Claim, ClusterInfo } from '../../../sim/model/claim.ts'
+import type { FactOf } from '../../../sim/model/facts.ts'
+import type { FactNo, NodeId } from '../../../sim/model/types.ts'
+import { ownerOf, rankOf } from '../proposals.ts'
+import type { Gate, Message, Operation, Proposal, Reply } from '../types.ts'
+import { english } from '../words/claims-en.ts'
+import { changedSlots } from './written.ts'
+import type { Seen } from './written.ts'
+
+/**
+ * The three safety requirements of consensus (Lamport, “Paxos Made Simple”, 2001, section 2.1). A gate is chosen once a
+ * majority of disks have had it under one number: at any times, and whether or not anybody knows.
+ */
+
+/** A proposal, with the nodes that accepted it and the writes by which they did. */
+type Votes = Proposal & { flight: number; nodes: NodeId[]; facts: FactNo[] }
+
+/** `votes`: by flight, number and gate. `chosen`: by flight, the first choice of each gate. */
+type Tally = { seen: Seen; votes: Table<Votes>; chosen: { [flight: number]: Votes[] } }
+const newTally = (): Tally => ({ seen: {}, votes: {}, chosen: {} })
+
+/** Counts a write, and returns the choices of gates that were not chosen before it. */
+function count({ seen, votes, chosen }: Tally, fact: FactOf<'stored'>, { majority }: ClusterInfo): Votes[] {
+  return changedSlots(seen, fact, slot => rankOf(slot.accepted)).flatMap(({ flight, accepted }) => {
+    if (accepted === null) return []
+    const one = (votes[`${flight} ${accepted.number} ${accepted.gate}`] ??= {
+      ...accepted,
+      flight,
+      nodes: [],
+      facts: [],
+    })
+    if (one.nodes.length >= majority || one.nodes.includes(fact.node)) return []
+    one.nodes.push(fact.node)
+    one.facts.push(fact.n)
+    if (one.nodes.length < majority || chosen[flight]?.some(({ gate }) => gate === one.gate) === true) return []
+    ;(chosen[flight] ??= []).push(one)
+    return [one]
+  })
+}
+
+/** A breach names no node: a broken promise or a wrong gate led to it, and has been charged to whoever did that. */
+export const agreement: Claim<Tally> = {
+  ...english.agreement,
+  severity: 'severe',
+  concept: 'consensus',
+  init: newTally,
+  folds: {
+    stored(tally, fact, judge, cluster) {
+      for (const second of count(tally, fact, cluster)) {
+        const { flight } = second,
+          [first = second] = tally.chosen[flight] ?? []
+        if (first === second) continue
+        judge.breach(`${flight} ${second.gate}`, inOrder(...first.facts, ...second.facts), {
+          flight,
+          first: first.gate,
+          firstNumber: first.number,
+          second: second.gate,
+          secondNumber: second.number,
+          both: first.nodes.filter(node => second.nodes.includes(node)).toSorted(),
+        })
+      }
+    },
+  },
+  // A second number of a flight gets a gate.
+  trials: trials<{ numbers: { [flight: number]: number[] } }>({
+    init: () => ({ numbers: {} }),
+    folds: {
+      sent(state, fact) {
+        const { kind, flight, number } = fact.body as Message
+        if (kind !== 'accept') return
+        const numbers = (state.numbers[flight] ??= [])
+        if (!numbers.includes(number) && numbers.push(number) > 1) state.tried++
+      },
+    },
+  }),
+}
+
+export const chosenBeforeSaid: Claim<Tally> = {
+  ...english['chosen-before-said'],
+  severity: 'severe',
+  concept: 'quorum',
+  init: newTally,
+  folds: {
+    stored: (tally, fact, _judge, cluster) => void count(tally, fact, cluster),
+    replied({ chosen }, fact, judge) {
+      const { flight, gate } = fact.reply as Reply
+      if (chosen[flight]?.some(one => one.gate === gate) !== true)
+        judge.breach(fact.request, [fact.n], { node: fact.node, flight, gate, atMs: fact.atMs })
+    },
+  },
+  trials: eachTries({ replied: ({ reply }) => reply }),
+}
+
+/** The values to choose from are the wishes that have reached any node. */
+export const validity: Claim<Tally & { wishes: { [flight: number]: Gate[] } }> = {
+  ...english.validity,
+  severity: 'severe',
+  concept: 'consensus',
+  init: () => ({ ...newTally(), wishes: {} }),
+  folds: {
+    requested({ wishes }, fact) {
+      const { flight, wish } = fact.operation as Operation
+      if (!(wishes[flight] ??= []).includes(wish)) wishes[flight].push(wish)
+    },
+    stored(state, fact, judge, cluster) {
+      for (const { flight, number, gate, facts } of count(state, fact, cluster))
+        if (state.wishes[flight]?.includes(gate) !== true)
+          judge.breach(`${flight} ${gate}`, inOrder(...facts), { node: ownerOf(number), flight, number, gate })
+    },
+  },
+  trials: eachTries({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),
+}

@@ -1,0 +1,88 @@
+import { factsIn } from '../tell-facts.ts'
+import { wordedIn } from '../worded.ts'
+import type { MessageSpec, Scenario } from '../../sim/model/scenario.ts'
+import { usualPace } from '../usual/pace.ts'
+import { acceptorActionsIn } from './acceptor.ts'
+import { allows } from './allows.ts'
+import { chaos, chaosLimits } from './chaos.ts'
+import { claims } from './claims/index.ts'
+import { figures } from './figures.ts'
+import { misconceptions } from './misconceptions.ts'
+import { proposerActionsIn } from './proposer.ts'
+import { levels, rules } from './rules.ts'
+import { acceptorDrawing } from './shown/acceptor-drawing.ts'
+import { betsIn } from './shown/bets.ts'
+import { diaryIn } from './shown/diary.ts'
+import { hindsightIn } from './shown/hindsight.ts'
+import { proposerDrawing } from './shown/proposer-drawing.ts'
+import { tellingIn } from './shown/view.ts'
+import { hear, openBallots, state, timings } from './state.ts'
+import type { Message, Paxos } from './types.ts'
+import { english } from './words/en.ts'
+import type { PaxosWords } from './words/en.ts'
+import { workload } from './workload.ts'
+
+const about: MessageSpec<Message>['about'] = ({ flight, number }) => `${flight}.${number}`
+
+/**
+ * Mission 7: one gate for each flight, for ever. Every flight is a single-decree Paxos of its own, and every node is
+ * proposer, acceptor and learner (Lamport, “Paxos Made Simple”, 2001, section 2).
+ */
+const base: Omit<
+  Scenario<Paxos>,
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+> = {
+  id: 'paxos',
+  version: 1,
+  nodes: { min: 3, usual: 5, max: 7 },
+  timings,
+  ...usualPace,
+  state,
+  messages: {
+    prepare: { letter: 'R', family: 'ask', name: 'PREPARE', about },
+    promise: { letter: 'Y', family: 'answer', name: 'PROMISE', about },
+    accept: { letter: 'S', family: 'order', name: 'ACCEPT', about },
+    accepted: { letter: 'K', family: 'answer', name: 'ACCEPTED', about },
+    no: { letter: 'N', family: 'answer', name: 'NO', about, hollow: () => true },
+    chosen: { letter: 'X', family: 'beat', name: 'CHOSEN', about },
+  },
+  arrive: hear,
+  alarms: self => ({ rest: openBallots(self)[0]?.ballot.dueMs ?? null }),
+  rules,
+  levels,
+  misconceptions,
+  workload,
+  pay: { wrongCosts: 3, payer: ({ values }) => values['node'] as string | undefined },
+  claims,
+  figures,
+  bentClocks: true,
+  chaos,
+  chaosLimits,
+  allows,
+}
+
+/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
+export function paxosIn(words: PaxosWords): Scenario<Paxos> {
+  return {
+    ...base,
+    ...wordedIn(base, words),
+    title: words.title,
+    lesson: words.lesson,
+    actions: { ...acceptorActionsIn(words.keys), ...proposerActionsIn(words) },
+    refusals: words.refusals,
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
+    tellFact: factsIn(words.facts),
+    drawing(self, canvas, request) {
+      const waits = request ?? self.requests[0]
+      return waits === undefined
+        ? acceptorDrawing(self, canvas, words)
+        : proposerDrawing(self, canvas, waits.operation.flight, words)
+    },
+    ...tellingIn(words.screen),
+  }
+}
+
+export const paxos = paxosIn(english)
+export { paxos as mission, paxosIn as missionIn }

@@ -1,0 +1,72 @@
+import type { Misconception } from '../../sim/model/scenario.ts'
+import { proposing, rules, saying } from './rules.ts'
+import type { PaxosRule } from './rules.ts'
+import { notesOf, openAsk } from './state.ts'
+import type { Paxos } from './types.ts'
+import { english } from './words/en.ts'
+
+/** The same rule, whose answer leaves without a write to the disk. */
+const inMemory = (rule: PaxosRule): PaxosRule => ({
+  ...rule,
+  act: (...given) => rule.act(...given).map(action => ('durable' in action ? { ...action, durable: false } : action)),
+})
+
+export const misconceptions: { readonly [id: string]: Misconception<Paxos> } = {
+  'my-value': {
+    idea: english.ideas['my-value'],
+    replaces: { propose: proposing((_highest, wish) => wish) },
+    breaks: ['adopt-highest', 'agreement'],
+    heldBy: 'one',
+  },
+  'one-is-enough': {
+    idea: english.ideas['one-is-enough'],
+    replaces: {
+      answer: saying((self, flight) => {
+        const { chosen, ballot } = notesOf(self, flight)
+        return chosen !== null || ballot?.acceptedBy.some(node => node !== self.id) === true
+      }),
+    },
+    breaks: ['chosen-before-said'],
+    heldBy: 'one',
+  },
+  'ack-before-disk': {
+    idea: english.ideas['ack-before-disk'],
+    replaces: Object.fromEntries(
+      (['promise-plain', 'accept-plain', 'promise', 'accept'] as const).map(id => [id, inMemory(rules[id])]),
+    ),
+    breaks: ['chosen-before-said'],
+    heldBy: 'all',
+  },
+  'last-letter-wins': {
+    idea: english.ideas['last-letter-wins'],
+    replaces: {
+      accept: {
+        ...rules.accept,
+        when: (_self, event) => event.on === 'message' && openAsk(event.letter) !== undefined,
+      },
+    },
+    breaks: ['promise-kept'],
+    heldBy: 'one',
+  },
+  'any-gate': {
+    idea: english.ideas['any-gate'],
+    replaces: { propose: proposing(highest => highest?.gate ?? 'north') },
+    breaks: ['validity'],
+    heldBy: 'all',
+  },
+  'no-rest': {
+    idea: english.ideas['no-rest'],
+    replaces: {
+      hurry: {
+        on: ['start'],
+        sort: 'judgement',
+        sentence: english.ideas['no-rest'],
+        when: () => true,
+        act: () => [{ kind: 'set-rest', restMs: 5_000, jitterMs: 0 }],
+      },
+    },
+    breaks: [],
+    misses: 'in-time',
+    heldBy: 'all',
+  },
+}

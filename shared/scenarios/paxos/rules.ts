@@ -1,0 +1,118 @@
+import type { Rule } from '../../sim/model/scenario.ts'
+import type { NodeEvent, OpenRequest } from '../../sim/model/types.ts'
+import { highestOf, roundOf } from './proposals.ts'
+import { isBelowPromise, isNewsForRivals, notesOf, openAsk, openBallots, phaseOf, slotOf } from './state.ts'
+import type { Ask, Gate, Operation, Paxos, Report, Self } from './types.ts'
+import { english } from './words/en.ts'
+
+export type PaxosRule = Rule<Paxos>
+type Named = Pick<PaxosRule, 'sort' | 'sentence'>
+
+/** The customers whom an event concerns: its own, or all who wait for the flight of its letter. */
+const concerned = ({ requests }: Self, event: NodeEvent<Paxos>): OpenRequest<Operation>[] =>
+  requests.filter(({ n, operation }) =>
+    event.on === 'message'
+      ? operation.flight === event.letter.message.flight
+      : event.on === 'request' && n === event.request.n,
+  )
+
+/** An acceptor's answer to a letter that has none yet, and of which something holds. */
+const answering = (
+  kind: 'promise' | 'accept' | 'no',
+  named: Named,
+  holds: (self: Self, ask: Ask) => boolean,
+): PaxosRule => ({
+  ...named,
+  on:
+    kind === 'no' ? ['message prepare', 'message accept'] : [kind === 'promise' ? 'message prepare' : 'message accept'],
+  when(self, event) {
+    const ask = event.on === 'message' ? openAsk(event.letter) : undefined
+    return ask !== undefined && holds(self, ask)
+  },
+  act: (_self, event) =>
+    event.on !== 'message'
+      ? []
+      : [kind === 'no' ? { kind, letter: event.letter.n } : { kind, letter: event.letter.n, durable: true }],
+})
+
+/** Proposes once a majority has promised. `pick`: the gate, from the highest report and the customer's wish. */
+export const proposing = (pick: (highest: Report, wish: Gate) => Gate): PaxosRule => ({
+  on: ['message promise', 'request'],
+  sort: 'judgement',
+  sentence: english.rules.propose,
+  when: (self, event) => concerned(self, event).some(({ operation }) => phaseOf(self, operation.flight) === 'promised'),
+  act: (self, event) =>
+    concerned(self, event)
+      .slice(0, 1)
+      .map(({ n, operation: { flight, wish } }) => ({
+        kind: 'propose',
+        request: n,
+        gate: pick(highestOf(Object.values(notesOf(self, flight).ballot?.reports ?? {})), wish),
+      })),
+})
+
+/** Tells customers the gate of a flight of which the node `isSure`. */
+export const saying = (isSure: (self: Self, flight: number) => boolean): PaxosRule => ({
+  on: ['message accepted', 'message chosen', 'request'],
+  sort: 'handler',
+  sentence: english.rules.answer,
+  when: (self, event) => concerned(self, event).some(({ operation }) => isSure(self, operation.flight)),
+  act: (self, event) => concerned(self, event).map(({ n }) => ({ kind: 'answer', request: n })),
+})
+
+const rested = (self: Self): ReturnType<typeof openBallots> =>
+  openBallots(self).filter(({ ballot }) => ballot.dueMs <= self.clockMs)
+
+/**
+ * Paxos as in section 2.2 of the paper. Each try of each peer brings two letters: too many to decide by hand. So the
+ * first number of a round, the first gate of a flight, and copies are rules of their own, for help levels to run.
+ */
+export const rules = {
+  'promise-plain': answering('promise', { sort: 'chore', sentence: english.rules['promise-plain'] }, (self, ask) => {
+    const { promised } = slotOf(self.disk, ask.flight)
+    return ask.number === promised || roundOf(ask.number) > roundOf(promised)
+  }),
+  'accept-plain': answering('accept', { sort: 'chore', sentence: english.rules['accept-plain'] }, (self, ask) => {
+    const { promised, accepted } = slotOf(self.disk, ask.flight)
+    return [0, ask.number].includes(promised) && (accepted === null || accepted.number === ask.number)
+  }),
+  promise: answering(
+    'promise',
+    { sort: 'judgement', sentence: english.rules.promise },
+    (self, ask) => !isBelowPromise(self, ask),
+  ),
+  accept: answering(
+    'accept',
+    { sort: 'judgement', sentence: english.rules.accept },
+    (self, ask) => !isBelowPromise(self, ask),
+  ),
+  no: answering('no', { sort: 'judgement', sentence: english.rules.no }, isBelowPromise),
+  prepare: {
+    on: ['request'],
+    sort: 'handler',
+    sentence: english.rules.prepare,
+    when: (self, event) => concerned(self, event).some(({ operation }) => phaseOf(self, operation.flight) === 'new'),
+    act: (self, event) => concerned(self, event).map(({ n }) => ({ kind: 'prepare', request: n })),
+  },
+  propose: proposing((highest, wish) => highest?.gate ?? wish),
+  tell: {
+    on: ['message accepted'],
+    sort: 'chore',
+    sentence: english.rules.tell,
+    when: (self, event) => event.on === 'message' && !event.letter.handled && isNewsForRivals(self, event.letter),
+    act: (_self, event) => (event.on === 'message' ? [{ kind: 'tell', letter: event.letter.n }] : []),
+  },
+  answer: saying((self, flight) => phaseOf(self, flight) === 'chosen'),
+  again: {
+    on: ['alarm rest', 'request'],
+    sort: 'judgement',
+    sentence: english.rules.again,
+    when: self => rested(self).length > 0,
+    act: self => rested(self).map(() => ({ kind: 'again' })),
+  },
+} as const satisfies { [id: string]: PaxosRule }
+
+const chores = ['promise-plain', 'accept-plain', 'tell'] as const
+
+/** What runs by itself at each level; a bot runs all. */
+export const levels = { L0: [], L1: chores, L2: [...chores, 'prepare', 'answer'], L3: Object.keys(rules) } as const

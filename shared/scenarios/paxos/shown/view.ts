@@ -1,0 +1,124 @@
+import { heardView } from '../../last-heard.ts'
+import { secondsText } from '../../../i18n/format.ts'
+import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Panel, StudentView, Told } from '../../../sim/model/shown/screen.ts'
+import type { Letter } from '../../../sim/model/types.ts'
+import { notesOf, openBallots, phaseOf, sizeOf, slotOf } from '../state.ts'
+import type { Message, Operation, Paxos, Self } from '../types.ts'
+import type { PaxosWords } from '../words/en.ts'
+
+type Say = PaxosWords['screen']
+
+/** Rows of the table of flights. */
+const FLIGHTS_SHOWN = 3
+
+/** What the disk says of the latest flights, and what the node knows to be chosen. */
+const flightsPanel = (self: Self, say: Say): Panel => ({
+  kind: 'table',
+  title: say.flights.title,
+  head: say.flights.head,
+  empty: say.flights.none,
+  rows: self.disk.slots
+    .toSorted((a, b) => b.flight - a.flight)
+    .slice(0, FLIGHTS_SHOWN)
+    .map(({ flight, promised, accepted }) => ({
+      key: String(flight),
+      cells: [
+        String(flight),
+        String(promised),
+        accepted === null ? '–' : say.flights.proposal(accepted),
+        say.flights.gate(notesOf(self, flight).chosen?.gate ?? null),
+      ],
+    })),
+})
+
+/** What the promises say, once they are enough for a customer's flight. */
+function promisesNow(self: Self, say: Say): string | null {
+  const flight = self.requests.find(({ operation }) => phaseOf(self, operation.flight) === 'promised')?.operation
+      .flight,
+    { ballot } = notesOf(self, flight ?? 0)
+  if (ballot === null) return null
+  const reports = Object.values(ballot.reports)
+  return say.promisedNow(reports.length, sizeOf(self), ballot.number, reports.filter(one => one !== null).length)
+}
+
+function view(self: Self, say: Say): StudentView {
+  const [open] = openBallots(self),
+    isRested = open !== undefined && self.clockMs >= open.ballot.dueMs
+  return {
+    role: say.youAre,
+    fill: self.requests.length > 0 ? 'third' : 'empty',
+    pennant: false,
+    plate: [],
+    peers: Object.fromEntries(self.peers.map(peer => [peer, heardView(self.memory.heardAtMs, peer)])),
+    ring:
+      open === undefined || isRested
+        ? null
+        : { label: say.restEnds(open.flight), fromMs: open.ballot.sentAtMs, dueMs: open.ballot.dueMs },
+    now: isRested
+      ? say.rested(open.flight, secondsText(open.ballot.dueMs - open.ballot.sentAtMs, 'whole'))
+      : promisesNow(self, say),
+    ...(isRested ? { nowAbout: 'again' } : {}),
+    panels: [flightsPanel(self, say)],
+  }
+}
+
+function tellLetter(self: Self, { from, message, handled }: Letter<Message>, say: Say): Told {
+  const { flight, number } = message,
+    text = say.letter(from, message),
+    // An answer to an earlier number of the node's counts for nothing.
+    stale = notesOf(self, flight).ballot?.number !== number
+  switch (message.kind) {
+    case 'prepare':
+    case 'accept':
+      return { text, why: handled ? null : say.onDisk(slotOf(self.disk, flight)), stale: false }
+    case 'promise':
+      return { text, why: say.reported(message.accepted), stale }
+    case 'no':
+      return { text, why: say.hasPromised(message.promised), stale }
+    case 'accepted':
+      return { text, why: null, stale }
+    case 'chosen':
+      return { text, why: null, stale: false }
+  }
+}
+
+function holdOf(self: Self, { flight, wish }: Operation, say: Say): string {
+  const { ballot, chosen } = notesOf(self, flight),
+    wants = say.wants(wish)
+  if (chosen !== null)
+    return ballot?.number === chosen.number
+      ? say.accepted(ballot.acceptedBy.length, sizeOf(self), chosen)
+      : say.toldChosen(chosen)
+  if (ballot === null) return wants
+  const { number, gate, acceptedBy, reports } = ballot
+  return gate === null
+    ? `${wants} ${say.promised(Object.keys(reports).length, sizeOf(self), number)}`
+    : say.accepted(acceptedBy.length, sizeOf(self), { number, gate })
+}
+
+/** All that a screen says, in the words of a language. */
+export function tellingIn(
+  say: Say,
+): Pick<Scenario<Paxos>, 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'tellOperation' | 'badge'> {
+  return {
+    view: self => view(self, say),
+    tellLetter: (self, letter) => tellLetter(self, letter, say),
+    tellRequest: (self, { operation }) => ({
+      command: say.flight(operation.flight),
+      hold: holdOf(self, operation, say),
+      early: openBallots(self).some(({ flight }) => flight === operation.flight),
+    }),
+    tellReply: ({ flight, gate }) => say.replied(flight, gate),
+    tellOperation: ({ flight, wish }) => say.operation(flight, wish),
+    badge({ disk }) {
+      const last = disk.slots.at(-1)
+      return {
+        fill: last === undefined ? 'empty' : last.accepted === null ? 'third' : 'full',
+        pennant: false,
+        tab: last === undefined ? '' : String(last.promised),
+        words: say.badge(last ?? null),
+      }
+    },
+  }
+}

@@ -1,0 +1,173 @@
+import type { Words } from '../../../i18n/catalogue.ts'
+import { and } from '../../../i18n/format.ts'
+import type { OwnSentences } from '../../../sim/model/scenario.ts'
+import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import type { Gate, Message, Proposal, Refusal, Report, Slot } from '../types.ts'
+import { english as claims } from './claims-en.ts'
+import type { ClaimsWords } from './claims-en.ts'
+import { english as facts } from './facts-en.ts'
+import type { FactWords } from './facts-en.ts'
+import { hindsight } from './hindsight-en.ts'
+import { lesson } from './lesson-en.ts'
+
+/** Everything that somebody who plays this mission reads, in English. Another language has files of the same shape. */
+
+const proposal = (report: Report): string => (report === null ? 'nothing' : `${report.gate} under ${report.number}`)
+
+function letter(from: string, message: Message): string {
+  const { flight, number } = message
+  switch (message.kind) {
+    case 'prepare':
+      return `${from} asks: promise ${number}, flight ${flight}`
+    case 'accept':
+      return `${from} asks: accept ${proposal(message)}, flight ${flight}`
+    case 'promise':
+      return `${from} promises ${number}, flight ${flight}`
+    case 'accepted':
+      return `${from} accepted ${proposal(message)}, flight ${flight}`
+    case 'no':
+      return `${from} says no to ${number}, flight ${flight}`
+    case 'chosen':
+      return `${from} says: ${message.gate} is chosen for flight ${flight}`
+  }
+}
+
+const screen = {
+  youAre: 'you propose and accept',
+  flight: (flight: number): string => `flight ${flight}`,
+  operation: (flight: number, wish: Gate): string => `gate of flight ${flight}, wants ${wish}`,
+  replied: (flight: number, gate: Gate): string => `flight ${flight}: ${gate}`,
+  letter,
+  onDisk: ({ promised, accepted }: Slot): string =>
+    promised === 0 ? 'You have promised nothing.' : `You promised ${promised}, and accepted ${proposal(accepted)}.`,
+  reported: (report: Report): string => `It had accepted ${proposal(report)}.`,
+  hasPromised: (number: number): string => `Its promise is ${number}.`,
+  wants: (wish: Gate): string => `The customer wants ${wish}.`,
+  promised: (count: number, of: number, number: number): string => `${count} of ${of} promised ${number}. Propose:`,
+  accepted: (count: number, of: number, one: Proposal): string => `${count} of ${of} accepted ${proposal(one)}.`,
+  toldChosen: (one: Proposal): string => `A peer says that a majority accepted ${proposal(one)}.`,
+  promisedNow: (count: number, of: number, number: number, reports: number): string =>
+    `${count} of ${of} promised you ${number}, and ${reports === 0 ? 'none' : reports} of them had accepted a gate.`,
+  restEnds: (flight: number): string => `your rest for flight ${flight} ends`,
+  rested: (flight: number, time: string): string => `Flight ${flight}: no majority after ${time}.`,
+  badge: (slot: Slot | null): string =>
+    slot === null
+      ? 'no promise yet'
+      : `flight ${slot.flight}: promised ${slot.promised}, accepted ${proposal(slot.accepted)}`,
+  flights: {
+    title: 'Your last flights',
+    head: ['Flight', 'Promise', 'Accepted', 'Chosen'],
+    none: 'You have promised nothing yet.',
+    proposal: ({ gate, number }: Proposal): string => `${gate} ${number}`,
+    gate: (gate: Gate | null): string => gate ?? '?',
+  },
+}
+
+const drawing = {
+  notAsked: (flight: number): string => `Flight ${flight}: you have asked nobody yet.`,
+  promised: (flight: number, count: number, of: number, number: number): string =>
+    `Flight ${flight}: ${count} of ${of} promised you ${number}. They had accepted:`,
+  accepted: (flight: number, count: number, of: number, gate: string): string =>
+    `Flight ${flight}: ${count} of ${of} accepted ${gate}.`,
+  told: (flight: number, gate: string, number: number): string =>
+    `Flight ${flight}: ${gate} was chosen under ${number}.`,
+  nothing: 'nothing',
+  soFar: 'so far',
+  under: (number: number): string => `under ${number}`,
+  silent: 'no answer',
+  no: 'no',
+  has: (promised: number): string => `has ${promised}`,
+  inBoth: (nodes: readonly string[]): string => `${and(nodes)} ${nodes.length === 1 ? 'is' : 'are'} in both`,
+  unseen: 'A majority in the dots may have chosen, and you would not know.',
+  noneAccepted: 'Every other majority has one of yours, who had accepted nothing.',
+  tooFew: 'Too few had accepted to choose a gate before you.',
+  mayHave: 'Did the majority in the dots choose before you? You cannot know.',
+  needs: (majority: number): string => `A gate is chosen when ${majority} accept it under one number.`,
+  staysChosen: 'Every later majority has a node that accepted it.',
+  noFlight: 'Nobody has asked you for a promise yet.',
+  numbers: (flight: number): string => `Flight ${flight}: the numbers that you have seen.`,
+  yourPromise: 'your promise',
+  asks: (node: string): string => `${node} asks`,
+  from: (node: string): string => `of ${node}`,
+}
+
+const keys = {
+  promise: 'Promise',
+  nothingBelow: (number: number): string => `none below ${number}`,
+  accept: 'Accept',
+  under: (number: number): string => `under ${number}`,
+  no: 'Say no',
+  promised: (number: number): string => (number === 0 ? 'no promise yet' : `promised ${number}`),
+  prepare: 'Ask for promises',
+  withNumber: (number: number): string => `with the number ${number}`,
+  propose: 'Propose',
+  gate: 'Gate',
+  gates: { north: 'North', south: 'South', west: 'West' },
+  fewPromises: 'No majority has promised yet. Press again to propose anyway.',
+  answer: 'Tell the customer',
+  forEver: (gate: string): string => `${gate}, for ever`,
+  fewAccepted: 'No majority has accepted yet. Press again to say it anyway.',
+  again: 'Ask again',
+  againWith: (flight: number, number: number): string => `flight ${flight}, with ${number}`,
+  tell: 'Say: chosen',
+  toRivals: (nodes: readonly string[]): string => `to ${and(nodes)}`,
+  setRest: 'Set your rest',
+  rest: 'Rest between tries',
+  jitter: 'Random extra, up to',
+  restPrice: 'shorter: more duels',
+}
+
+/** Why an action cannot be done. */
+const refusals: OwnSentences<Refusal> = {
+  'answered-already': () => 'You have answered this letter already.',
+  'asked-already': () => 'You have asked for promises for this flight already.',
+  'ask-first': () => 'Ask for promises first.',
+  'proposed-already': () => 'This number has its gate. Another gate needs a new number.',
+  'propose-first': () => 'Propose a gate first.',
+  'nothing-open': () => 'No try of yours waits for a majority.',
+  'nothing-to-tell': () => 'You know of no chosen gate for this flight.',
+}
+
+export const english = {
+  title: 'Which gate, for ever?',
+  lesson,
+  gates: { north: 'north', south: 'south', west: 'west' },
+  screen,
+  drawing,
+  keys,
+  refusals,
+  /** The misconceptions, as somebody who holds them would say them. */
+  ideas: {
+    'my-value': 'A majority promised me, so I may propose what my customer wants.',
+    'one-is-enough': 'Somebody has accepted my gate. The others will too.',
+    'ack-before-disk': 'I answer at once. The disk can wait.',
+    'last-letter-wins': 'The letter that came last is the newest, so I accept it.',
+    'any-gate': 'If nobody has accepted a gate, any gate will do.',
+    'no-rest': 'The sooner I ask again, the sooner I win.',
+  },
+  rules: {
+    'promise-plain': 'Promise a number with more tens than your promise.',
+    'accept-plain': 'Accept the first gate of a flight, if its number is your promise.',
+    promise: 'Promise a number that is not below your promise.',
+    accept: 'Accept a gate whose number is not below your promise, whatever you accepted before.',
+    no: 'Say no to a number below your promise.',
+    prepare: 'When a customer asks, ask all for promises, with a number above all that you have seen.',
+    propose:
+      'When a majority has promised, propose the reported gate with the highest number. If there is none, your customer’s.',
+    tell: 'When your gate is chosen, tell those who tried for the same flight.',
+    answer: 'When a majority has accepted a gate under one number, tell the customer.',
+    again: (time: Time) =>
+      `No majority after ${time('restMs')} to ${time('restMsMax')}? Ask again, with a higher number.`,
+  },
+  claims,
+  facts,
+  hindsight,
+  figures: { 'in-time': 'Answers in time', tries: 'Tries per customer', recovery: 'Time to recover' },
+}
+
+/** The words of the mission in any language. */
+export type PaxosWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+  readonly lesson: Lesson
+  readonly claims: ClaimsWords
+  readonly facts: FactWords
+}

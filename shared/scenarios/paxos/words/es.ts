@@ -1,0 +1,156 @@
+import { and } from '../../../i18n/format.ts'
+import type { Message, Report } from '../types.ts'
+import { spanish as claims } from './claims-es.ts'
+import type { PaxosWords } from './en.ts'
+import { spanish as facts } from './facts-es.ts'
+import { gates, proposal } from './gates-es.ts'
+import { hindsight } from './hindsight-es.ts'
+import { lesson } from './lesson-es.ts'
+
+function letter(from: string, message: Message): string {
+  const { flight, number } = message
+  switch (message.kind) {
+    case 'prepare':
+      return `${from} pide: promete el ${number}, vuelo ${flight}`
+    case 'accept':
+      return `${from} pide: acepta ${proposal(message)}, vuelo ${flight}`
+    case 'promise':
+      return `${from} promete el ${number}, vuelo ${flight}`
+    case 'accepted':
+      return `${from} aceptó ${proposal(message)}, vuelo ${flight}`
+    case 'no':
+      return `${from} dice no al ${number}, vuelo ${flight}`
+    case 'chosen':
+      return `${from} dice: se eligió ${gates[message.gate]} para el vuelo ${flight}`
+  }
+}
+
+const youAccepted = (report: Report): string =>
+  report === null ? 'no aceptaste nada' : `aceptaste ${proposal(report)}`
+
+const screen: PaxosWords['screen'] = {
+  youAre: 'propones y aceptas',
+  flight: flight => `vuelo ${flight}`,
+  operation: (flight, wish) => `puerta del vuelo ${flight}, quiere ${gates[wish]}`,
+  replied: (flight, gate) => `vuelo ${flight}: ${gates[gate]}`,
+  letter,
+  onDisk: ({ promised, accepted }) =>
+    promised === 0 ? 'No has prometido nada.' : `Prometiste el ${promised} y ${youAccepted(accepted)}.`,
+  reported: report => (report === null ? 'No había aceptado nada.' : `Había aceptado ${proposal(report)}.`),
+  hasPromised: number => `Su promesa es el ${number}.`,
+  wants: wish => `El cliente quiere ${gates[wish]}.`,
+  promised: (count, of, number) => `Promesas al ${number}: ${count} de ${of}. Propón:`,
+  accepted: (count, of, one) => `${count} de ${of} ${count === 1 ? 'aceptó' : 'aceptaron'} ${proposal(one)}.`,
+  toldChosen: one => `Otro nodo dice que una mayoría aceptó ${proposal(one)}.`,
+  promisedNow: (count, of, number, reports) =>
+    `${count} de ${of} te prometieron el ${number}, y ${reports === 0 ? 'ninguno' : reports} ${reports > 1 ? 'habían' : 'había'} aceptado una puerta.`,
+  restEnds: flight => `tu descanso del vuelo ${flight} termina`,
+  rested: (flight, time) => `Vuelo ${flight}: sin mayoría tras ${time}.`,
+  badge: slot =>
+    slot === null
+      ? 'aún sin promesa'
+      : `vuelo ${slot.flight}: prometió el ${slot.promised}${slot.accepted === null ? '' : `, aceptó ${proposal(slot.accepted)}`}`,
+  flights: {
+    title: 'Tus últimos vuelos',
+    head: ['Vuelo', 'Promesa', 'Aceptada', 'Elegida'],
+    none: 'Aún no has prometido nada.',
+    proposal: ({ gate, number }) => `${gates[gate]} ${number}`,
+    gate: gate => (gate === null ? '?' : gates[gate]),
+  },
+}
+
+const drawing: PaxosWords['drawing'] = {
+  notAsked: flight => `Vuelo ${flight}: aún no has preguntado a nadie.`,
+  promised: (flight, count, of, number) =>
+    `Vuelo ${flight}: promesas al ${number}, ${count} de ${of}. Habían aceptado:`,
+  accepted: (flight, count, of, gate) =>
+    `Vuelo ${flight}: ${count} de ${of} ${count === 1 ? 'aceptó' : 'aceptaron'} ${gate}.`,
+  told: (flight, gate, number) => `Vuelo ${flight}: se eligió ${gate} con el ${number}.`,
+  nothing: 'nada',
+  soFar: 'por ahora',
+  under: number => `con el ${number}`,
+  silent: 'calla',
+  no: 'no',
+  has: promised => `tiene ${promised}`,
+  inBoth: nodes => `${and(nodes, 'y')} ${nodes.length === 1 ? 'está' : 'están'} en ambas`,
+  unseen: 'Una mayoría entre los puntos pudo elegir sin que lo sepas.',
+  noneAccepted: 'Toda otra mayoría tiene a uno de los tuyos, que no aceptó nada.',
+  tooFew: 'Muy pocos habían aceptado para elegir una puerta antes que tú.',
+  mayHave: '¿Eligió antes que tú la mayoría de los puntos? No puedes saberlo.',
+  needs: majority => `Una puerta se elige cuando ${majority} la aceptan con un mismo número.`,
+  staysChosen: 'Toda mayoría posterior tiene un nodo que la aceptó.',
+  noFlight: 'Nadie te ha pedido aún una promesa.',
+  numbers: flight => `Vuelo ${flight}: los números que has visto.`,
+  yourPromise: 'tu promesa',
+  asks: node => `${node} pide`,
+  from: node => `de ${node}`,
+}
+
+const keys: PaxosWords['keys'] = {
+  promise: 'Prometer',
+  nothingBelow: number => `nada bajo ${number}`,
+  accept: 'Aceptar',
+  under: number => `con el ${number}`,
+  no: 'Decir no',
+  promised: number => (number === 0 ? 'sin promesa' : `prometiste ${number}`),
+  prepare: 'Pedir promesas',
+  withNumber: number => `con el número ${number}`,
+  propose: 'Proponer',
+  gate: 'Puerta',
+  gates: { north: 'Norte', south: 'Sur', west: 'Oeste' },
+  fewPromises: 'Aún no ha prometido una mayoría. Pulsa otra vez para proponer de todos modos.',
+  answer: 'Decírselo al cliente',
+  forEver: gate => `${gate}, para siempre`,
+  fewAccepted: 'Aún no ha aceptado una mayoría. Pulsa otra vez para decirlo de todos modos.',
+  again: 'Pedir otra vez',
+  againWith: (flight, number) => `vuelo ${flight}, con el ${number}`,
+  tell: 'Decir: elegida',
+  toRivals: nodes => `a ${and(nodes, 'y')}`,
+  setRest: 'Ajusta tu descanso',
+  rest: 'Descanso entre intentos',
+  jitter: 'Extra al azar, hasta',
+  restPrice: 'más corto: más duelos',
+}
+
+export const spanish: PaxosWords = {
+  title: '¿Qué puerta, para siempre?',
+  lesson,
+  gates,
+  screen,
+  drawing,
+  keys,
+  refusals: {
+    'answered-already': () => 'Ya has respondido a esta carta.',
+    'asked-already': () => 'Ya has pedido promesas para este vuelo.',
+    'ask-first': () => 'Pide promesas primero.',
+    'proposed-already': () => 'Este número ya tiene su puerta. Otra puerta necesita un número nuevo.',
+    'propose-first': () => 'Propón una puerta primero.',
+    'nothing-open': () => 'Ningún intento tuyo espera una mayoría.',
+    'nothing-to-tell': () => 'No conoces ninguna puerta elegida para este vuelo.',
+  },
+  ideas: {
+    'my-value': 'Una mayoría me lo prometió, así que puedo proponer lo que quiere mi cliente.',
+    'one-is-enough': 'Alguien ha aceptado mi puerta. Los demás también lo harán.',
+    'ack-before-disk': 'Respondo enseguida. El disco puede esperar.',
+    'last-letter-wins': 'La última carta en llegar es la más nueva, así que la acepto.',
+    'any-gate': 'Si nadie ha aceptado una puerta, vale cualquiera.',
+    'no-rest': 'Cuanto antes vuelva a pedir, antes gano.',
+  },
+  rules: {
+    'promise-plain': 'Promete un número con más decenas que tu promesa.',
+    'accept-plain': 'Acepta la primera puerta de un vuelo, si su número es tu promesa.',
+    promise: 'Promete un número que no sea menor que tu promesa.',
+    accept: 'Acepta una puerta cuyo número no sea menor que tu promesa, aunque antes aceptaras otra.',
+    no: 'Di no a un número menor que tu promesa.',
+    prepare: 'Cuando un cliente pregunte, pide promesas a todos, con un número mayor que cuantos has visto.',
+    propose:
+      'Cuando una mayoría haya prometido, propón la puerta aceptada con el número más alto. Si no hay, la de tu cliente.',
+    tell: 'Cuando se elija tu puerta, avisa a quienes lo intentaron para el mismo vuelo.',
+    answer: 'Cuando una mayoría haya aceptado una puerta con un mismo número, díselo al cliente.',
+    again: time => `¿Sin mayoría tras ${time('restMs')} a ${time('restMsMax')}? Pide otra vez, con un número mayor.`,
+  },
+  claims,
+  facts,
+  hindsight,
+  figures: { 'in-time': 'Respuestas a tiempo', tries: 'Intentos por cliente', recovery: 'Tiempo de recuperación' },
+}

@@ -1,0 +1,46 @@
+import { secondsText } from '../../../i18n/format.ts'
+import type { FactWords as Words } from '../../tell-facts.ts'
+import type { Action, Message } from '../types.ts'
+
+/** What happens in this mission, for who sees the whole cluster. */
+export type FactWords = Words<Action, Message>
+
+const does = {
+  promise: 'promises',
+  accept: 'accepts a proposal',
+  no: 'says no',
+  prepare: 'takes a number and asks for promises',
+  again: 'asks for promises again, with a higher number',
+  answer: 'tells its customer the gate',
+  tell: 'tells its rivals what is chosen',
+}
+
+function named(message: Message): string {
+  const about = `${message.number} for flight ${message.flight}`
+  switch (message.kind) {
+    case 'prepare':
+      return `a request to promise ${about}`
+    case 'promise':
+      return `a promise of ${about}, which reports ${message.accepted === null ? 'nothing' : `${message.accepted.gate} under ${message.accepted.number}`}`
+    case 'accept':
+      return `a request to accept ${message.gate} under ${about}`
+    case 'accepted':
+      return `an "accepted" of ${message.gate} under ${about}`
+    case 'no':
+      return `a no to ${about}, with the promise ${message.promised}`
+    case 'chosen':
+      return `the news that ${message.gate} is chosen under ${about}`
+  }
+}
+
+export const english: FactWords = {
+  decided: (node, action) =>
+    action.kind === 'set-rest'
+      ? `${node} rests ${secondsText(action.restMs)} between tries from now on, and up to ${secondsText(action.jitterMs)} more.`
+      : action.kind === 'propose'
+        ? `${node} proposes ${action.gate}.`
+        : `${node} ${does[action.kind]}${'durable' in action && !action.durable ? ', and writes nothing to disk' : ''}.`,
+  sent: (from, to, message) => `${from} sends ${to} ${named(message)}.`,
+  arrived: (at, from, message) => `${at} gets from ${from} ${named(message)}.`,
+  rang: node => `${node} has rested, and still has no majority.`,
+}

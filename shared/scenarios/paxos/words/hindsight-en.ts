@@ -1,0 +1,78 @@
+import type { Words } from '../../../i18n/catalogue.ts'
+import { and, capital, secondsText } from '../../../i18n/format.ts'
+import type { Deed, Gate, Proposal, Slot } from '../types.ts'
+
+const who = (nodes: readonly string[]): string => (nodes.length === 0 ? 'Nobody' : and(nodes))
+
+function did(deed: Deed): string {
+  const flight = `flight ${deed.flight}`
+  switch (deed.kind) {
+    case 'promise':
+      return `You promised ${deed.number} for ${flight}.`
+    case 'accept':
+      return `You accepted ${deed.number} for ${flight}.`
+    case 'no':
+      return `You said no to ${deed.number} for ${flight}.`
+    case 'propose':
+      return `You proposed ${deed.gate} for ${flight}. ${
+        deed.highest === null ? 'No gate was reported.' : `The highest report was ${deed.highest.gate}.`
+      }`
+    case 'answer':
+      return `You said ${deed.gate} for ${flight}.`
+    case 'again':
+      return `After ${secondsText(deed.waitedMs, 'whole')} you asked again for ${flight}.`
+  }
+}
+
+function note(deed: Deed): string {
+  switch (deed.kind) {
+    case 'propose':
+      return `I have ${deed.promises} promises. ${
+        deed.highest === null ? 'None reports a gate.' : `The highest reports ${deed.highest.gate}.`
+      } My customer wants ${deed.wish}. I propose ${deed.gate}.`
+    case 'answer':
+      return `${deed.isTold ? 'A peer told me what is chosen' : `${deed.accepted} accepted`}. I say ${deed.gate}.`
+    case 'again':
+      return `No majority after ${secondsText(deed.waitedMs, 'whole')}. I ask again.`
+    default:
+      return `${deed.promised === 0 ? 'I have no promise' : `My promise is ${deed.promised}`}. I ${
+        deed.kind === 'no' ? 'say no to' : deed.kind
+      } ${deed.number}.`
+  }
+}
+
+/** Bets, what is said when the fog lifts, and the diaries of bots. */
+export const hindsight = {
+  bets: {
+    accepted: (flight: number): string => `How many nodes have accepted a gate for flight ${flight} by now?`,
+    howMany: ['None', 'A minority', 'A majority'],
+    higher: (flight: number, promised: number): string =>
+      `Your promise for flight ${flight} is ${promised}. Has anybody promised more?`,
+    customers: 'Does a customer wait at another node now?',
+    noYes: ['No', 'Yes'],
+  },
+  did,
+  rests: (least: string, most: string): string => `You set a rest of ${least} to ${most}.`,
+  was: {
+    chosen: (gate: Gate): string => `${capital(gate)} was chosen.`,
+    anyGate: (nodes: readonly string[]): string => `${who(nodes)} had accepted a gate.`,
+    held: (nodes: readonly string[]): string => `${who(nodes)} had accepted it.`,
+    highest: (number: number): string => `The highest promise was ${number}.`,
+    promised: (number: number): string => (number === 0 ? 'You had promised nothing.' : `Your promise was ${number}.`),
+    customersAt: (nodes: readonly string[]): string => `${who(nodes)} had a customer.`,
+    tryTakes: 'A try needs two trips there and back, with no higher number between them.',
+    peer: ({ flight, accepted }: Slot): string =>
+      `Flight ${flight}: ${accepted === null ? 'no gate' : `${accepted.gate} under ${accepted.number}`}.`,
+  },
+  /** What was believed, and what was. */
+  headlines: {
+    ownGate: (gate: Gate, highest: Proposal) => [`You proposed ${gate}.`, `The highest report was ${highest.gate}.`],
+    tooSoon: (gate: Gate, promises: number) => [`You proposed ${gate}.`, `Only ${promises} had promised.`],
+    broken: (promised: number, number: number) => [`You promised ${promised}.`, `Then you accepted ${number}.`],
+    guessed: (gate: Gate) => [`You told a customer ${gate}.`, 'You had heard no majority.'],
+    tooLate: (wish: Gate, chosen: Gate) => [`Your customer wanted ${wish}.`, `${capital(chosen)} was chosen already.`],
+  },
+  diary: { note, inMemory: 'I keep it in memory.' },
+}
+
+export type HindsightWords = Words<typeof hindsight>

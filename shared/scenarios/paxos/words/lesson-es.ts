@@ -1,0 +1,83 @@
+import type { Lesson } from '../../../sim/model/shown/screen.ts'
+
+export const lesson: Lesson = {
+  brief:
+    'Cada vuelo necesita una puerta, para siempre. Queda elegida cuando una mayoría la acepta, aunque nadie se entere. Por eso pregunta primero a una mayoría. Dos mayorías siempre comparten un nodo: si se eligió una puerta, uno de los tuyos te la dirá. Propón la del número más alto. Sus promesas impiden que gane un número menor a tus espaldas.',
+  ruleCard: {
+    title: 'Reglas de una sola puerta',
+    rules: [
+      { strong: '¿Menor que tu promesa? Di no.', rest: 'Si no, promete o acepta.' },
+      { strong: 'Reúne promesas de una mayoría', rest: 'antes de proponer. Tú cuentas.' },
+      { strong: '¿Alguna trae una puerta?', rest: 'Propón la del número más alto. Si no, la de tu cliente.' },
+      { strong: 'Elegida', rest: 'es la que una mayoría aceptó con un mismo número.' },
+      {
+        strong: '¿Sin mayoría? Descansa',
+        rest: time => `de ${time('restMs')} a ${time('restMsMax')} y pide otra vez.`,
+      },
+    ],
+  },
+  runbook: [
+    {
+      atMs: 0,
+      say: 'Nadie lidera. Quien tiene un cliente propone, y todos aceptan. Los clientes de un vuelo quieren puertas distintas.',
+    },
+    {
+      atMs: 25_000,
+      say: 'Haz lento un nodo. Sus cartas llegan cuando ya se han prometido números mayores.',
+      does: 'latency',
+      ask: 'Prometiste el 23. Ahora llega «acepta norte con el 14». ¿Qué haces?',
+      answers: ['Aceptar: se envió antes', 'Aceptar si aún no tengo puerta', 'Decir no'],
+    },
+    {
+      atMs: 110_000,
+      say: 'Aísla a una minoría. Puede pedir, pero no elegir. Después conoce la puerta por las promesas.',
+      does: 'partition',
+      ask: 'Prometen tres de cinco. Traen nada, sur con el 14 y oeste con el 22. ¿Qué propones?',
+      answers: ['La puerta de mi cliente', 'Sur', 'Oeste'],
+    },
+    {
+      atMs: 175_000,
+      say: 'Corta la luz de algunos nodos. Sus intentos se pierden. Sus promesas y sus puertas están en disco.',
+      does: 'power-cut',
+    },
+    {
+      atMs: 210_000,
+      say: 'Haz lento un nodo otra vez. Busca un duelo: dos proponentes que se superan con números cada vez mayores.',
+      does: 'latency',
+      ask: 'Dos proponentes se superan una y otra vez. ¿Qué puede salir mal?',
+      answers: ['Se eligen dos puertas', 'Tarda mucho, quizá para siempre', 'Nada'],
+    },
+  ],
+  questions: [
+    {
+      ask: 'Una promesa de tres trae sur. Los otros dos nodos callan. ¿Por qué debes proponer sur?',
+      facts: 'adopt-highest',
+      answers: ['Sur está elegida', 'Sur puede estar elegida', 'Sur se pidió primero'],
+    },
+    {
+      ask: '¿En qué momento queda elegida una puerta?',
+      facts: 'chosen-before-said',
+      answers: ['Una mayoría ha prometido', 'Una mayoría ha aceptado un número', 'El proponente se entera'],
+    },
+    {
+      ask: 'Se elige norte con el 12. Más tarde se acepta también una propuesta con el 35. ¿Qué puerta lleva?',
+      facts: 'agreement',
+      answers: ['Norte', 'La que quiere su cliente', 'No se puede saber'],
+    },
+    {
+      ask: 'Los sistemas reales eligen un solo proponente. ¿Qué pasa si dos creen serlo?',
+      facts: 'tries',
+      answers: ['Pueden elegirse dos valores', 'Puede ir lento, pero es seguro', 'Los aceptadores deben parar'],
+    },
+  ],
+  glossary: {
+    consenso: 'Los nodos acuerdan un valor, y ya no cambia nunca.',
+    proponente: 'Un nodo que pide promesas y luego propone un valor con su número.',
+    aceptador: 'Un nodo que promete y acepta. Guarda ambas cosas en disco.',
+    'número de propuesta': 'Ordena los intentos. Su última cifra es el asiento, así que dos nodos nunca usan el mismo.',
+    promesa: 'Un aceptador no aceptará ningún número menor. Además dice cuál fue la última propuesta que aceptó.',
+    elegida: 'Aceptada por una mayoría con un mismo número. Puede ser cierto antes de que ningún nodo lo sepa.',
+    'duelo de proponentes':
+      'Cada uno supera al otro con un número mayor antes de que acabe. Cuesta tiempo, nunca seguridad.',
+  },
+}

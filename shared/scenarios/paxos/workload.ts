@@ -1,0 +1,24 @@
+import { isByHand } from '../by-hand.ts'
+import type { Workload } from '../../sim/model/scenario.ts'
+import { GATES } from './types.ts'
+import type { Gate, Paxos } from './types.ts'
+
+/**
+ * Customers go from node to node, and ask about one flight after another. The first is one flight ahead, and wants
+ * another gate than the rest. So most proposers come second, and find a gate that their customer does not want; and
+ * they come at about the same time, and duel.
+ */
+export const workload: Workload<Paxos> = {
+  customers: (nodes, level) => Math.min(nodes, isByHand(level) ? 3 : 4),
+  gapMs: level => (isByHand(level) ? [8_000, 18_000] : [10_000, 24_000]),
+  deadlineMs: 60_000,
+  redirectMs: 500,
+  stickyPercent: 0,
+  operation(customer, n, _dice, _carried, _round, _roles, crowd) {
+    const isEarly = customer === 0,
+      flight = isEarly ? n + 1 : n,
+      early = crowd.between('wish', String(flight), 0, GATES.length - 1),
+      apart = isEarly ? 0 : 1 + (customer % (GATES.length - 1))
+    return { kind: 'gate', flight, wish: GATES[(early + apart) % GATES.length] as Gate }
+  },
+}
