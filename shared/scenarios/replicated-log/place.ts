@@ -1,0 +1,14 @@
+import type { Place } from '../place.ts'
+
+export const place: Place = {
+  classNumber: 11,
+  plan: 'game',
+  part: 'coordination',
+  needs: ['election'],
+  mark: {
+    line: 'M5 -3h6v6h-6z',
+    solid: 'M-16 -14h8v8h-8zm10 0h8v8h-8zm10 0h8v8h-8zM-16 -4h8v8h-8zm10 0h8v8h-8zM-16 6h8v8h-8zm10 0h8v8h-8z',
+  },
+  en: { name: 'Replicated log', question: 'What is committed?' },
+  es: { name: 'Registro replicado', question: '¿Qué está confirmado?' },
+}
