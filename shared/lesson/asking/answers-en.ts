@@ -141,6 +141,36 @@ export const answers: MissionAnswers = {
     },
     { option: 1, why: 'A page is still of use without its picture. A page with a gap must not look whole.' },
   ],
+  paxos: [
+    {
+      option: 2,
+      why: 'The proposer of 23 counts on your report. If you accepted 14 now, north could be chosen without its knowing.',
+    },
+    {
+      option: 2,
+      why: 'Only the highest number counts. If south had been chosen under 14, the proposal under 22 would have been south too.',
+    },
+    {
+      option: 1,
+      why: 'Safety never rests on time. But nothing makes a duel end: random rests or one leader only make that likely.',
+    },
+    {
+      option: 1,
+      why: 'That node and the two silent ones are a majority. You cannot tell whether they all accepted south, so you act as if they had.',
+    },
+    {
+      option: 1,
+      why: 'The last acceptor of that majority writes it to disk. From then on it is chosen, though no node knows it yet.',
+    },
+    {
+      option: 0,
+      why: 'The majority that promised 35 shares a node with the one that chose. And every proposal between the two was north, for the same reason.',
+    },
+    {
+      option: 1,
+      why: 'A leader only keeps duels away. Numbers and majorities keep the choice safe with any number of proposers.',
+    },
+  ],
   sharding: [
     {
       option: 1,

@@ -150,6 +150,36 @@ export const answers: MissionAnswers = {
     },
     { option: 1, why: 'Una página sigue sirviendo sin su imagen. Una página con un hueco no debe parecer entera.' },
   ],
+  paxos: [
+    {
+      option: 2,
+      why: 'Quien propone el 23 cuenta con lo que le dijiste. Si ahora aceptaras el 14, podría elegirse norte sin que lo supiera.',
+    },
+    {
+      option: 2,
+      why: 'Solo cuenta el número más alto. Si se hubiera elegido sur con el 14, la propuesta con el 22 también habría sido sur.',
+    },
+    {
+      option: 1,
+      why: 'La seguridad nunca depende del tiempo. Pero nada obliga a un duelo a acabar: descansos al azar o un líder solo lo hacen probable.',
+    },
+    {
+      option: 1,
+      why: 'Ese nodo y los dos que callan son una mayoría. No sabes si todos aceptaron sur, así que actúas como si lo hubieran hecho.',
+    },
+    {
+      option: 1,
+      why: 'El último aceptador de esa mayoría la escribe en disco. Desde entonces está elegida, aunque ningún nodo lo sepa aún.',
+    },
+    {
+      option: 0,
+      why: 'La mayoría que prometió el 35 comparte un nodo con la que eligió. Y toda propuesta entre ambas fue norte, por la misma razón.',
+    },
+    {
+      option: 1,
+      why: 'Un líder solo evita los duelos. Los números y las mayorías protegen la elección con cualquier cantidad de proponentes.',
+    },
+  ],
   sharding: [
     {
       option: 1,

@@ -35,7 +35,7 @@ describe('the plan of the next rounds', () => {
       [plan([cut(1, { params: JSON.parse('{"side": [[["A"]]]}') as never })]), /steps\[0\]\.params\.side/],
       [7, /The plan must be an object, not 7\.$/],
       [{}, /format is missing/],
-      [plan([], { scenario: 'paxos' }), /scenario must be one of/],
+      [plan([], { scenario: 'chess' }), /scenario must be one of/],
       [plan(Array.from({ length: 41 }, (_, n) => cut(n))), /at most 40 steps/],
     ]
     for (const [value, reason] of wrong)

@@ -107,7 +107,7 @@ test('[SESSION-8] a blank wall comes back to what it showed, and nothing is show
   expect(kept(blank(kept(blank(writing, true, 5)), false, 9))).toEqual(writing)
   expect(kept(blank(kept(blank(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
   expect(show(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
-  expect(show(writing, { kind: 'demo', scenario: 'paxos' }, 0).ok).toBe(false)
+  expect(show(writing, { kind: 'demo', scenario: 'chess' }, 0).ok).toBe(false)
   expect(goTo(writing, { step: 2, cue: 9 }, at(0)).ok).toBe(false)
 })
 
