@@ -9,6 +9,7 @@ export const sceneOf = (sim: Simulation, leaders: Leaders): Scene => ({
   world: sim.world,
   ids: sim.ids,
   leader: leaders.now()[0] ?? null,
+  holder: leaders.holder(),
   roles: sim.world.nodes[0]?.self.roles,
   hasReached: milestone => sim.hasReached(milestone),
 })

@@ -129,6 +129,16 @@ export const answers: MissionAnswers = {
       why: 'Meter dos veces lo mismo en un conjunto no cambia nada: es idempotente. Un pago no lo es, y una clave debe hacer que lo sea.',
     },
   ],
+  'replicated-log': [
+    { option: 2, why: 'Un registro no tiene huecos, y cada entrada tiene un solo sitio. Tras tu rechazo, el líder retrocede y envía también la 4.' },
+    { option: 1, why: 'Solo las tenía una minoría, así que nunca se confirmaron. Gana el registro del nuevo líder.' },
+    { option: 1, why: 'Un mandato alto solo dice que lo intentó muchas veces. Un líder debe tener todo lo confirmado: su registro no puede ir por detrás del tuyo.' },
+    { option: 2, why: 'Están en una mayoría de discos, y una mayoría elige al próximo líder. Al confirmarse su primera entrada, se confirman las anteriores.' },
+    { option: 2, why: 'A un cliente solo se le responde tras confirmar. Su petición pudo hacerse en otro sitio o no hacerse: no puede saberlo.' },
+    { option: 1, why: 'Primero cuenta el último mandato. La longitud solo decide entre registros que acaban en el mismo.' },
+    { option: 1, why: 'Un nodo cuyo registro acaba en el mandato 3 aún podría salir elegido y cortarla. Si una mayoría tiene una del mandato 4, ya no.' },
+    { option: 1, why: 'Un líder aislado no sabe que otro ha escrito después. Una entrada confirmada prueba que aún mandaba.' },
+  ],
   'latency-budget': [
     {
       option: 2,
@@ -149,6 +159,36 @@ export const answers: MissionAnswers = {
       why: 'Solo se abre después de fallos. Las primeras páginas esperan, y las siguientes ya no preguntan a ese compañero.',
     },
     { option: 1, why: 'Una página sigue sirviendo sin su imagen. Una página con un hueco no debe parecer entera.' },
+  ],
+  paxos: [
+    {
+      option: 2,
+      why: 'Quien propone el 23 cuenta con lo que le dijiste. Si ahora aceptaras el 14, podría elegirse norte sin que lo supiera.',
+    },
+    {
+      option: 2,
+      why: 'Solo cuenta el número más alto. Si se hubiera elegido sur con el 14, la propuesta con el 22 también habría sido sur.',
+    },
+    {
+      option: 1,
+      why: 'La seguridad nunca depende del tiempo. Pero nada obliga a un duelo a acabar: descansos al azar o un líder solo lo hacen probable.',
+    },
+    {
+      option: 1,
+      why: 'Ese nodo y los dos que callan son una mayoría. No sabes si todos aceptaron sur, así que actúas como si lo hubieran hecho.',
+    },
+    {
+      option: 1,
+      why: 'El último aceptador de esa mayoría la escribe en disco. Desde entonces está elegida, aunque ningún nodo lo sepa aún.',
+    },
+    {
+      option: 0,
+      why: 'La mayoría que prometió el 35 comparte un nodo con la que eligió. Y toda propuesta entre ambas fue norte, por la misma razón.',
+    },
+    {
+      option: 1,
+      why: 'Un líder solo evita los duelos. Los números y las mayorías protegen la elección con cualquier cantidad de proponentes.',
+    },
   ],
   sharding: [
     {

@@ -9,6 +9,7 @@ import type { ReplicatedLog, Reply, Spot } from '../types.ts'
 import { english as claims } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
+import { hindsight } from './hindsight-en.ts'
 import { lesson } from './lesson-en.ts'
 import { command, count, end, entries } from './names-en.ts'
 
@@ -23,7 +24,7 @@ const screen = {
   },
   badge: (role: Role, length: number): string => `${role}, ${count(length)}`,
   plate: { term: 'Term', entries: 'Entries', committed: 'Committed' },
-  election: 'election',
+  election: (term: number): string => `term ${term}, next election`,
   nobodyLeads: 'You have heard no leader for your whole timeout.',
   votesOf: (votes: number, majority: number): string => `You have ${ofNeeded(votes, majority)} votes.`,
   waitsForCommit: (index: number, term: number, copies: number, nodes: number): string =>
@@ -81,7 +82,7 @@ const keys = {
   setTiming: 'Set the times',
   timeout: 'Least wait for a leader',
   beatEvery: 'Heartbeat every',
-  timingPrice: 'short wait: needless elections; long wait: long without a leader',
+  timingPrice: 'shorter: more elections, or more letters',
   take: 'Take',
   refuse: 'Say no',
   cut: 'Cut and take',
@@ -95,6 +96,7 @@ const keys = {
   append: 'Append',
   asEntry: (index: number): string => `as entry ${index}`,
   beat: 'Send heartbeat',
+  withEntries: 'with new entries',
   catchUp: 'Send what it lacks',
   entry: 'Entry',
   commit: 'Commit',
@@ -147,18 +149,19 @@ export const english = {
     cut: 'If the entry before fits, but one of yours has another term than the leader’s: cut there, and take.',
     refuse: 'If you lack the entry before them, or yours has another term, say no. The leader will go back.',
     'catch-up': 'Send a follower what it lacks, one term at a time. After a no, begin further back.',
-    append: 'As leader, append each request to your log once, reads too, and send it to all.',
+    append: 'As leader, append each request to your log once, reads too.',
     commit: 'Commit an entry of your own term when a majority has it. All entries before it are committed with it.',
     apply: 'Apply what is committed, in the order of the log.',
     answer: 'Answer a customer when its entry is applied.',
     redirect: 'If you do not lead, send the customer to the leader, unless its request is in your log.',
-    beat: (time: Time) => `A leader sends a heartbeat after ${time('beatMs')} without a letter.`,
+    beat: (time: Time) => `A leader sends a heartbeat every ${time('beatMs')}. New entries go with it.`,
     'ask-again': (time: Time) => `A candidate asks again every ${time('beatMs')}: messages get lost.`,
     stand: (time: Time) =>
       `No leader heard for your timeout, which is at least ${time('timeoutMs')}: start an election.`,
   },
   claims,
   facts,
+  hindsight,
   figures: {
     'answer-time': 'Time to an answer',
     elections: 'Elections started',
