@@ -24,7 +24,7 @@ test('[POSITION-9] a class begins at a position of its size, with students at it
   await done(host.command({ kind: 'brief' }))
   await until('the briefing', () => host.lobby.phase === 'briefing')
   expect(
-    host.lobby.clusters.map(({ seats }) => seats.flatMap(({ node, student }) => (student ? [node] : [])).join('')),
+    host.lobby.clusters.map(({ seats }) => [...seats].flatMap(({ node, student }) => (student ? [node] : [])).join('')),
   ).toEqual(['ABCE', 'ABE'])
   await done(host.command({ kind: 'start', chaos: true }))
   await passed(host, 5_000)

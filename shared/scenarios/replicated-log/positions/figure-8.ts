@@ -24,8 +24,8 @@ const OLD = { index: 2, term: 2 }
 
 /**
  * Who is elected is left to no timeout: B, C and D hear only E, who votes for none of them, so E alone can get a
- * majority, however long anybody takes. In the paper A crashes. Here it is cut off, which is the same to the others, and
- * it still knows what it committed when that is cut from its log.
+ * majority, however long anybody takes. In the paper A crashes. Here it is cut off, which is the same to the others,
+ * and it still knows what it committed when that is cut from its log.
  */
 const chaos: readonly PlanStep[] = [
   { do: 'fault', id: 'a-is-gone', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: null },
