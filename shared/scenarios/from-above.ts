@@ -1,6 +1,6 @@
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId, Shape } from '../sim/model/types.ts'
-import type { TrueNode, Truth } from '../sim/model/shown/screen.ts'
+import type { Surprise, TrueNode, Truth } from '../sim/model/shown/screen.ts'
 
 /** What missions ask of the truth, when they settle a bet or look back on a decision. */
 
@@ -21,3 +21,9 @@ export const yesIf = (holds: boolean, was: string): { right: number; was: string
 
 /** The node at a seat that a bet names. */
 export const nameAt = (seat = 0): NodeId => NODE_IDS[seat] ?? '?'
+
+/** A surprise of two sentences from a catalogue: what was believed, and what was. */
+export const surprising = (weight: number, [believed = '', was = '']: readonly string[]): Surprise => ({
+  headline: [believed, was],
+  weight,
+})

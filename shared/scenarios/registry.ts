@@ -4,6 +4,7 @@ import { place as election } from './election/place.ts'
 import { place as exactlyOnce } from './exactly-once/place.ts'
 import { place as heartbeat } from './heartbeat/place.ts'
 import { place as latencyBudget } from './latency-budget/place.ts'
+import { place as lease } from './lease/place.ts'
 import { place as logicalClocks } from './logical-clocks/place.ts'
 import { place as quorumStore } from './quorum-store/place.ts'
 import { place as replicatedLog } from './replicated-log/place.ts'
@@ -65,6 +66,11 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./sharding/index.ts'),
     () => import('./sharding/words/es.ts'),
     sharding,
+  ),
+  lease: mission(
+    () => import('./lease/index.ts'),
+    () => import('./lease/words/es.ts'),
+    lease,
   ),
   'exactly-once': mission(
     () => import('./exactly-once/index.ts'),

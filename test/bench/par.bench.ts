@@ -1,22 +1,37 @@
 import { missionsAsked } from './sim/missions-asked.ts'
-import { meanOf } from '../shared/analysis/nights.ts'
+import { meanOf, playersOf } from '../shared/analysis/nights.ts'
+import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { print } from './table.ts'
 
 /**
  * What ways of playing earn, with the price that each mission sets on a wrong answer: waiting, refusing and gambling
- * must end below playing well. `breakEven`: the price from which on a gamble no longer pays.
+ * must end below playing well. `breakEven`: the price from which on a gamble no longer pays. Where there are
+ * roles, each also waits, refuses and agrees alone while the others play well.
  */
 
 const { json, missions, rounds: NIGHTS } = missionsAsked(300)
 
+/** Ways of playing, each with the role that plays so. A misconception is that of the role whose rules it replaces. */
+const waysOf = (mission: Scenario): { way: string; role?: string | undefined }[] => [
+  { way: 'good' },
+  ...playersOf(mission).flatMap(role =>
+    ['idle', 'refusing', ...(role === undefined ? [] : ['agreeing'])].map(way => ({ way, role })),
+  ),
+  ...Object.entries(mission.misconceptions).map(([way, { replaces }]) => ({
+    way,
+    role: Object.values(replaces).find(rule => rule !== null)?.role,
+  })),
+]
+
 const results = missions.flatMap(mission => {
   const good = meanOf(mission, 'good', NIGHTS)
-  return ['good', 'idle', 'refusing', ...Object.keys(mission.misconceptions)].map(way => {
-    const { right, wrong, wrongCosts, total } = way === 'good' ? good : meanOf(mission, way, NIGHTS)
+  return waysOf(mission).map(({ way, role }) => {
+    const { right, wrong, wrongCosts, total } = way === 'good' ? good : meanOf(mission, way, NIGHTS, { role })
     // What it earns more than good play, before its wrong answers are paid for.
     const gain = total + wrong * wrongCosts - good.total
     return {
       mission: mission.id,
+      role: role ?? 'all',
       way,
       right,
       wrong,
@@ -31,9 +46,10 @@ const ok = results.every(({ pays }) => !pays)
 print(
   json,
   { bench: 'par', nights: NIGHTS, results, ok },
-  ['mission', 'all play so', 'right', 'wrong', 'earned', 'break-even price'],
-  results.map(({ mission, way, right, wrong, total, breakEven }) => [
+  ['mission', 'who', 'plays', 'right', 'wrong', 'earned', 'break-even price'],
+  results.map(({ mission, role, way, right, wrong, total, breakEven }) => [
     mission,
+    role,
     way,
     right.toFixed(1),
     wrong.toFixed(2),

@@ -3,6 +3,8 @@ import { replay } from '../../shared/recording/replay.ts'
 import { missionsAsked } from './sim/missions-asked.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import { play } from '../shared/analysis/decisions.ts'
+import { playersOf } from '../shared/analysis/nights.ts'
+import { clusterOf } from '../../shared/sim/create.ts'
 import { print } from './table.ts'
 import { parSteps } from '../../shared/report/par.ts'
 import { originOf } from '../../shared/fork/run.ts'
@@ -11,19 +13,20 @@ import { runThrough } from '../../shared/recording/run-steps.ts'
 /**
  * Whole classes by hand: five students who do nothing, who refuse everybody, who say yes to everybody, and who play
  * well, at L2 under each mission's plan. What they earn beside par, and how many of their decisions were good.
+ * Where there are roles, also each role alone in that way, among students who play well, and its own decisions.
  */
 
 const { json, missions, rounds: ROUNDS } = missionsAsked(10)
 const WAYS = ['idle', 'refusing', 'agreeing', 'good'] as const
 
 /** Means over rounds in which five students play in one way. */
-function playedBy(mission: Scenario, who: string): { earned: number; par: number; quality: number } {
+function playedBy(mission: Scenario, who: string, role?: string): { earned: number; par: number; quality: number } {
   let earned = 0,
     par = 0,
     offered = 0,
     agreed = 0
   for (let seed = 1; seed <= ROUNDS; seed++) {
-    const { recording, all } = play(mission, { seed, level: 'L2', who, together: true }),
+    const { recording, all } = play(mission, { seed, level: 'L2', who, role, together: true }),
       { header } = recording,
       watch = watchEarned(mission, header),
       replayed = replay(recording),
@@ -31,7 +34,8 @@ function playedBy(mission: Scenario, who: string): { earned: number; par: number
     for (const fact of facts) watch.take(fact)
     earned += watch.result(endMs).total / ROUNDS
     par += (runThrough(parSteps(originOf(mission, replayed, 0)))?.total ?? 0) / ROUNDS
-    for (const one of all) {
+    const { roles } = clusterOf(mission, header)
+    for (const one of all.filter(({ node }) => role === undefined || roles?.[node] === role)) {
       offered += one.offered
       agreed += one.agreed
     }
@@ -39,17 +43,20 @@ function playedBy(mission: Scenario, who: string): { earned: number; par: number
   return { earned, par, quality: offered === 0 ? 0 : (100 * agreed) / offered }
 }
 
-const results = missions.flatMap(mission => {
-  return WAYS.map(way => ({ mission: mission.id, way, ...playedBy(mission, way) }))
-})
+const results = missions.flatMap(mission =>
+  playersOf(mission).flatMap(role =>
+    WAYS.map(way => ({ mission: mission.id, role: role ?? 'all', way, ...playedBy(mission, way, role) })),
+  ),
+)
 const wrong = results.filter(({ way, earned, par }) => (way === 'good') !== earned > par * 0.8)
 
 print(
   json,
   { bench: 'ways', rounds: ROUNDS, results, ok: wrong.length === 0 },
-  ['mission', 'five students', 'earned', 'par', 'good decisions'],
-  results.map(({ mission, way, earned, par, quality }) => [
+  ['mission', 'who', 'plays', 'earned', 'par', 'good decisions'],
+  results.map(({ mission, role, way, earned, par, quality }) => [
     mission,
+    role,
     way,
     earned.toFixed(1),
     par.toFixed(1),
@@ -59,7 +66,7 @@ print(
     '',
     wrong.length === 0
       ? 'Only those who play well are near par.'
-      : `Not as it should be: ${wrong.map(({ mission, way }) => `${mission} ${way}`).join(', ')}.`,
+      : `Not as it should be: ${wrong.map(({ mission, role, way }) => `${mission} ${role} ${way}`).join(', ')}.`,
   ],
 )
 process.exitCode = wrong.length === 0 ? 0 : 1

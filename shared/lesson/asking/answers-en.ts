@@ -92,6 +92,32 @@ export const answers: MissionAnswers = {
       why: 'During a cut each side shows only what has reached it. Nothing is lost, and no reply comes before its post.',
     },
   ],
+  lease: [
+    {
+      option: 1,
+      why: 'Silence does not tell a dead holder from a slow one. But a good holder stops by itself when its lease is over.',
+    },
+    {
+      option: 2,
+      why: 'The write has left the holder, and never passes the lock. Only the file sees it, with a token that is too low.',
+    },
+    {
+      option: 0,
+      why: 'The ask left before the lock began to count. So the lease of the worker ends first, whatever the two clocks show.',
+    },
+    {
+      option: 1,
+      why: 'A write may leave in the last second of any lease, and pauses and delays have no limit. A long lease only makes all wait longer.',
+    },
+    {
+      option: 1,
+      why: 'The holder of 8 builds on what it has read. Its write would wipe out the add of 7, which was told “done”.',
+    },
+    {
+      option: 1,
+      why: 'The file lets only the newest holder in, so no add is lost. The token gives safety; the lease saves work.',
+    },
+  ],
   'exactly-once': [
     {
       option: 2,

@@ -101,6 +101,32 @@ export const answers: MissionAnswers = {
       why: 'Durante un corte cada lado muestra solo lo que le ha llegado. Nada se pierde, y ninguna respuesta sale antes que su mensaje.',
     },
   ],
+  lease: [
+    {
+      option: 1,
+      why: 'El silencio no distingue a quien cayó de quien va lento. Pero un buen operario para solo cuando acaba su permiso.',
+    },
+    {
+      option: 2,
+      why: 'La escritura ya salió, y no pasa por el cerrojo. Solo la ve el archivo, con un número demasiado bajo.',
+    },
+    {
+      option: 0,
+      why: 'La petición salió antes de que el cerrojo empezara a contar. Así el permiso del operario acaba primero, marquen lo que marquen los relojes.',
+    },
+    {
+      option: 1,
+      why: 'Una escritura puede salir en el último segundo de cualquier permiso, y las pausas y los retrasos no tienen límite. Un permiso largo solo alarga la espera.',
+    },
+    {
+      option: 1,
+      why: 'Quien tiene el 8 parte de lo que leyó. Su escritura borraría la suma del 7, a la que se dijo «hecho».',
+    },
+    {
+      option: 1,
+      why: 'El archivo solo deja entrar al más reciente, así que no se pierde ninguna suma. El número da la seguridad; el permiso ahorra trabajo.',
+    },
+  ],
   'exactly-once': [
     {
       option: 2,

@@ -143,14 +143,14 @@ export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
   lease: {
     part: 'coordination',
     minutes: 3,
-    missions: ['election'],
+    missions: ['lease', 'election'],
     en: { title: 'Leases', terms: ['lease', 'timeout'] },
     es: { title: 'Permisos (leases)', terms: ['permiso', 'espera'] },
   },
   fencing: {
     part: 'coordination',
     minutes: 3,
-    missions: ['election'],
+    missions: ['lease'],
     en: { title: 'Fencing tokens', terms: ['lease', 'fencing token'] },
     es: { title: 'Números de barrera', terms: ['permiso', 'número de barrera'] },
   },

@@ -1,9 +1,10 @@
+import { withLatest } from '../usual/latest.ts'
 import { secondsText, unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter } from '../../sim/model/fields.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
 import type { Letter, OpenRequest } from '../../sim/model/types.ts'
-import { PLACES, deskMsOf, isAtDoor, isBank, readAtDesk, waiting, withLatest } from './state.ts'
+import { PLACES, deskMsOf, isAtDoor, isBank, readAtDesk, waiting } from './state.ts'
 import type { BankAction, Charge, ExactlyOnce, Handled, Message, Operation, Refusal, Self } from './types.ts'
 import type { OnceWords } from './words/en.ts'
 

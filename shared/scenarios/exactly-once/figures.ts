@@ -1,5 +1,4 @@
-import { addTime, newSteps, percentileMs } from '../percentiles.ts'
-import type { Steps } from '../percentiles.ts'
+import { medianWait } from '../usual/median-wait.ts'
 import { recovery } from '../recovery.ts'
 import { summed } from '../summed.ts'
 import type { Figure } from '../../sim/model/figure.ts'
@@ -26,21 +25,6 @@ const charges: Figure = {
   objective: { atMost: 2.5 },
 }
 
-/** The median, from the customer's asking to “paid”. */
-const payTime: Figure = {
-  title: english.figures['pay-time'],
-  unit: 'ms',
-  init: newSteps,
-  fold(took: Steps, fact) {
-    if (fact.kind === 'replied' && fact.reply.kind === 'paid') addTime(took, fact.tookMs)
-  },
-  ...summed(
-    ({ count, of }: Steps) => ({ ...of, count }),
-    ({ count, ...of }) => percentileMs({ count, of }, 50),
-  ),
-  objective: { atMost: 25_000 },
-}
-
 type Longest = Line & { most: number }
 
 const longestLine: Figure = {
@@ -58,7 +42,7 @@ const longestLine: Figure = {
 
 export const figures = {
   charges,
-  'pay-time': payTime,
+  'pay-time': medianWait(english.figures['pay-time'], 'paid', 25_000),
   'longest-line': longestLine,
   recovery: recovery(english.figures.recovery, ({ kind }) => kind === 'paid', [
     { percent: 90, atMost: 40_000 },

@@ -1,3 +1,4 @@
+import { withLatest } from '../usual/latest.ts'
 import type { ClockMs, Level, Letter, NodeId, OpenRequest, Roles, Timings } from '../../sim/model/types.ts'
 import type { Charge, ExactlyOnce, Message, Operation, Self, Tries } from './types.ts'
 
@@ -7,8 +8,6 @@ export const PLACES = 6
 export const GROWTH = 2
 /** No customer waits longer, so no till has to. */
 export const DEADLINE_MS = 60_000
-/** Entries that a node remembers of each thing that it did. */
-const RECENT_MAX = 8
 
 /** Durations in ms: what the desk takes for a letter, and a till's first wait for an answer. */
 export const timings = (level: Level): Timings => ({ deskMs: 3_000, firstWaitMs: level === 'L0' ? 20_000 : 12_000 })
@@ -42,9 +41,6 @@ export const bankIn = (roles: Roles = {}): NodeId => nodesIn(roles, 'bank')[0] ?
 /** The name of a purchase. It is the same at every till, which makes it the right key. */
 export const purchaseOf = ({ customer, number }: Pick<Operation, 'customer' | 'number'>): string =>
   `c${customer}-${number}`
-
-/** A list of the latest things, with one more. */
-export const withLatest = <T>(list: readonly T[], one: T): T[] => [...list, one].slice(-RECENT_MAX)
 
 /** A customer who waits at a till, and for whom a charge has left. */
 export interface Payment {

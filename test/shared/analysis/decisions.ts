@@ -14,7 +14,7 @@ import type { Dice, Rule, Scenario } from '../../../shared/sim/model/scenario.ts
 import { start } from '../../../shared/sim/simulation.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Level, NodeEvent, Shape } from '../../../shared/sim/model/types.ts'
-import { changesOf } from './nights.ts'
+import { changesOf, isOf } from './nights.ts'
 import { triggerOf } from '../../../shared/analysis/decisions/pending-rules.ts'
 import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
 
@@ -36,6 +36,8 @@ export interface Play {
   level: Level
   /** `good`, `idle`, a misconception, or one of the ways of `nights.ts`. */
   who: string
+  /** The role that is idle, refusing or agreeing, while the others play well; absent: all. */
+  role?: string | undefined
   /** Five students; absent: one at A, with bots. */
   together?: true
   minutes?: number
@@ -46,10 +48,10 @@ export interface Play {
 
 export function play(
   scenario: Scenario,
-  { seed, level, who, together, minutes = 5, chaos = true, more = [] }: Play,
+  { seed, level, who, role, together, minutes = 5, chaos = true, more = [] }: Play,
 ): Played {
   const seats = together === true ? NODES : 1,
-    changes = changesOf(scenario, who),
+    changes = changesOf(scenario, who, role),
     belief = scenario.misconceptions[who],
     durationMs = minutes * MINUTE_MS
   const settings = settingsFor(
@@ -64,13 +66,12 @@ export function play(
       Object.entries(changes).map(([id, change]) => [id, { ...scenario.rules[id], ...change } as Rule<Shape>]),
     ),
     all = { ...scenario.rules, ...belief?.replaces, ...changed }
-  const own =
-    who === 'idle'
-      ? []
-      : Object.entries(all).filter(
-          (entry): entry is [string, Rule<Shape>] =>
-            entry[1] !== null && (!scenario.levels[level].includes(entry[0]) || entry[0] in (belief?.replaces ?? {})),
-        )
+  const own = Object.entries(all).filter(
+    (entry): entry is [string, Rule<Shape>] =>
+      entry[1] !== null &&
+      !(who === 'idle' && isOf(entry[1], role)) &&
+      (!scenario.levels[level].includes(entry[0]) || entry[0] in (belief?.replaces ?? {})),
+  )
   const events: { seat: number; event: NodeEvent }[] = [],
     dice: Dice = {
       between: (_purpose, key, least, most) =>

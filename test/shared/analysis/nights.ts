@@ -1,6 +1,7 @@
 import { watchEarned } from '../../../shared/analysis/earned.ts'
 import type { Earned } from '../../../shared/analysis/earned.ts'
 import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Rule, Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Shape } from '../../../shared/sim/model/types.ts'
 
@@ -17,6 +18,11 @@ const turnAway = (kind: string): Changed => ({
   act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
 })
 type Changed = Partial<Rule<Shape>>
+const never: Changed = { when: () => false }
+/** A key is pressed on every card that has it. */
+const onEvery = (mission: string, kind: string): Changed => ({
+  when: (self, event) => event.on === 'message' && scenarios[mission]!.actions[kind]!.offered(self, event.letter),
+})
 /** The one key that every withdrawal gets at once in `cap`, and the one for every balance. */
 const atTheBank = (withdraw: string, balance: string): { readonly [rule: string]: Changed } => ({
   ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
@@ -43,8 +49,19 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
   cap: atTheBank('refuse', 'refuse'),
   sharding: { take: { when: () => false }, volunteer: { when: () => false } },
+  lease: {
+    write: { act: () => [{ kind: 'release' }] },
+    grant: never,
+    queue: onEvery('lease', 'queue'),
+    next: never,
+    accept: never,
+    refuse: onEvery('lease', 'refuse'),
+  },
   'exactly-once': {
     paid: { on: ['request'], when: () => true, ...turnAway('unpaid') },
+    take: never,
+    book: { act: () => [{ kind: 'repeat' }] },
+    busy: onEvery('exactly-once', 'busy'),
   },
   'latency-budget': { degrade: { on: ['request'], when: () => true, ...turnAway('degrade') } },
 }
@@ -97,35 +114,70 @@ const agreeing: typeof refusing = {
     confirm: { when: () => false },
     give: { act: ({ peers }) => [{ kind: 'give', to: peers[0] }, { kind: 'serve-on' }] },
   },
-  'exactly-once': { paid: { on: ['request'], when: () => true, ...turnAway('paid') } },
+  lease: {
+    // A worker who writes whenever it can, and keeps the lock until it runs out.
+    write: { when: self => scenarios['lease']!.actions['write']!.offered(self, null) },
+    release: { on: ['alarm over'] },
+    grant: onEvery('lease', 'grant'),
+    queue: never,
+    accept: onEvery('lease', 'accept'),
+    refuse: never,
+  },
+  'exactly-once': {
+    paid: { on: ['request'], when: () => true, ...turnAway('paid') },
+    take: onEvery('exactly-once', 'take'),
+    busy: never,
+    repeat: { act: () => [{ kind: 'book' }] },
+  },
   'latency-budget': { whole: { on: ['request'], when: () => true, ...turnAway('whole') } },
 }
 
+/** Whether a rule is one of those who play in a way: of this role, or without one of all. */
+export const isOf = (rule: Rule<Shape> | undefined, role?: string): boolean => role === undefined || rule?.role === role
+
+/** The roles of a mission, and before them `undefined` for the whole cluster. */
+export const playersOf = ({ lesson }: Scenario): (string | undefined)[] => [
+  undefined,
+  ...Object.keys(lesson.roles ?? {}),
+]
+
 /** What is changed of a mission's rules by whoever plays in a way; nothing for good rules. */
-export const changesOf = (mission: Scenario, way: string): { readonly [rule: string]: Changed } =>
-  (way === 'refusing' ? refusing : way === 'agreeing' ? agreeing : {})[mission.id] ?? {}
+export const changesOf = (mission: Scenario, way: string, role?: string): { readonly [rule: string]: Changed } =>
+  Object.fromEntries(
+    Object.entries((way === 'refusing' ? refusing : way === 'agreeing' ? agreeing : {})[mission.id] ?? {}).filter(
+      ([id]) => isOf(mission.rules[id], role),
+    ),
+  )
 
 /**
  * The mission as a whole cluster plays it: `good`, `idle`, `refusing`, `agreeing`, or with the misconception
- * that all believe.
+ * that all believe. `role`: only its nodes are idle, refusing or agreeing, and the others play well.
  */
-export function playedBy(mission: Scenario, way: string, level: 'L0' | 'L2' = 'L2'): Scenario {
+export function playedBy(mission: Scenario, way: string, level: 'L0' | 'L2' = 'L2', role?: string): Scenario {
   const { rules, levels, misconceptions } = mission,
     belief = misconceptions[way]
   if (belief !== undefined) return { ...mission, misconceptions: { [way]: { ...belief, heldBy: 'all' } } }
-  const changed = changesOf(mission, way),
+  const changed = changesOf(mission, way, role),
     // Where nobody touches a key, what the help level does by itself is all that is done.
-    kept = Object.entries(rules).filter(([id]) => way !== 'idle' || levels[level].includes(id))
+    kept = Object.entries(rules).filter(
+      ([id, rule]) => way !== 'idle' || !isOf(rule, role) || levels[level].includes(id),
+    )
   return { ...mission, rules: Object.fromEntries(kept.map(([id, rule]) => [id, { ...rule, ...changed[id] }])) }
+}
+
+/** `chaos`: under that alone. `role`: the one that plays in the way; absent: all. */
+interface Nights {
+  chaos?: 'default' | 'monkey'
+  role?: string | undefined
 }
 
 function earnedBy(
   mission: Scenario,
   way: string,
   seed: number,
-  chaos: 'default' | 'monkey' = seed % 2 === 0 ? 'default' : 'monkey',
+  { role, chaos = seed % 2 === 0 ? 'default' : 'monkey' }: Nights,
 ): Earned {
-  const scenario = playedBy(mission, way),
+  const scenario = playedBy(mission, way, 'L2', role),
     earned = watchEarned(scenario, startOf({ seed, nodes: NODES }))
   playRound(
     scenario,
@@ -141,9 +193,9 @@ function earnedBy(
   return earned.result(NIGHT_MS)
 }
 
-/** The mean over so many nights. `chaos`: under the mission's plan alone. */
-export function meanOf(mission: Scenario, way: string, nights: number, chaos?: 'default'): Earned {
-  const all = Array.from({ length: nights }, (_, n) => earnedBy(mission, way, n + 1, chaos)),
+/** The mean over so many nights. */
+export function meanOf(mission: Scenario, way: string, nights: number, how: Nights = {}): Earned {
+  const all = Array.from({ length: nights }, (_, n) => earnedBy(mission, way, n + 1, how)),
     mean = (of: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>
       all.reduce((sum, one) => sum + one[of], 0) / nights
   return {

@@ -65,7 +65,7 @@ test('[NEEDS-1] who asks a node that is cut off is excused, unless that node alo
       foldScore(state, fact, { needs: () => needs })
     return scoreOf(state, true).missed
   }
-  expect([cutOff('majority'), cutOff('itself'), cutOff({ node: 'B' }), cutOff({ node: 'C' })]).toEqual([0, 1, 1, 0])
+  expect([cutOff('majority'), cutOff('itself'), cutOff({ nodes: ['B'] }), cutOff({ nodes: ['C'] })]).toEqual([0, 1, 1, 0])
 })
 
 describe('safety', () => {

@@ -1,3 +1,4 @@
+import { surprising } from '../../from-above.ts'
 import { secondsText } from '../../../i18n/format.ts'
 import type { Hindsight, Review, Surprise } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
@@ -81,11 +82,6 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
       return reviewTill(self, action, truth, words)
   }
 }
-
-const surprising = (weight: number, [believed = '', was = '']: readonly string[]): Surprise => ({
-  headline: [believed, was],
-  weight,
-})
 
 /** The gravest first. */
 function tillSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {

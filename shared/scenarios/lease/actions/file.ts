@@ -1,0 +1,83 @@
+import { withLatest } from '../../usual/latest.ts'
+import { integer } from '../../../sim/model/fields.ts'
+import type { Out, Scenario } from '../../../sim/model/scenario.ts'
+import { answerBefore, countIn, hasStored } from '../state.ts'
+import type { Call } from '../state.ts'
+import type { FileAction, Lease, Self } from '../types.ts'
+import type { LeaseWords } from '../words/en.ts'
+import { onCard, onSlider } from './on-card.ts'
+
+const isNew = (self: Self, call: Call): boolean => answerBefore(self, call) === null
+
+/** Disk before word: a file that forgot its highest token in a crash would let an old holder in. */
+function tell({ disk }: Self, { from, message }: Call, isServed: boolean, out: Out<Lease>): void {
+  const { token } = message
+  out.sync()
+  if (!isServed) out.send(from, { kind: 'too-old', token, fence: disk.fence })
+  else if (message.kind === 'read') out.send(from, { kind: 'copy', token, count: disk.count })
+  else out.send(from, { kind: 'stored', token, count: message.count })
+}
+
+/**
+ * Answers a read or a write, and keeps its token if it is the highest (Kleppmann, “How to do distributed locking”,
+ * 2016). A read counts too: an old write between the next holder's read and its write would be written over.
+ */
+function decide(self: Self, call: Call, isServed: boolean, out: Out<Lease>): void {
+  const { disk, memory } = self,
+    { from, message } = call,
+    { token } = message,
+    n = (memory.visits.at(-1)?.n ?? 0) + 1
+  memory.visits = withLatest(memory.visits, { n, from, token, count: countIn(message), isServed, fence: disk.fence })
+  if (isServed && message.kind === 'write' && !hasStored(self, message))
+    Object.assign(disk, { count: message.count, writtenUnder: token })
+  disk.fence = Math.max(disk.fence, token)
+  tell(self, call, isServed, out)
+}
+
+/** The verbs of the file. */
+export function fileActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['actions'], FileAction['kind']> {
+  return {
+    show: {
+      ...onCard('file', ['read'], {
+        fits: () => true,
+        consequence: self => say.fileSays(self.disk.count),
+        perform: (self, read, out) => decide(self, read, true, out),
+      }),
+      key: 1,
+      label: () => say.show,
+    },
+    accept: {
+      ...onCard<'write'>('file', ['write'], {
+        fits: isNew,
+        consequence: (_self, { message }) => say.fileSays(message.count),
+        perform: (self, write, out) => decide(self, write, true, out),
+      }),
+      key: 1,
+      label: () => say.accept,
+    },
+    refuse: {
+      ...onCard('file', ['read', 'write'], {
+        fits: isNew,
+        consequence: (_self, { from }) => say.tooOld(from),
+        perform: (self, call, out) => decide(self, call, false, out),
+      }),
+      key: 2,
+      label: () => say.refuse,
+    },
+    'answer-again': {
+      ...onCard<'write'>('file', ['write'], {
+        fits: (self, write) => !isNew(self, write),
+        consequence: (_self, { from }) => say.to(from),
+        perform: (self, write, out) => tell(self, write, answerBefore(self, write) === 'stored', out),
+      }),
+      key: 1,
+      label: () => say.sayAgain,
+    },
+    'set-slack': {
+      ...onSlider('file', 'slack'),
+      fields: { slack: integer(say.slack, '', 0, 4, 0) },
+      label: () => say.slack,
+      price: say.slackPrice,
+    },
+  }
+}

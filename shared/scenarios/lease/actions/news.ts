@@ -1,0 +1,95 @@
+import { choice, letter } from '../../../sim/model/fields.ts'
+import type { Scenario } from '../../../sim/model/scenario.ts'
+import { nodeIn } from '../state.ts'
+import type { LetterOf } from '../state.ts'
+import { STARTS } from '../types.ts'
+import type { Lease, NewsAction, Self, Start } from '../types.ts'
+import type { LeaseWords } from '../words/en.ts'
+import { onCard } from './on-card.ts'
+import { heldBy, jobOf, leave, sendOpen } from './worker.ts'
+
+/** Only the grant of the open ask is taken: a late copy of another may be of a lease that was given back. */
+const isWanted = ({ memory, requests }: Self, { message }: LetterOf<'granted'>): boolean =>
+  message.ask === memory.ask && requests.length > 0
+const isOwn = ({ memory: { held } }: Self, { message }: { message: { token: number } }): boolean =>
+  held?.token === message.token
+
+function noteAnswer({ memory: { late } }: Self, { message }: LetterOf<'stored' | 'too-old'>): void {
+  if (late?.token === message.token) late.answer = message.kind
+}
+
+/** What a worker does with the words of the lock and of the file. */
+export function newsActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['actions'], NewsAction['kind']> {
+  return {
+    take: {
+      ...onCard<'granted', Extract<NewsAction, { kind: 'take' }>>('worker', ['granted'], {
+        fits: isWanted,
+        consequence: () => say.reads,
+        perform(self, { atMs, message: { token, leaseMs, askedMs, fromMs } }, out, { start }) {
+          const endsMs = { ask: askedMs, answer: atMs, lock: fromMs }[start] + leaseMs
+          self.memory.ask = null
+          self.memory.held = { token, endsMs, leaseMs, cameMs: atMs, copy: null, hasWritten: false, job: null }
+          sendOpen(self, out)
+        },
+      }),
+      fields: { letter: letter('granted'), start: choice(say.take, STARTS) },
+      key: 1,
+      label: () => say.take,
+      option: (_self, start) => say.starts[start as Start],
+    },
+    decline: {
+      ...onCard('worker', ['granted'], {
+        fits: (self, grant) => !isWanted(self, grant) && !isOwn(self, grant),
+        consequence: (_self, { from }) => say.to(from),
+        perform(self, { from, message: { ask, token } }, out) {
+          if (ask === self.memory.ask) Object.assign(self.memory, { ask: null, sinceMs: self.clockMs })
+          out.send(from, { kind: 'free', token })
+        },
+      }),
+      key: 5,
+      label: () => say.decline,
+    },
+    note: {
+      ...onCard('worker', ['copy'], {
+        fits: (self, copy) => isOwn(self, copy) && heldBy(self).copy === null,
+        consequence: (_self, { message }) => say.fileSays(message.count),
+        perform(self, { message }) {
+          heldBy(self).copy = message.count
+          self.memory.sinceMs = self.clockMs
+        },
+      }),
+      key: 5,
+      label: () => say.note,
+    },
+    answer: {
+      ...onCard('worker', ['stored'], {
+        fits: (self, stored) => isOwn(self, stored) && heldBy(self).job?.count === stored.message.count,
+        consequence: () => say.toCustomers,
+        perform(self, stored, out) {
+          const { requests, count } = jobOf(self)
+          for (const [at, n] of requests.entries()) {
+            const request = self.requests.find(one => one.n === n)
+            if (request !== undefined) out.reply(request, { kind: 'added', count: count - requests.length + at + 1 })
+          }
+          Object.assign(heldBy(self), { copy: count, hasWritten: true, job: null })
+          self.memory.sinceMs = self.clockMs
+          noteAnswer(self, stored)
+        },
+      }),
+      key: 5,
+      label: () => say.answer,
+    },
+    lose: {
+      ...onCard('worker', ['too-old'], {
+        fits: isOwn,
+        consequence: self => say.drops(heldBy(self).job?.count ?? null, nodeIn('lock', self.roles)),
+        perform(self, refusal, out) {
+          noteAnswer(self, refusal)
+          leave(self, out, refusal.message.fence)
+        },
+      }),
+      key: 5,
+      label: () => say.lose,
+    },
+  }
+}

@@ -1,0 +1,98 @@
+import { factsIn } from '../tell-facts.ts'
+import { usualLimits } from '../usual/limits.ts'
+import { usualPace } from '../usual/pace.ts'
+import { wordedIn } from '../worded.ts'
+import type { Scenario } from '../../sim/model/scenario.ts'
+import { allows } from './allows.ts'
+import { chaos } from './chaos.ts'
+import { claims } from './claims/index.ts'
+import { figures } from './figures.ts'
+import { locking } from './locking.ts'
+import { misconceptions } from './misconceptions.ts'
+import { actionsIn, levels, rules } from './rules.ts'
+import { betsIn } from './shown/bets.ts'
+import { diaryIn } from './shown/diary.ts'
+import { fileDrawing } from './shown/file-drawing.ts'
+import { hindsightIn } from './shown/hindsight.ts'
+import { lockDrawing } from './shown/lock-drawing.ts'
+import { tellingIn } from './shown/view.ts'
+import { workerDrawing } from './shown/worker-drawing.ts'
+import { aboutOf as about, alarms, arrive, cast, roleOf, state, timings } from './state.ts'
+import type { Lease } from './types.ts'
+import { english } from './words/en.ts'
+import type { LeaseWords } from './words/en.ts'
+import { workload } from './workload.ts'
+
+/**
+ * Mission 8: is the lock still mine? A lease frees a lock whose holder has gone (Gray and Cheriton, “Leases”, 1989).
+ * A holder that was only asleep writes all the same, so each grant has a number that the file checks (the sequencers of
+ * Burrows, “The Chubby lock service”, 2006; Kleppmann, “How to do distributed locking”, 2016).
+ */
+const base: Omit<
+  Scenario<Lease>,
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+> = {
+  id: 'lease',
+  version: 1,
+  nodes: { min: 4, usual: 5, max: 7 },
+  timings,
+  cast,
+  locking,
+  speed: usualPace.speed,
+  // One turn with the lock is six ways through the network, and all others wait for it.
+  latency: { shape: 'log-normal', medianMs: 1_500, leastMs: 1_000, mostMs: 3_000 },
+  state,
+  messages: {
+    ask: { letter: 'R', family: 'ask', name: 'ACQUIRE', about },
+    wait: { letter: 'W', family: 'answer', name: 'WAIT', about, hollow: () => true },
+    granted: { letter: 'Y', family: 'answer', name: 'GRANTED', about },
+    free: { letter: 'U', family: 'beat', name: 'RELEASE', about },
+    read: { letter: 'Q', family: 'ask', name: 'READ', about },
+    copy: { letter: 'V', family: 'answer', name: 'COPY', about },
+    write: { letter: 'S', family: 'order', name: 'WRITE', about },
+    stored: { letter: 'K', family: 'answer', name: 'STORED', about },
+    'too-old': { letter: 'N', family: 'answer', name: 'TOO_OLD', about, hollow: () => true },
+  },
+  arrive,
+  alarms,
+  rules,
+  levels,
+  misconceptions,
+  workload,
+  needs: ({ needs }) => ({ nodes: needs }),
+  // To grant early or to write late serves a few more customers, and must not pay.
+  pay: {
+    wrongCosts: 4,
+    payer: ({ values }) => String(values['store'] ?? values['lock'] ?? values['node']),
+    partners: ['lock', 'file'],
+  },
+  claims,
+  figures,
+  bentClocks: false,
+  chaos,
+  chaosLimits: usualLimits,
+  allows,
+}
+
+const DRAWINGS = { worker: workerDrawing, lock: lockDrawing, file: fileDrawing }
+
+/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
+export function leaseIn(words: LeaseWords): Scenario<Lease> {
+  return {
+    ...base,
+    ...wordedIn(base, words),
+    title: words.title,
+    lesson: words.lesson,
+    actions: actionsIn(words.keys),
+    refusals: words.refusals,
+    bets: betsIn(words.hindsight),
+    hindsight: hindsightIn(words.hindsight),
+    diary: diaryIn(words.hindsight),
+    tellFact: factsIn(words.facts),
+    drawing: (self, canvas) => DRAWINGS[roleOf(self)](self, canvas, words.drawn),
+    ...tellingIn(words.screen),
+  }
+}
+
+export const lease = leaseIn(english)
+export { lease as mission, leaseIn as missionIn }

@@ -1,0 +1,33 @@
+import type { Locking } from '../../sim/model/scenario.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+
+interface State {
+  holder: NodeId | null
+  isWorking: boolean
+  /** Workers who were seen to ask by hand, and those who have been paused. */
+  byHand: { [node: NodeId]: true }
+  slept: { [node: NodeId]: true }
+}
+
+/**
+ * Who holds the lock. While a student works who has not slept yet, only such a holder counts as at work: a plan that
+ * put a bot to sleep would keep the night from the one who came to have it.
+ */
+export const locking: Locking = {
+  init: (): State => ({ holder: null, isWorking: false, byHand: {}, slept: {} }),
+  fold(state: State, fact) {
+    if (fact.kind === 'seat-changed') delete state.byHand[fact.node]
+    if (fact.kind === 'paused') state.slept[fact.node] = true
+    if ((fact.kind === 'paused' || fact.kind === 'crashed') && fact.node === state.holder) state.isWorking = false
+    if (fact.kind !== 'acted') return
+    const { node, rule, action } = fact
+    if (action.kind === 'ask' && rule === null) state.byHand[node] = true
+    if (action.kind === 'take') state.holder = node
+    if (node === state.holder) state.isWorking = action.kind === 'begin'
+  },
+  holder: ({ holder }: State) => holder,
+  isAtWork({ holder, isWorking, byHand, slept }: State) {
+    const awaited = Object.keys(byHand).filter(node => slept[node] === undefined)
+    return isWorking && (awaited.length === 0 || awaited.includes(holder ?? ''))
+  },
+}

@@ -1,0 +1,143 @@
+import type { Rule } from '../../sim/model/scenario.ts'
+import type { Trigger } from '../../sim/model/types.ts'
+import { fileActionsIn } from './actions/file.ts'
+import { lockActionsIn } from './actions/lock.ts'
+import { newsActionsIn } from './actions/news.ts'
+import { workerActionsIn } from './actions/worker.ts'
+import { giveUpAtMs, leftMs, lineOf, passes, running, stageOf } from './state.ts'
+import type { Action, Lease, Message, Self, Start } from './types.ts'
+import { english } from './words/en.ts'
+import type { LeaseWords } from './words/en.ts'
+
+export type LeaseRule = Rule<Lease>
+type Sort = LeaseRule['sort']
+type Sentence = keyof LeaseWords['rules']
+
+/** All verbs of the mission, in the words of a language. */
+export const actionsIn = (say: LeaseWords['keys']) => ({
+  ...workerActionsIn(say),
+  ...newsActionsIn(say),
+  ...lockActionsIn(say),
+  ...fileActionsIn(say),
+})
+const actions = actionsIn(english.keys)
+
+type OnCard = Extract<Action, { letter: number }>['kind']
+type InDock = 'ask' | 'begin' | 'finish' | 'write' | 'release' | 'repeat' | 'next'
+
+/** Presses a key of the dock, while it is there and something holds. */
+export const pressing = (
+  kind: InDock,
+  sort: Sort,
+  on: readonly Trigger[],
+  holds: (self: Self) => boolean,
+  sentence: Sentence = kind,
+): LeaseRule => ({
+  on,
+  sort,
+  role: kind === 'next' ? 'lock' : 'worker',
+  sentence: english.rules[sentence],
+  when: self => actions[kind].offered(self, null) && holds(self),
+  act: () => [{ kind }],
+})
+
+/** Presses a key on the card of a letter, while it is there and something holds of the letter's token. */
+export const answering = (
+  kind: OnCard,
+  sort: Sort,
+  of: Message['kind'],
+  holds: (self: Self, token: number) => boolean = () => true,
+  sentence: Sentence = kind,
+): LeaseRule => ({
+  on: [`message ${of}`],
+  sort,
+  role: actions[kind].role ?? 'worker',
+  sentence: english.rules[sentence],
+  when: (self, event) =>
+    event.on === 'message' &&
+    actions[kind].offered(self, event.letter) &&
+    holds(self, 'token' in event.letter.message ? event.letter.message.token : 0),
+  act: (_self, event) => (event.on === 'message' && kind !== 'take' ? [{ kind, letter: event.letter.n }] : []),
+})
+
+/** Takes a grant, and counts its lease from `start`. */
+export const taking = (start: Start): LeaseRule => ({
+  ...answering('take', 'handler', 'granted'),
+  act: (_self, event) => (event.on === 'message' ? [{ kind: 'take', letter: event.letter.n, start }] : []),
+})
+
+const hasTime = (self: Self): boolean => leftMs(self) > 0 && leftMs(self) >= self.disk.marginMs
+/** Whether a holder has no more use for its lease: it is over, too short for more work, or nobody waits. */
+function isSpent(self: Self): boolean {
+  const { held } = self.memory
+  if (held === null) return false
+  return (
+    self.clockMs >= giveUpAtMs(self, held) ||
+    (stageOf(self) === 'ready' && !(self.requests.length > 0 && hasTime(self)))
+  )
+}
+
+/** How a holder parts with a lease of which `isOver` holds: for a new one while customers wait. */
+export const leaving = (isOver: (self: Self) => boolean): { renew: LeaseRule; release: LeaseRule } => {
+  const on: Trigger[] = ['alarm ready', 'alarm over'],
+    parts = (self: Self): boolean => isSpent(self) && isOver(self)
+  return {
+    renew: pressing('ask', 'judgement', on, parts, 'renew'),
+    release: pressing('release', 'judgement', on, self => self.requests.length === 0 && parts(self)),
+  }
+}
+
+/** The rules of a lock that takes itself for free when `isFree` holds. */
+export const granting = (isFree: (self: Self) => boolean): { grant: LeaseRule; queue: LeaseRule; next: LeaseRule } => {
+  const isItsTurn = (self: Self): boolean => isFree(self) && lineOf(self).length === 0
+  return {
+    grant: answering('grant', 'judgement', 'ask', isItsTurn),
+    queue: answering('queue', 'judgement', 'ask', self => !isItsTurn(self)),
+    next: pressing('next', 'judgement', ['alarm free', 'message ask'], isFree),
+  }
+}
+
+/** The rules of a file that lets a write in when `mayWrite` holds of its token. */
+export const fencing = (
+  mayWrite: (self: Self, token: number) => boolean,
+): { accept: LeaseRule; refuse: LeaseRule } => ({
+  accept: answering('accept', 'judgement', 'write', mayWrite),
+  refuse: answering('refuse', 'judgement', 'write', (self, token) => !mayWrite(self, token)),
+})
+
+const READY: Trigger[] = ['alarm ready', 'request']
+const isFirstJob = ({ memory }: Self): boolean => memory.held?.hasWritten === false
+
+/**
+ * A holder counts from its ask and the lock from its grant, so the holder's lease ends first though their clocks differ
+ * (Gray and Cheriton, “Leases”, 1989). All others wait while a holder thinks: so its first work begins by itself.
+ */
+export const rules = {
+  ask: pressing('ask', 'judgement', ['alarm idle', 'request'], self => stageOf(self) === 'idle'),
+  take: taking('ask'),
+  decline: answering('decline', 'chore', 'granted'),
+  note: answering('note', 'chore', 'copy'),
+  'begin-first': pressing('begin', 'handler', READY, self => isFirstJob(self) && hasTime(self), 'begin-first'),
+  begin: pressing('begin', 'judgement', READY, self => !isFirstJob(self) && hasTime(self)),
+  finish: pressing('finish', 'chore', ['alarm done'], () => true),
+  write: pressing('write', 'judgement', ['alarm done'], self => leftMs(self) > 0),
+  answer: answering('answer', 'chore', 'stored'),
+  lose: answering('lose', 'chore', 'too-old'),
+  ...leaving(() => true),
+  repeat: pressing('repeat', 'chore', ['alarm again', 'request'], self =>
+    self.memory.held === null ? self.requests.length > 0 : leftMs(self) > 0,
+  ),
+  'grant-again': answering('grant-again', 'chore', 'ask'),
+  'take-back': answering('take-back', 'handler', 'free'),
+  ...granting(self => running(self) === null),
+  show: answering('show', 'handler', 'read', passes),
+  'refuse-read': answering('refuse', 'handler', 'read', (self, token) => !passes(self, token), 'refuse-read'),
+  'answer-again': answering('answer-again', 'chore', 'write'),
+  ...fencing(passes),
+} as const satisfies { [id in Sentence]: LeaseRule }
+
+const ofSort = (...sorts: Sort[]): string[] =>
+  Object.entries(rules).flatMap(([id, { sort }]) => (sorts.includes(sort) ? id : []))
+
+/** What runs by itself at each level; a bot runs all. */
+export const levels = { L0: [], L1: ofSort('chore'), L2: ofSort('chore', 'handler'), L3: Object.keys(rules) } as const

@@ -1,0 +1,55 @@
+import { text } from '../../marks.ts'
+import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
+import { endOf, lineOf, running } from '../state.ts'
+import type { Grant, Self } from '../types.ts'
+import type { LeaseWords } from '../words/en.ts'
+import { beside, middleOf, ring, sizesOf } from './ring.ts'
+import type { Stretch } from './ring.ts'
+
+/** The lease by the lock's clock, and who waits for it. */
+
+type Say = LeaseWords['drawn']
+
+const NODE_STEP_PX = 42
+
+function stretchesOf({ clockMs }: Self, { node, fromMs, leaseMs, heardMs }: Grant, say: Say): Stretch[] {
+  const nowMs = clockMs - fromMs
+  return [
+    { track: 'own', fromMs: 0, toMs: nowMs, tone: 'told', name: say.sinceGranted },
+    { track: 'own', fromMs: nowMs, toMs: leaseMs, tone: 'own', name: say.leftByYours },
+    { track: 'outside', fromMs: 0, toMs: nowMs - leaseMs, tone: 'leaving', name: say.pastEnd },
+    // The holder counts from its ask, which left before it came here.
+    { track: 'other', fromMs: clockMs - heardMs, toMs: leaseMs, tone: 'unknown', name: say.holderCountsEarlier(node) },
+  ]
+}
+
+function headOf(self: Self, say: Say): string[] {
+  const { grant } = self.disk
+  if (grant === null) return [say.neverGranted]
+  const { node, token, backMs } = grant
+  if (backMs !== null) return [say.givenBack(node), say.lastToken(token)]
+  return [running(self) === null ? say.notGivenBack(node) : say.heldBy(node), say.lastToken(token)]
+}
+
+export function lockDrawing(self: Self, canvas: Canvas, say: Say): Drawing {
+  const { left, rowPx } = sizesOf(canvas),
+    grant = self.disk.grant?.backMs === null ? self.disk.grant : null,
+    middle = grant === null ? (['', say.free] as const) : middleOf(endOf(grant) - self.clockMs, say),
+    line = lineOf(self).map(({ node }) => node),
+    head = headOf(self, say),
+    y = canvas.isCompact ? 72 : 112,
+    first = left + (canvas.isCompact ? 80 : 100)
+  return {
+    summary: `${[...head, middle.join(' ').trim(), line.length === 0 ? say.nobodyWaits : `${say.line} ${line.join(', ')}`].join('. ')}.`,
+    marks: [
+      ...ring(grant?.leaseMs ?? 1, grant === null ? [] : stretchesOf(self, grant, say), middle, canvas),
+      ...beside(head, canvas),
+      text([left, y], line.length === 0 ? say.nobodyWaits : say.line, {
+        anchor: 'start',
+        sizePx: rowPx,
+        ink: 'strong',
+      }),
+      ...line.map((id, at): Mark => ({ kind: 'node', at: [first + at * NODE_STEP_PX, y], id, own: false })),
+    ],
+  }
+}

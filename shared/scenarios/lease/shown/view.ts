@@ -1,0 +1,165 @@
+import { heardView } from '../../last-heard.ts'
+import type { Badge, Panel, StudentView, Told } from '../../../sim/model/shown/screen.ts'
+import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Letter } from '../../../sim/model/types.ts'
+import { endOf, isOpen, isUndecided, leftMs, letterOf, lineOf, roleOf, running, stageOf, standingOf } from '../state.ts'
+import type { Lease, Message, Role, Self } from '../types.ts'
+import type { LeaseWords } from '../words/en.ts'
+
+type Say = LeaseWords['screen']
+type OwnView = Pick<StudentView, 'ring' | 'now' | 'nowBetween' | 'panels' | 'fill'>
+
+/** Rows of the tables of the lock and of the file. */
+const ROWS_SHOWN = 5
+
+function workerNow(self: Self, say: Say): string | null {
+  const { held, ended } = self.memory,
+    stage = stageOf(self),
+    customers = self.requests.length
+  if (held === null) {
+    if (stage === 'asking' || customers === 0) return null
+    return ended === null || ended.refusedBy === null ? say.now.noLock : say.now.refused(ended.token)
+  }
+  const lease = leftMs(self) > 0 ? say.now.runs : say.now.isOver
+  if (stage === 'done') return `${say.now.done(held.job?.count ?? 0)} ${lease}`
+  if (stage === 'ready') return `${say.now.waiting(customers)} ${lease}`
+  return leftMs(self) > 0 ? null : lease
+}
+
+function workerView(self: Self, say: Say): OwnView {
+  const { held } = self.memory
+  return {
+    fill: held === null ? 'empty' : 'full',
+    ring:
+      held === null || leftMs(self) <= 0
+        ? null
+        : { label: say.leaseEnds, fromMs: held.endsMs - held.leaseMs, dueMs: held.endsMs },
+    now: workerNow(self, say),
+    nowBetween: ['write', 'begin', 'ask', 'release'],
+  }
+}
+
+const table = (
+  { title, head, none }: Say['grants'],
+  rows: readonly { key: string; cells: readonly string[] }[],
+): Panel[] => [{ kind: 'table', title, head, empty: none, rows: rows.slice(-ROWS_SHOWN).toReversed() }]
+
+function lockView(self: Self, say: Say): OwnView {
+  const { grant } = self.disk,
+    lease = running(self),
+    [first] = lineOf(self),
+    why = grant === null ? '' : grant.backMs === null ? say.now.ranOut(grant.node) : say.now.givenBack(grant.node),
+    isAsking = lease === null && first !== undefined
+  return {
+    fill: 'third',
+    ring: lease === null ? null : { label: say.leaseOfEnds(lease.node), fromMs: lease.fromMs, dueMs: endOf(lease) },
+    now: isAsking ? `${why} ${say.now.first(first.node)}`.trim() : null,
+    nowBetween: isAsking ? ['next'] : [],
+    panels: table(
+      say.grants,
+      self.memory.granted.map(({ token, node, cut }) => ({
+        key: String(token),
+        cells: [String(token), node, cut === null ? say.wasFree : say.wasHeld(cut.node)],
+      })),
+    ),
+  }
+}
+
+const fileView = ({ memory }: Self, say: Say): OwnView => ({
+  fill: 'third',
+  ring: null,
+  now: null,
+  panels: table(
+    say.writes,
+    memory.visits.flatMap(({ n, from, token, count, isServed }) =>
+      count === null
+        ? []
+        : { key: String(n), cells: [`${from}: ${count}`, String(token), isServed ? say.wasStored : say.wasRefused] },
+    ),
+  ),
+})
+
+const VIEWS = { worker: workerView, lock: lockView, file: fileView }
+
+const view = (self: Self, say: Say): StudentView => ({
+  ...VIEWS[roleOf(self)](self, say),
+  role: say.youAre[roleOf(self)],
+  pennant: false,
+  plate: [],
+  peers: Object.fromEntries(
+    self.peers.map(peer => [peer, heardView(self.memory.heardAtMs, peer, say.is[self.roles?.[peer] as Role])]),
+  ),
+})
+
+function tellAsk(self: Self, letter: Letter<Message>, { card }: Say): Told {
+  const ask = letterOf(letter, 'ask'),
+    standing = ask === undefined ? 'done' : standingOf(self, ask),
+    waits = standing === 'new' && isOpen(self, letter)
+  return {
+    text: card.ask(letter.from),
+    why: waits ? card.lockIs(running(self)?.node ?? null, lineOf(self).length) : null,
+    stale: standing === 'done' || (standing === 'new' && !waits),
+  }
+}
+
+function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
+  const { from, message } = letter,
+    { card } = say,
+    { held, ask } = self.memory,
+    call = letterOf(letter, 'read', 'write'),
+    seen = call !== undefined && isUndecided(self, call) ? card.seen(self.disk.fence) : null,
+    told = (text: string, stale: boolean, why: string | null = null): Told => ({ text, why, stale })
+  switch (message.kind) {
+    case 'ask':
+      return tellAsk(self, letter, say)
+    case 'wait':
+      return told(card.wait(from, message.place), message.ask !== ask)
+    case 'granted':
+      return message.ask === ask
+        ? told(card.granted(from, message.token), false, card.countFrom)
+        : told(card.granted(from, message.token), message.token !== held?.token)
+    case 'free':
+      return told(card.free(from, message.token), message.token !== self.disk.grant?.token)
+    case 'read':
+      return told(card.read(from, message.token), false, seen)
+    case 'write':
+      return told(card.write(from, message.count, message.token), false, seen)
+    case 'copy':
+      return told(card.copy(from, message.count), message.token !== held?.token)
+    case 'stored':
+      return told(card.stored(from, message.count), message.token !== held?.token)
+    case 'too-old':
+      return told(card.tooOld(from, message.token, message.fence), false)
+  }
+}
+
+/** All that a screen says, in the words of a language. */
+export function tellingIn(
+  say: Say,
+): Pick<Scenario<Lease>, 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'tellOperation' | 'badge'> {
+  return {
+    view: self => view(self, say),
+    tellLetter: (self, letter) => tellLetter(self, letter, say),
+    tellRequest({ memory: { held } }, { n }) {
+      const job = held?.job ?? null
+      return {
+        command: say.command,
+        hold:
+          job?.requests.includes(n) === true ? say.inWork(job.count) : held === null ? say.needsLock : say.needsWork,
+      }
+    },
+    tellReply: ({ count }) => say.added(count),
+    tellOperation: () => say.command,
+    badge({ disk, memory }, self): Badge {
+      const role = roleOf(self),
+        // A crashed node has no memory.
+        token = { worker: memory.held?.token, lock: disk.grant?.token, file: disk.fence }[role] ?? 0
+      return {
+        fill: role !== 'worker' ? 'third' : token === 0 ? 'empty' : 'full',
+        pennant: false,
+        tab: token === 0 ? '' : String(token),
+        words: token === 0 ? say.is[role] : say.withToken[role](token),
+      }
+    },
+  }
+}

@@ -1,0 +1,155 @@
+import type { ClockMs, Letter, Level, NodeId, OpenRequest, Roles, Timings } from '../../sim/model/types.ts'
+import type { Asker, Grant, Held, Lease, Message, MessageOf, Operation, Role, Self, Visit } from './types.ts'
+
+/** A worker who has missed so many asks in a row has left the line. */
+const ASKS_MISSED_MAX = 3
+
+/** Durations in ms: a lease, the work, the least of a lease with which work begins, and the wait before a repetition. */
+export const timings = (level: Level): Timings => ({
+  leaseMs: 40_000,
+  workMs: 4_000,
+  marginMs: 12_000,
+  againMs: level === 'L0' ? 12_000 : 6_000,
+})
+export const timeOf = (self: Self, name: 'leaseMs' | 'workMs' | 'marginMs' | 'againMs'): number =>
+  self.timings[name] as number
+
+/** The last grant, the file and its highest token survive a crash. A worker forgets its lease, the lock its line. */
+export const state = (
+  _id: NodeId,
+  _peers: readonly NodeId[],
+  clockMs: ClockMs,
+  { leaseMs = 0, marginMs = 0 }: Timings,
+): Pick<Lease, 'disk' | 'memory'> => ({
+  disk: { grant: null, leaseMs, count: 0, writtenUnder: 0, fence: 0, slack: 0, marginMs },
+  memory: {
+    heardAtMs: {},
+    ask: null,
+    place: null,
+    held: null,
+    sentMs: clockMs,
+    sinceMs: clockMs,
+    ended: null,
+    late: null,
+    line: [],
+    granted: [],
+    visits: [],
+  },
+})
+
+/** The file sits two seats after the lock: as the turn goes round, nobody has one of the two right after the other. */
+export const cast = (nodes: readonly NodeId[], turn: number): Roles =>
+  Object.fromEntries(
+    nodes.map((id, seat) => [id, seat === turn ? 'lock' : seat === (turn + 2) % nodes.length ? 'file' : 'worker']),
+  )
+export const roleOf = ({ role = 'worker' }: Pick<Self, 'role'>): Role => role as Role
+export const nodesIn = (role: Role, roles: Roles = {}): NodeId[] => Object.keys(roles).filter(id => roles[id] === role)
+export const nodeIn = (role: 'lock' | 'file', roles?: Roles): NodeId => nodesIn(role, roles)[0] ?? ''
+
+export type LetterOf<K extends Message['kind']> = Letter<MessageOf<K>>
+/** What a key lies on. */
+export type On = Letter<Message> | OpenRequest<Operation> | null
+/** The letter, if it is of one of these kinds. */
+export const letterOf = <K extends Message['kind']>(on: On | undefined, ...kinds: K[]): LetterOf<K> | undefined =>
+  on !== null && on !== undefined && 'message' in on && kinds.includes(on.message.kind as K)
+    ? (on as LetterOf<K>)
+    : undefined
+
+/** What a message is about: the same for a repetition of it. */
+export const aboutOf = (message: Message): string =>
+  'token' in message
+    ? message.kind === 'write' || message.kind === 'stored'
+      ? `${message.token} ${message.count}`
+      : String(message.token)
+    : String(message.ask)
+
+/** Whether a letter still asks for something. Of two that say the same, the later one speaks for both. */
+export const isOpen = ({ inbox }: Self, { n, from, message, handled }: Letter<Message>): boolean =>
+  !handled &&
+  !inbox.some(
+    later =>
+      later.n > n &&
+      later.from === from &&
+      later.message.kind === message.kind &&
+      (message.kind === 'ask' || aboutOf(later.message) === aboutOf(message)),
+  )
+
+// A worker.
+
+export type Stage = 'idle' | 'asking' | 'reading' | 'ready' | 'working' | 'done' | 'writing'
+export function stageOf({ memory: { ask, held } }: Self): Stage {
+  if (held === null) return ask === null ? 'idle' : 'asking'
+  if (held.job === null) return held.copy === null ? 'reading' : 'ready'
+  return held.job.doneMs === null ? 'working' : held.job.isSent ? 'writing' : 'done'
+}
+/** What is left of the lease by the own clock, in ms: below 0 when it is over, 0 without one. */
+export const leftMs = ({ clockMs, memory: { held } }: Self): number => (held?.endsMs ?? clockMs) - clockMs
+export const againAtMs = (self: Self): ClockMs => self.memory.sentMs + timeOf(self, 'againMs')
+/** When a holder stops waiting: at the end of its lease, but a write that has left gets time for its answer. */
+export const giveUpAtMs = (self: Self, { endsMs, job }: Held): ClockMs =>
+  job?.isSent === true ? Math.max(endsMs, againAtMs(self)) : endsMs
+
+// The lock.
+
+export const endOf = ({ fromMs, leaseMs, backMs }: Grant): ClockMs => Math.min(fromMs + leaseMs, backMs ?? Infinity)
+/** The grant whose lease runs by the lock's clock; null while the lock is free. */
+export const running = ({ clockMs, disk: { grant } }: Self): Grant | null =>
+  grant !== null && clockMs < endOf(grant) ? grant : null
+/** Who waits and still asks. A lease for one who sleeps would be lost time for all. */
+export const lineOf = (self: Self): Asker[] =>
+  self.memory.line.filter(({ heardMs }) => self.clockMs - heardMs <= ASKS_MISSED_MAX * timeOf(self, 'againMs'))
+
+/** `granted`: its lease runs. `done`: its lease was given back. */
+export function standingOf(self: Self, { from, message }: LetterOf<'ask'>): 'new' | 'in-line' | 'granted' | 'done' {
+  const { grant } = self.disk
+  if (grant?.node === from && grant.ask === message.ask) {
+    if (grant.backMs !== null) return 'done'
+    if (running(self) !== null) return 'granted'
+  }
+  return lineOf(self).some(({ node }) => node === from) ? 'in-line' : 'new'
+}
+
+// The file.
+
+export type Call = LetterOf<'read' | 'write'>
+export const passes = ({ disk: { fence, slack } }: Self, token: number): boolean => token + slack >= fence
+/** Under one token counts only rise, so a count that is not higher is a write that came twice. */
+export const hasStored = ({ disk }: Self, { token, count }: MessageOf<'write'>): boolean =>
+  token === disk.writtenUnder && count <= disk.count
+export const countIn = (message: Call['message']): number | null => (message.kind === 'write' ? message.count : null)
+export const visitOf = ({ memory }: Self, { message }: Call): Visit | undefined =>
+  memory.visits.findLast(({ token, count }) => token === message.token && count === countIn(message))
+
+/** The answer that a write has had before, and that still stands; null for one that has to be decided. */
+export function answerBefore(self: Self, call: Call): 'stored' | 'too-old' | null {
+  if (call.message.kind === 'read') return null
+  if (passes(self, call.message.token)) return hasStored(self, call.message) ? 'stored' : null
+  return visitOf(self, call)?.isServed === false ? 'too-old' : null
+}
+export const isUndecided = (self: Self, call: Call): boolean => isOpen(self, call) && answerBefore(self, call) === null
+
+/** What cannot be overlooked: a worker's place in line, and that one who is in line still asks. */
+export function arrive(self: Self, from: NodeId, message: Message): void {
+  self.memory.heardAtMs[from] = self.clockMs
+  if (message.kind === 'wait' && message.ask === self.memory.ask) self.memory.place = message.place
+  if (message.kind !== 'ask') return
+  const asker = lineOf(self).find(({ node }) => node === from)
+  if (asker !== undefined && message.askedMs > asker.askedMs)
+    Object.assign(asker, { ask: message.ask, askedMs: message.askedMs, heardMs: self.clockMs })
+}
+
+/** When each alarm is due. Those of a stage (`idle`, `ready`) are due from its beginning. */
+export function alarms(self: Self): { readonly [name: string]: ClockMs | null } {
+  const { grant } = self.disk,
+    { held, sinceMs } = self.memory,
+    job = held?.job ?? null,
+    stage = stageOf(self)
+  return {
+    free: grant === null ? null : endOf(grant),
+    idle: stage === 'idle' && self.requests.length > 0 ? sinceMs : null,
+    ready: stage === 'ready' ? sinceMs : null,
+    done: job === null || job.isSent ? null : job.beganMs + timeOf(self, 'workMs'),
+    over: held === null ? null : giveUpAtMs(self, held),
+    again: stage === 'asking' || stage === 'reading' || stage === 'writing' ? againAtMs(self) : null,
+  }
+}

@@ -1,0 +1,39 @@
+import { seconds } from '../../../invariants/common/words.ts'
+import type { ClaimWords } from '../../../sim/model/claim.ts'
+
+export type ClaimsWords = {
+  readonly [C in 'no-lost-update' | 'fencing-monotonic' | 'one-holder' | 'lease-kept' | 'writes-apart']: ClaimWords
+}
+
+export const english: ClaimsWords = {
+  'no-lost-update': {
+    words: 'No two customers are told the same count.',
+    prevention: 'The file refuses every token below the highest that it has seen, in a read or in a write.',
+    sentence: v =>
+      `${v['first']} told a customer the count ${v['count']} at ${seconds(v['firstMs'])}. ${v['second']} told another the same at ${seconds(v['atMs'])}: one add is lost.`,
+  },
+  'fencing-monotonic': {
+    words: 'The file accepts no token below the highest that it has seen.',
+    prevention: 'Keep the highest token on disk. Compare every write with it, and refuse what is lower.',
+    sentence: v =>
+      `${v['store']} accepted a write with token ${v['token']} at ${seconds(v['atMs'])}. It had seen token ${v['highest']} at ${seconds(v['seenMs'])}.`,
+  },
+  'one-holder': {
+    words: 'No two workers have a lease at once.',
+    prevention: 'Grant the lock only when it was given back, or when its lease is over. Silence is not enough.',
+    sentence: v =>
+      `${v['lock']} granted the lock to ${v['second']} at ${seconds(v['secondMs'])}. The lease of ${v['first']} ran until ${seconds(v['untilMs'])}.`,
+  },
+  'lease-kept': {
+    words: 'No worker writes after the end of its lease.',
+    prevention: 'Count from when you asked, on your own clock. Look at it again just before you write.',
+    sentence: v =>
+      `${v['node']} wrote with token ${v['token']} at ${seconds(v['atMs'])}. That lease had ended at ${seconds(v['endsMs'])}.`,
+  },
+  'writes-apart': {
+    words: 'No write lands between two writes of another lease.',
+    prevention: 'Once the file has seen a higher token, it refuses the lower one for ever.',
+    sentence: v =>
+      `${v['resource']} stored writes with token ${v['outerGrant']} at ${seconds(v['firstMs'])} and at ${seconds(v['againMs'])}. Between them it stored one of ${v['inner']}, with token ${v['innerGrant']}.`,
+  },
+}
