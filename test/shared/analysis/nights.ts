@@ -63,6 +63,11 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
     book: { act: () => [{ kind: 'repeat' }] },
     busy: onEvery('exactly-once', 'busy'),
   },
+  'replicated-log': {
+    take: { when: () => false },
+    cut: { when: () => false },
+    refuse: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+  },
   'latency-budget': { degrade: { on: ['request'], when: () => true, ...turnAway('degrade') } },
 }
 
@@ -128,6 +133,10 @@ const agreeing: typeof refusing = {
     take: onEvery('exactly-once', 'take'),
     busy: never,
     repeat: { act: () => [{ kind: 'book' }] },
+  },
+  'replicated-log': {
+    grant: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+    take: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
   },
   'latency-budget': { whole: { on: ['request'], when: () => true, ...turnAway('whole') } },
 }
