@@ -6,6 +6,7 @@ import { place as heartbeat } from './heartbeat/place.ts'
 import { place as latencyBudget } from './latency-budget/place.ts'
 import { place as lease } from './lease/place.ts'
 import { place as logicalClocks } from './logical-clocks/place.ts'
+import { place as paxos } from './paxos/place.ts'
 import { place as quorumStore } from './quorum-store/place.ts'
 import { place as replicatedLog } from './replicated-log/place.ts'
 import { place as sharding } from './sharding/place.ts'
@@ -86,6 +87,11 @@ export const missions: { readonly [id: string]: Mission } = {
     () => import('./replicated-log/index.ts'),
     () => import('./replicated-log/words/es.ts'),
     replicatedLog,
+  ),
+  paxos: mission(
+    () => import('./paxos/index.ts'),
+    () => import('./paxos/words/es.ts'),
+    paxos,
   ),
 }
 

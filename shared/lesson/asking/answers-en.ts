@@ -147,14 +147,32 @@ export const answers: MissionAnswers = {
     },
   ],
   'replicated-log': [
-    { option: 2, why: 'A log has no holes, and an entry has one place. After your no the leader goes back and sends entry 4 too.' },
+    {
+      option: 2,
+      why: 'A log has no holes, and an entry has one place. After your no the leader goes back and sends entry 4 too.',
+    },
     { option: 1, why: 'Only a minority had them, so they were never committed. The log of the new leader wins.' },
-    { option: 1, why: 'A high term only shows that it tried often. A leader must have every committed entry, so its log must not be behind yours.' },
-    { option: 2, why: 'They are on a majority of disks, and a majority elects the next leader. When its first entry is committed, all before it are again.' },
-    { option: 2, why: 'A customer is answered only after the commit. Its request may have been done elsewhere or not at all: it cannot know.' },
+    {
+      option: 1,
+      why: 'A high term only shows that it tried often. A leader must have every committed entry, so its log must not be behind yours.',
+    },
+    {
+      option: 2,
+      why: 'They are on a majority of disks, and a majority elects the next leader. When its first entry is committed, all before it are again.',
+    },
+    {
+      option: 2,
+      why: 'A customer is answered only after the commit. Its request may have been done elsewhere or not at all: it cannot know.',
+    },
     { option: 1, why: 'The last term counts first. Length decides only between logs that end in the same term.' },
-    { option: 1, why: 'A node whose log ends in term 3 could still be elected and cut it off. Once a majority has an entry of term 4, it cannot.' },
-    { option: 1, why: 'A leader that is cut off does not know that another has written since. A committed entry proves that it still led.' },
+    {
+      option: 1,
+      why: 'A node whose log ends in term 3 could still be elected and cut it off. Once a majority has an entry of term 4, it cannot.',
+    },
+    {
+      option: 1,
+      why: 'A leader that is cut off does not know that another has written since. A committed entry proves that it still led.',
+    },
   ],
   'latency-budget': [
     {
@@ -176,6 +194,36 @@ export const answers: MissionAnswers = {
       why: 'It opens only after failures. The first pages wait, and those after them do not ask that peer.',
     },
     { option: 1, why: 'A page is still of use without its picture. A page with a gap must not look whole.' },
+  ],
+  paxos: [
+    {
+      option: 2,
+      why: 'The proposer of 23 counts on your report. If you accepted 14 now, north could be chosen without its knowing.',
+    },
+    {
+      option: 2,
+      why: 'Only the highest number counts. If south had been chosen under 14, the proposal under 22 would have been south too.',
+    },
+    {
+      option: 1,
+      why: 'Safety never rests on time. But nothing makes a duel end: random rests or one leader only make that likely.',
+    },
+    {
+      option: 1,
+      why: 'That node and the two silent ones are a majority. You cannot tell whether they all accepted south, so you act as if they had.',
+    },
+    {
+      option: 1,
+      why: 'The last acceptor of that majority writes it to disk. From then on it is chosen, though no node knows it yet.',
+    },
+    {
+      option: 0,
+      why: 'The majority that promised 35 shares a node with the one that chose. And every proposal between the two was north, for the same reason.',
+    },
+    {
+      option: 1,
+      why: 'A leader only keeps duels away. Numbers and majorities keep the choice safe with any number of proposers.',
+    },
   ],
   sharding: [
     {
