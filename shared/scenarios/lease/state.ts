@@ -4,7 +4,7 @@ import type { Asker, Grant, Held, Lease, Message, MessageOf, Operation, Role, Se
 /** A worker who has missed so many asks in a row has left the line. */
 const ASKS_MISSED_MAX = 3
 
-/** Durations in ms: a lease, the work, the least of a lease with which work begins, and the wait before a repetition. */
+/** Durations in ms: a lease, the work, the least of a lease with which work begins, and the wait for an answer. */
 export const timings = (level: Level): Timings => ({
   leaseMs: 40_000,
   workMs: 4_000,

@@ -12,7 +12,7 @@ const SIZES = {
 } as const
 export const sizesOf = ({ isCompact }: Canvas) => SIZES[isCompact ? 'compact' : 'wide']
 
-/** A stretch of time on one of the three tracks, in ms from the beginning of the lease, and what the legend calls it. */
+/** A stretch of time on one of the three tracks, in ms from the beginning of the lease, with its name in the legend. */
 export interface Stretch {
   track: 'outside' | 'own' | 'other'
   fromMs: number

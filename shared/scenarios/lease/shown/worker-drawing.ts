@@ -6,7 +6,7 @@ import type { LeaseWords } from '../words/en.ts'
 import { beside, middleOf, ring } from './ring.ts'
 import type { Stretch } from './ring.ts'
 
-/** The lease by the worker's clock, and beside it what its memory says: that the lock is its own, however late it is. */
+/** The lease by the worker's clock, and beside it what its memory says: that the lock is its own, however late. */
 
 type Say = LeaseWords['drawn']
 
