@@ -27,7 +27,7 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Scenario<Paxos>
       key: 1,
       fields: { letter: letter('prepare'), durable: durable() },
       label: () => say.promise,
-      consequence: (_self, on) => say.nothingBelow(askOn(on)?.number ?? 0),
+      consequence: (_self, on) => say.number(askOn(on)?.number ?? 0),
       offered: (_self, on) => askOn(on)?.kind === 'prepare',
       refusal,
       perform(self, action, out) {

@@ -6,15 +6,15 @@ import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
 
 describe.skipIf(needs('chromium'))('paxos in a class', () => {
-  const at = site('paxos', () => ({ newSeed: () => 5 }))
+  const at = site('paxos', () => ({ newSeed: () => 6 }))
 
   test('[PAXOS-CLASS-1] a proposer passes over the reported gate, an acceptor rightly accepts, and the reveal says who erred', async () => {
     const { code, secret } = await openAt(at.served.url),
       host = await joinAt(at.served.url, code, { role: 'host', secret }),
       command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
-    const acceptor = await at.visit(`/play?code=${code}#name=Ada`)
+    const proposer = await at.visit(`/play?code=${code}#name=Ada`)
     await until('Ada', () => host.lobby.here === 1)
-    const proposer = await at.visit(`/play?code=${code}#name=Bo`)
+    const acceptor = await at.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => host.lobby.here === 2)
     await command({ kind: 'set-up', scenario: 'paxos', level: 'L2', clusterSize: 3, minutes: 20 })
     await command({ kind: 'stand-in', afterS: 0 })
@@ -27,17 +27,17 @@ describe.skipIf(needs('chromium'))('paxos in a class', () => {
     /** Lets the world run until a page shows something. Then it crawls, since a world that stands takes no key. */
     async function runTo(page: Page, shown: RegExp): Promise<void> {
       await command({ kind: 'speed', speed: 4 })
-      await page.getByText(shown).first().waitFor({ timeout: 20000 })
+      await page.getByText(shown).first().waitFor()
       await command({ kind: 'speed', speed: 0.25 })
       await page.waitForTimeout(STEADY_MS)
     }
     await command({ kind: 'resume' })
-    await runTo(proposer, /It had accepted north under 13/)
-    await proposer.keyboard.press('4')
-    await runTo(acceptor, /B asks: accept south under 22, flight 1/)
+    await runTo(proposer, /It had accepted south under 13/)
+    await proposer.keyboard.press('3')
+    await runTo(acceptor, /A asks: accept north under 21, flight 1/)
     await acceptor.keyboard.press('1')
-    await acceptor.getByRole('cell', { name: 'south 22' }).waitFor({ timeout: 8000 })
+    await acceptor.getByRole('cell', { name: 'north 21' }).waitFor()
     await command({ kind: 'end' })
-    await proposer.getByRole('heading', { name: 'You proposed south. The highest report was north.' }).waitFor({ timeout: 8000 })
+    await proposer.getByRole('heading', { name: 'You proposed north. The highest report was south.' }).waitFor()
   })
 })

@@ -82,7 +82,7 @@ function asking(self: Self, flight: number, ballot: Ballot, words: PaxosWords): 
         isWith: true,
         tone: report === null ? 'empty' : node === self.id ? 'own' : 'told',
         card: report === null ? say.nothing : gates[report.gate],
-        below: report === null ? say.soFar : say.under(report.number),
+        below: report === null ? say.before(ballot.number) : say.under(report.number),
       })),
       ...silent.map(node => without(node, ballot, words)),
     ],

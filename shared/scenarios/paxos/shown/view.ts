@@ -3,7 +3,7 @@ import { secondsText } from '../../../i18n/format.ts'
 import type { Scenario } from '../../../sim/model/scenario.ts'
 import type { Panel, StudentView, Told } from '../../../sim/model/shown/screen.ts'
 import type { Letter } from '../../../sim/model/types.ts'
-import { notesOf, openBallots, phaseOf, sizeOf, slotOf } from '../state.ts'
+import { majorityOf, notesOf, openBallots, phaseOf, sizeOf, slotOf } from '../state.ts'
 import type { Message, Operation, Paxos, Self } from '../types.ts'
 import type { PaxosWords } from '../words/en.ts'
 
@@ -92,9 +92,9 @@ function holdOf(self: Self, { flight, wish }: Operation, say: Say): string {
       : say.toldChosen(chosen)
   if (ballot === null) return wants
   const { number, gate, acceptedBy, reports } = ballot
-  return gate === null
-    ? `${wants} ${say.promised(Object.keys(reports).length, sizeOf(self), number)}`
-    : say.accepted(acceptedBy.length, sizeOf(self), { number, gate })
+  if (gate !== null) return say.accepted(acceptedBy.length, sizeOf(self), { number, gate })
+  const next = phaseOf(self, flight) === 'promised' ? say.propose : say.needs(majorityOf(self))
+  return `${wants} ${say.promised(Object.keys(reports).length, sizeOf(self), number)} ${next}`
 }
 
 /** All that a screen says, in the words of a language. */
@@ -104,9 +104,10 @@ export function tellingIn(
   return {
     view: self => view(self, say),
     tellLetter: (self, letter) => tellLetter(self, letter, say),
-    tellRequest: (self, { operation }) => ({
+    tellRequest: (self, { operation, deadlineAtMs }) => ({
       command: say.flight(operation.flight),
       hold: holdOf(self, operation, say),
+      countdown: say.leavesIn(operation.flight, secondsText(Math.max(0, deadlineAtMs - self.clockMs), 'left')),
       early: openBallots(self).some(({ flight }) => flight === operation.flight),
     }),
     tellReply: ({ flight, gate }) => say.replied(flight, gate),

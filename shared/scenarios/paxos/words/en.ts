@@ -43,7 +43,10 @@ const screen = {
   reported: (report: Report): string => `It had accepted ${proposal(report)}.`,
   hasPromised: (number: number): string => `Its promise is ${number}.`,
   wants: (wish: Gate): string => `The customer wants ${wish}.`,
-  promised: (count: number, of: number, number: number): string => `${count} of ${of} promised ${number}. Propose:`,
+  promised: (count: number, of: number, number: number): string => `${count} of ${of} promised ${number}.`,
+  propose: 'Propose:',
+  needs: (majority: number): string => `You need ${majority}.`,
+  leavesIn: (flight: number, time: string): string => `Your customer for flight ${flight} leaves in ${time}.`,
   accepted: (count: number, of: number, one: Proposal): string => `${count} of ${of} accepted ${proposal(one)}.`,
   toldChosen: (one: Proposal): string => `A peer says that a majority accepted ${proposal(one)}.`,
   promisedNow: (count: number, of: number, number: number, reports: number): string =>
@@ -72,7 +75,7 @@ const drawing = {
   told: (flight: number, gate: string, number: number): string =>
     `Flight ${flight}: ${gate} was chosen under ${number}.`,
   nothing: 'nothing',
-  soFar: 'so far',
+  before: (number: number): string => `before ${number}`,
   under: (number: number): string => `under ${number}`,
   silent: 'no answer',
   no: 'no',
@@ -93,11 +96,11 @@ const drawing = {
 
 const keys = {
   promise: 'Promise',
-  nothingBelow: (number: number): string => `none below ${number}`,
+  number: (number: number): string => `number ${number}`,
   accept: 'Accept',
   under: (number: number): string => `under ${number}`,
   no: 'Say no',
-  promised: (number: number): string => (number === 0 ? 'no promise yet' : `promised ${number}`),
+  promised: (number: number): string => (number === 0 ? 'yours: none' : `yours: ${number}`),
   prepare: 'Ask for promises',
   withNumber: (number: number): string => `with the number ${number}`,
   propose: 'Propose',
