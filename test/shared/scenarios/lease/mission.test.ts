@@ -1,0 +1,221 @@
+import { describe, expect, test } from 'vitest'
+import { deskOf } from '../../../../client/model/student/actions.ts'
+import { dialsOf } from '../../../../client/model/student/sliders.ts'
+import { watchEarned } from '../../../../shared/analysis/earned.ts'
+import { faults } from '../../../../shared/faults/index.ts'
+import { settingsFor } from '../../../../shared/recording/header.ts'
+import { truthOf } from '../../../../shared/reveal/truth.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { cast } from '../../../../shared/scenarios/lease/state.ts'
+import type { Message, Self } from '../../../../shared/scenarios/lease/types.ts'
+import { actionOf } from '../../../../shared/seat/action.ts'
+import { nodeIds, turnIn } from '../../../../shared/sim/create.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { CANVASES } from '../../../../shared/sim/model/shown/drawing.ts'
+import type { Json } from '../../../../shared/sim/model/types.ts'
+import { start } from '../../../../shared/sim/simulation.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { sit } from '../../reveal/students.ts'
+
+const mission = scenarios['lease']!
+const none = { letter: null, request: null, taken: null, last: null }
+const IDS = nodeIds(4)
+
+/** A is the lock, C the file, B and D work. Every message takes 1 s, and no clock shows what another does. */
+function office(students: readonly string[]) {
+  const facts: Fact[] = [],
+    scenario: Scenario = { ...mission, workload: { ...mission.workload, gapMs: () => [1_000, 1_000] } },
+    playedBy = IDS.map(id => (students.includes(id) ? ('student' as const) : ('bot' as const))),
+    settings = {
+      ...settingsFor(scenario, 1, 4, 300_000, 'L2', playedBy),
+      turn: 0,
+      latency: { shape: 'constant', ms: 1_000 } as const,
+      clockOffsetsMs: [5_000, -5_000, 0, 2_000],
+    },
+    earned = watchEarned(scenario, { seed: 1, settings }),
+    sim = start({ scenario, faults, sink: fact => void (facts.push(fact), earned.take(fact)) }, 1, settings),
+    self = (id: string) => sim.self(IDS.indexOf(id)) as Self,
+    wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms),
+    keys = (id: string) => {
+      const { dock, cards } = deskOf(scenario, self(id), 'L2', none, null)
+      return [...cards.flatMap(({ state, choices }) => (state === 'hot' ? choices : [])), ...dock]
+    }
+  function until(holds: () => boolean): void {
+    for (let step = 0; !holds(); step++) {
+      if (step > 400) throw new Error(`never: ${holds.toString()}`)
+      wait(250)
+    }
+  }
+  return {
+    self,
+    wait,
+    until,
+    labels: (id: string) => keys(id).map(({ label }) => label),
+    /** Waits for a key, and presses it. */
+    press(id: string, kind: string): void {
+      const find = () => keys(id).find(({ action }) => action.kind === kind)
+      until(() => find() !== undefined)
+      const seat = IDS.indexOf(id),
+        read = actionOf({ scenario, sim }, seat, find()!.action as never)
+      if (read.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: read.action })
+    },
+    fault: (type: string, params: Json, durationMs: number) =>
+      sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `${type} ${sim.world.nowMs}`, type, params, durationMs }),
+    heard: (id: string, kind: Message['kind']) => self(id).inbox.some(({ message }) => message.kind === kind),
+    broken: () => [...new Set(facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))],
+    headline: (id: string) => mission.hindsight!.surprise(self(id), truthOf(sim))?.headline.join(' '),
+    wrongAt: (id: string) => earned.result(sim.world.nowMs).seats[IDS.indexOf(id)]! < 0,
+  }
+}
+type Office = ReturnType<typeof office>
+
+/** B gets the lock first, reads, and sleeps for 45 s in the midst of its work. */
+function withSleeper(...others: string[]): Office {
+  const at = office(['B', 'D', ...others])
+  at.press('B', 'ask')
+  at.until(() => at.self('B').memory.held?.job != null)
+  at.fault('pause', { nodes: ['B'] }, 45_000)
+  return at
+}
+/** D gets the lock when B's lease is over, and its read reaches the file. */
+function overtaken(at: Office): void {
+  at.press('D', 'ask')
+  at.until(() => at.self('C').disk.fence === 2)
+}
+
+describe('the holder that sleeps', () => {
+  test('[LEASE-1] wakes sure of its lock, with its clock against it, and all three keys', () => {
+    const at = withSleeper()
+    at.wait(46_000)
+    expect(mission.drawing!(at.self('B'), CANVASES[0], null).summary).toMatch(/the lock is yours.* 10 s past its end/)
+    expect(mission.drawing!(at.self('B'), CANVASES[0], null).marks).toContainEqual(
+      expect.objectContaining({ text: 'you were not there' }),
+    )
+    expect(at.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Ask A again', 'Give it back'])
+  })
+
+  test('[LEASE-2] is stopped by a token that the file has only seen in a read, and pays alone', () => {
+    const at = withSleeper()
+    overtaken(at)
+    at.press('B', 'write')
+    at.until(() => at.heard('B', 'too-old'))
+    expect([at.self('C').disk.count, at.broken(), at.wrongAt('B'), at.wrongAt('C')]).toEqual([
+      0,
+      ['lease-kept'],
+      true,
+      false,
+    ])
+    expect(at.headline('B')).toMatch(/too late\. The token of the file stopped you\./)
+  })
+
+  test('[LEASE-3] is not stopped while nobody else has come, and nothing is lost', () => {
+    const at = withSleeper()
+    at.press('B', 'write')
+    at.until(() => at.heard('B', 'stored'))
+    expect([at.broken(), at.headline('B')]).toEqual([['lease-kept'], expect.stringContaining('Nothing stopped you.')])
+  })
+
+  test('[LEASE-4] loses an add where the file lets it in, and the file pays', () => {
+    const at = withSleeper('C')
+    overtaken(at)
+    at.press('B', 'write')
+    at.press('C', 'accept')
+    at.press('D', 'write')
+    at.press('C', 'accept')
+    at.until(() => at.heard('D', 'stored'))
+    expect([at.broken(), at.wrongAt('C')]).toEqual([['lease-kept', 'fencing-monotonic', 'no-lost-update'], true])
+    expect(at.headline('C')).toBe('You accepted token 1. You had seen token 2.')
+  })
+
+  test('[LEASE-5] is stopped by a file that has lost its power meanwhile', () => {
+    const at = withSleeper()
+    overtaken(at)
+    at.wait(250)
+    at.fault('power-cut', { nodes: ['C'] }, 1_000)
+    at.wait(1_500)
+    at.press('B', 'write')
+    at.until(() => at.heard('B', 'too-old'))
+    expect(at.self('C').disk.count).toBe(0)
+  })
+})
+
+describe('the lock', () => {
+  test('[LEASE-6] a worker counts from its ask, so it stops before the lock does, whose clock is 10 s ahead', () => {
+    const at = withSleeper(),
+      { fromMs, leaseMs } = at.self('A').disk.grant!,
+      [lock, worker] = [at.self('A'), at.self('B')]
+    expect(fromMs + leaseMs - lock.clockMs - (worker.memory.held!.endsMs - worker.clockMs)).toBe(1_000)
+  })
+
+  test('[LEASE-7] a lost grant is said again with its token, and a crash of the lock frees nothing', () => {
+    const at = office(['B', 'D'])
+    at.press('B', 'ask')
+    at.fault('one-way', { from: ['A'], to: ['B'] }, 3_000)
+    at.wait(2_000)
+    at.fault('power-cut', { nodes: ['A'] }, 1_000)
+    at.wait(1_500)
+    at.press('D', 'ask')
+    at.wait(8_000)
+    expect([at.self('B').memory.held?.token, at.self('D').memory.place, at.broken()]).toEqual([1, 1, []])
+  })
+
+  test('[LEASE-8] to grant during a lease breaks a promise, and the late release of that lease frees nothing', () => {
+    const at = office(['A', 'B', 'D'])
+    at.press('B', 'ask')
+    at.press('A', 'grant')
+    at.press('D', 'ask')
+    at.press('A', 'queue')
+    at.press('A', 'next')
+    at.press('B', 'release')
+    at.wait(2_000)
+    expect([at.broken(), at.wrongAt('A')]).toEqual([['one-holder'], true])
+    expect(at.self('A').disk.grant).toMatchObject({ node: 'D', token: 2, backMs: null })
+  })
+
+  test('[LEASE-9] one who has fallen silent in line is passed over', () => {
+    const at = withSleeper()
+    at.press('D', 'ask')
+    at.wait(3_000)
+    at.fault('partition', { side: ['D'] }, 60_000)
+    at.wait(40_000)
+    expect(at.self('A').disk.grant?.token).toBe(1)
+  })
+})
+
+test('[LEASE-10] as the turn goes round each seat has the lock and the file once, and each role has its slider', () => {
+  for (let count = mission.nodes.min; count <= mission.nodes.max; count++) {
+    const ids = nodeIds(count)
+    for (const id of ids)
+      expect(
+        ids
+          .map((_, turn) => cast(ids, turn)[id])
+          .filter(role => role !== 'worker')
+          .toSorted(),
+      ).toEqual(['file', 'lock'])
+  }
+  const at = office([])
+  expect(['A', 'B', 'C'].map(id => dialsOf(mission, at.self(id), null).map(({ name }) => name))).toEqual([
+    ['leaseMs'],
+    ['marginMs'],
+    ['slack'],
+  ])
+})
+
+test('[LEASE-11] the plan puts a lone student to sleep at work, and brings the file a write that is too old', () => {
+  for (const seed of seedsTo(draws({ test: 3, soak: 100 }))) {
+    const seat = (turnIn({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5,
+      seen = new Set<string>()
+    sit(mission, {
+      seed,
+      seats: [seat],
+      onFact(fact, sim) {
+        const { id, memory, disk } = sim.self(Math.max(0, sim.ids.indexOf(fact.node ?? ''))) as Self
+        if (fact.kind === 'paused' && id === sim.ids[seat] && memory.held?.job?.isSent === false) seen.add('asleep')
+        const message = fact.kind === 'delivered' ? (fact.body as Message) : null
+        if (message?.kind === 'write' && message.token < disk.fence) seen.add('too old')
+      },
+    })
+    expect([seed, ...[...seen].toSorted()]).toEqual([seed, 'asleep', 'too old'])
+  }
+})
