@@ -8,14 +8,14 @@ import type { Acted, Disk, Entry } from '../types.ts'
 export type Drawn = { readonly [node: NodeId]: readonly number[] }
 
 /**
- * A disk with such a log. A term's first entry is its leader's empty one. The others are writes of a customer who has
- * gone, to a key that nobody reads: a history cannot begin with values that nobody in it wrote.
+ * A disk with such a log. After an empty entry come writes of a customer who has gone, to a key that nobody reads: a
+ * history cannot begin with values that nobody in it wrote. Each writes its term, so rivals at an index differ.
  */
 export function diskWith(terms: readonly number[], term: number, votedFor: NodeId | null): Disk {
   const log = terms.map((of, at): Entry => ({
     written: at + 1,
     term: of,
-    command: of !== terms[at - 1] ? null : { kind: 'write', customer: 0, number: at + 1, key: 'z', value: at + 1 },
+    command: at === 0 ? null : { kind: 'write', customer: 0, number: at + 1, key: 'z', value: of },
   }))
   return { term, votedFor, log, written: log.length }
 }
