@@ -11,7 +11,7 @@ test('[POSITION-12] alone, a position is chosen, stands in the address, seats th
   await page.getByLabel('Start from').selectOption('figure-7')
   await page.getByText('You are F, one of 7 nodes.').waitFor()
   await page.locator('button[type=submit]').click()
-  await page.getByText('follower in term 7').first().waitFor()
+  await page.getByText('G asks for your vote in term 8').first().waitFor()
   expect(page.url()).toContain('position=figure-7')
   await page.reload()
   await page.getByRole('button', { name: 'Go on' }).click()

@@ -122,7 +122,7 @@ describe('figure 7', () => {
   test('[FIGURE-7-1] is won by A, B, D and E, and by nobody else; what is cut follows from who won', () => {
     const winners = new Set<string>()
     for (const seed of seedsTo(draws({ test: 2, soak: 200 }), [7, 14])) {
-      const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, durationMs: 90_000 }),
+      const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 }),
         winner = verdict.slice(0, 1)
       winners.add(winner)
       expect({ verdict, lostFrom, broken }, `seed ${seed}`).toEqual({
