@@ -1,9 +1,9 @@
 import { box, labelled, line, text } from '../../marks.ts'
 import type { Canvas, Drawing, Mark, Tone } from '../../../sim/model/shown/drawing.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { highestOf, rankOf } from '../proposals.ts'
+import { rankOf } from '../proposals.ts'
 import { majorityOf, notesOf, sizeOf } from '../state.ts'
-import type { Ballot, Gate, Self } from '../types.ts'
+import type { Ballot, Gate, Report, Self } from '../types.ts'
 import type { PaxosWords } from '../words/en.ts'
 
 /**
@@ -65,15 +65,20 @@ function without(node: NodeId, ballot: Ballot | null, { drawing: say }: PaxosWor
     : { node, isWith: false, tone: 'empty', card: say.no, below: say.has(promised) }
 }
 
+/** What the promises of a majority say of an earlier choice. Who reported nothing was in no majority that chose. */
+function lessonOf(reports: Report[], silent: number, majority: number): 'noneAccepted' | 'tooFew' | 'did' | 'mayHave' {
+  const numbers = reports.map(rankOf).filter(number => number > 0)
+  if (numbers.length === 0) return 'noneAccepted'
+  if (numbers.length + silent < majority) return 'tooFew'
+  return numbers.some(number => numbers.filter(one => one === number).length >= majority) ? 'did' : 'mayHave'
+}
+
 function asking(self: Self, flight: number, ballot: Ballot, words: PaxosWords): Scene {
   const { drawing: say, gates } = words,
     promises = Object.entries(ballot.reports).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b)),
     silent = nodesOf(self).filter(node => !(node in ballot.reports)),
-    highest = highestOf(Object.values(ballot.reports)),
     majority = majorityOf(self),
-    isEnough = promises.length >= majority,
-    // Who reported nothing was in no majority that chose.
-    possible = silent.length + promises.filter(([, report]) => report !== null).length
+    isEnough = promises.length >= majority
   return {
     headline: say.promised(flight, promises.length, sizeOf(self), ballot.number),
     columns: [
@@ -87,13 +92,7 @@ function asking(self: Self, flight: number, ballot: Ballot, words: PaxosWords): 
       ...silent.map(node => without(node, ballot, words)),
     ],
     dotted: isEnough ? majority : silent.length,
-    caption: !isEnough
-      ? say.unseen
-      : highest === null
-        ? say.noneAccepted
-        : possible < majority
-          ? say.tooFew
-          : say.mayHave,
+    caption: isEnough ? say[lessonOf(Object.values(ballot.reports), silent.length, majority)] : say.unseen,
   }
 }
 

@@ -84,6 +84,7 @@ const drawing = {
   unseen: 'A majority in the dots may have chosen, and you would not know.',
   noneAccepted: 'Every other majority has one of yours, who had accepted nothing.',
   tooFew: 'Too few had accepted to choose a gate before you.',
+  did: 'A majority accepted under one number: they chose before you.',
   mayHave: 'Did the majority in the dots choose before you? You cannot know.',
   needs: (majority: number): string => `A gate is chosen when ${majority} accept it under one number.`,
   staysChosen: 'Every later majority has a node that accepted it.',

@@ -70,6 +70,24 @@ test('[PAXOS-12] the screen states the reports, and no key gives the gate away',
   expect(GATES.filter(gate => isSound(self, { kind: 'propose', request: 1, gate }))).toEqual(['south'])
 })
 
+test.each([
+  [[11, 0], 'You cannot know'],
+  [[11, 11, 11], 'they chose before you'],
+  [[11, 0, 0, 0], 'Too few had accepted'],
+  [[0, 0], 'had accepted nothing'],
+  [[11], 'you would not know'],
+])('[PAXOS-20] of reports under %j the drawing says: %s', (numbers, words) => {
+  const { self, gets } = proposer()
+  for (const [at, number] of numbers.entries())
+    gets(self.peers[at]!, {
+      kind: 'promise',
+      flight,
+      number: 13,
+      accepted: number === 0 ? null : { number, gate: 'west' },
+    })
+  expect(paxos.drawing?.(self, CANVASES[0], null).summary).toContain(words)
+})
+
 test('[PAXOS-13] a proposer that has promised a rival more does not accept its own proposal', () => {
   const { self, gets, does } = proposer()
   does({ kind: 'promise', letter: gets('D', { kind: 'prepare', flight, number: 14 }), durable: true })
