@@ -92,6 +92,32 @@ export const answers: MissionAnswers = {
       why: 'During a cut each side shows only what has reached it. Nothing is lost, and no reply comes before its post.',
     },
   ],
+  lease: [
+    {
+      option: 1,
+      why: 'Silence does not tell a dead holder from a slow one. But a good holder stops by itself when its lease is over.',
+    },
+    {
+      option: 2,
+      why: 'The write has left the holder, and never passes the lock. Only the file sees it, with a token that is too low.',
+    },
+    {
+      option: 0,
+      why: 'The ask left before the lock began to count. So the lease of the worker ends first, whatever the two clocks show.',
+    },
+    {
+      option: 1,
+      why: 'A write may leave in the last second of any lease, and pauses and delays have no limit. A long lease only makes all wait longer.',
+    },
+    {
+      option: 1,
+      why: 'The holder of 8 builds on what it has read. Its write would wipe out the add of 7, which was told “done”.',
+    },
+    {
+      option: 1,
+      why: 'The file lets only the newest holder in, so no add is lost. The token gives safety; the lease saves work.',
+    },
+  ],
   'exactly-once': [
     {
       option: 2,
@@ -121,14 +147,32 @@ export const answers: MissionAnswers = {
     },
   ],
   'replicated-log': [
-    { option: 2, why: 'A log has no holes, and an entry has one place. After your no the leader goes back and sends entry 4 too.' },
+    {
+      option: 2,
+      why: 'A log has no holes, and an entry has one place. After your no the leader goes back and sends entry 4 too.',
+    },
     { option: 1, why: 'Only a minority had them, so they were never committed. The log of the new leader wins.' },
-    { option: 1, why: 'A high term only shows that it tried often. A leader must have every committed entry, so its log must not be behind yours.' },
-    { option: 2, why: 'They are on a majority of disks, and a majority elects the next leader. When its first entry is committed, all before it are again.' },
-    { option: 2, why: 'A customer is answered only after the commit. Its request may have been done elsewhere or not at all: it cannot know.' },
+    {
+      option: 1,
+      why: 'A high term only shows that it tried often. A leader must have every committed entry, so its log must not be behind yours.',
+    },
+    {
+      option: 2,
+      why: 'They are on a majority of disks, and a majority elects the next leader. When its first entry is committed, all before it are again.',
+    },
+    {
+      option: 2,
+      why: 'A customer is answered only after the commit. Its request may have been done elsewhere or not at all: it cannot know.',
+    },
     { option: 1, why: 'The last term counts first. Length decides only between logs that end in the same term.' },
-    { option: 1, why: 'A node whose log ends in term 3 could still be elected and cut it off. Once a majority has an entry of term 4, it cannot.' },
-    { option: 1, why: 'A leader that is cut off does not know that another has written since. A committed entry proves that it still led.' },
+    {
+      option: 1,
+      why: 'A node whose log ends in term 3 could still be elected and cut it off. Once a majority has an entry of term 4, it cannot.',
+    },
+    {
+      option: 1,
+      why: 'A leader that is cut off does not know that another has written since. A committed entry proves that it still led.',
+    },
   ],
   'latency-budget': [
     {

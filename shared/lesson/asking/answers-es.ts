@@ -101,6 +101,32 @@ export const answers: MissionAnswers = {
       why: 'Durante un corte cada lado muestra solo lo que le ha llegado. Nada se pierde, y ninguna respuesta sale antes que su mensaje.',
     },
   ],
+  lease: [
+    {
+      option: 1,
+      why: 'El silencio no distingue a quien cayó de quien va lento. Pero un buen operario para solo cuando acaba su permiso.',
+    },
+    {
+      option: 2,
+      why: 'La escritura ya salió, y no pasa por el cerrojo. Solo la ve el archivo, con un número demasiado bajo.',
+    },
+    {
+      option: 0,
+      why: 'La petición salió antes de que el cerrojo empezara a contar. Así el permiso del operario acaba primero, marquen lo que marquen los relojes.',
+    },
+    {
+      option: 1,
+      why: 'Una escritura puede salir en el último segundo de cualquier permiso, y las pausas y los retrasos no tienen límite. Un permiso largo solo alarga la espera.',
+    },
+    {
+      option: 1,
+      why: 'Quien tiene el 8 parte de lo que leyó. Su escritura borraría la suma del 7, a la que se dijo «hecho».',
+    },
+    {
+      option: 1,
+      why: 'El archivo solo deja entrar al más reciente, así que no se pierde ninguna suma. El número da la seguridad; el permiso ahorra trabajo.',
+    },
+  ],
   'exactly-once': [
     {
       option: 2,
@@ -130,14 +156,35 @@ export const answers: MissionAnswers = {
     },
   ],
   'replicated-log': [
-    { option: 2, why: 'Un registro no tiene huecos, y cada entrada tiene un solo sitio. Tras tu rechazo, el líder retrocede y envía también la 4.' },
+    {
+      option: 2,
+      why: 'Un registro no tiene huecos, y cada entrada tiene un solo sitio. Tras tu rechazo, el líder retrocede y envía también la 4.',
+    },
     { option: 1, why: 'Solo las tenía una minoría, así que nunca se confirmaron. Gana el registro del nuevo líder.' },
-    { option: 1, why: 'Un mandato alto solo dice que lo intentó muchas veces. Un líder debe tener todo lo confirmado: su registro no puede ir por detrás del tuyo.' },
-    { option: 2, why: 'Están en una mayoría de discos, y una mayoría elige al próximo líder. Al confirmarse su primera entrada, se confirman las anteriores.' },
-    { option: 2, why: 'A un cliente solo se le responde tras confirmar. Su petición pudo hacerse en otro sitio o no hacerse: no puede saberlo.' },
-    { option: 1, why: 'Primero cuenta el último mandato. La longitud solo decide entre registros que acaban en el mismo.' },
-    { option: 1, why: 'Un nodo cuyo registro acaba en el mandato 3 aún podría salir elegido y cortarla. Si una mayoría tiene una del mandato 4, ya no.' },
-    { option: 1, why: 'Un líder aislado no sabe que otro ha escrito después. Una entrada confirmada prueba que aún mandaba.' },
+    {
+      option: 1,
+      why: 'Un mandato alto solo dice que lo intentó muchas veces. Un líder debe tener todo lo confirmado: su registro no puede ir por detrás del tuyo.',
+    },
+    {
+      option: 2,
+      why: 'Están en una mayoría de discos, y una mayoría elige al próximo líder. Al confirmarse su primera entrada, se confirman las anteriores.',
+    },
+    {
+      option: 2,
+      why: 'A un cliente solo se le responde tras confirmar. Su petición pudo hacerse en otro sitio o no hacerse: no puede saberlo.',
+    },
+    {
+      option: 1,
+      why: 'Primero cuenta el último mandato. La longitud solo decide entre registros que acaban en el mismo.',
+    },
+    {
+      option: 1,
+      why: 'Un nodo cuyo registro acaba en el mandato 3 aún podría salir elegido y cortarla. Si una mayoría tiene una del mandato 4, ya no.',
+    },
+    {
+      option: 1,
+      why: 'Un líder aislado no sabe que otro ha escrito después. Una entrada confirmada prueba que aún mandaba.',
+    },
   ],
   'latency-budget': [
     {
