@@ -1,10 +1,11 @@
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
+import { triggerOf } from '../../sim/model/types.ts'
 import type { FactNo, Letter, NodeEvent, Self, SimMs, Trigger } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import { eventsFor } from './offers.ts'
 import type { Offer } from './offers.ts'
-import { triggerOf, waitingActs, waitingRules } from './pending-rules.ts'
+import { waitingActs, waitingRules } from './pending-rules.ts'
 
 /** One decision of a student, judged by the mission's `allows` and by what the node knew then. */
 export interface Decision {

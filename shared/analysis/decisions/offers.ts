@@ -1,9 +1,10 @@
 import { LEAST } from '../../sim/engine/dice.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { ActionSpec, Scenario } from '../../sim/model/scenario.ts'
+import { triggerOf } from '../../sim/model/types.ts'
 import type { FactNo, Letter, NodeEvent, OpenRequest, Self, Shape, Trigger } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
-import { triggerOf, waitingRules } from './pending-rules.ts'
+import { waitingRules } from './pending-rules.ts'
 
 /** What a student is asked to decide: which events offer a decision, and which of them an action is about. */
 

@@ -1,14 +1,7 @@
 import type { Rule, Scenario } from '../../sim/model/scenario.ts'
-import type { Level, NodeEvent, Self, Shape, Trigger } from '../../sim/model/types.ts'
+import { triggerOf } from '../../sim/model/types.ts'
+import type { Level, NodeEvent, Self, Shape } from '../../sim/model/types.ts'
 import { LEAST } from '../../sim/engine/dice.ts'
-
-/** What a rule says it acts on, of an event: `message beat`, `alarm stand`, `request`, `start`. */
-export const triggerOf = (event: NodeEvent): Trigger =>
-  event.on === 'message'
-    ? `message ${event.letter.message.kind}`
-    : event.on === 'alarm'
-      ? `alarm ${event.name}`
-      : event.on
 
 /**
  * The rules that would act on an event now and wait for the student to: those that do not run by themselves at this

@@ -1,5 +1,5 @@
-import { triggerOf } from '../../analysis/decisions/pending-rules.ts'
 import { unreachable } from '../../sim/model/assert.ts'
+import { triggerOf } from '../../sim/model/types.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { isAllowedBy } from './proposals.ts'
 import { rules } from './rules.ts'

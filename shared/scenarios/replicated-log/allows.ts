@@ -1,4 +1,4 @@
-import { triggerOf } from '../../analysis/decisions/pending-rules.ts'
+import { triggerOf } from '../../sim/model/types.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { isLetter, letterOf, requestOf } from '../usual/in-hand.ts'
 import { endOf, indexOf, keptBy } from './log.ts'

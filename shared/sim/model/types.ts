@@ -97,6 +97,14 @@ export type NodeEvent<S extends Shape = Shape> =
 /** `message ask-vote`, `alarm beat`, `request` or `start`. */
 export type Trigger = `message ${string}` | `alarm ${string}` | 'request' | 'start'
 
+/** What a rule says it acts on, of an event: `message beat`, `alarm stand`, `request`, `start`. */
+export const triggerOf = (event: NodeEvent): Trigger =>
+  event.on === 'message'
+    ? `message ${event.letter.message.kind}`
+    : event.on === 'alarm'
+      ? `alarm ${event.name}`
+      : event.on
+
 /** How a latency is distributed; one way, in whole ms. */
 export type LatencyShape =
   | { shape: 'constant'; ms: number }

@@ -15,7 +15,7 @@ import { start } from '../../../shared/sim/simulation.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Level, NodeEvent, Shape } from '../../../shared/sim/model/types.ts'
 import { changesOf, isOf } from './nights.ts'
-import { triggerOf } from '../../../shared/analysis/decisions/pending-rules.ts'
+import { triggerOf } from '../../../shared/sim/model/types.ts'
 import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
 
 /** Students who play by rules: the good ones, those of a misconception, or none at all. One at A, or five. */

@@ -3,7 +3,7 @@ import { adoptHighest } from './adopt-highest.ts'
 import { agreement, chosenBeforeSaid, validity } from './chosen.ts'
 import { promiseKept } from './promise-kept.ts'
 
-/** All claims of the mission, in the order in which the cockpit shows them. A breach names its `node`, if it has one. */
+/** All claims of the mission, in the order in which the cockpit shows them. The `node` of a breach pays for it. */
 export const claims = {
   agreement: agreement as unknown as Claim,
   'chosen-before-said': chosenBeforeSaid as unknown as Claim,

@@ -124,8 +124,8 @@ export const spanish: PaxosWords = {
   drawing,
   keys,
   refusals: {
-    'answered-already': () => 'Ya has respondido a esta carta.',
-    'asked-already': () => 'Ya has pedido promesas para este vuelo.',
+    'answered-already': () => 'Ya respondiste a esta carta.',
+    'asked-already': () => 'Ya pediste promesas para este vuelo.',
     'ask-first': () => 'Pide promesas primero.',
     'proposed-already': () => 'Este número ya tiene su puerta. Otra puerta necesita un número nuevo.',
     'propose-first': () => 'Propón una puerta primero.',
