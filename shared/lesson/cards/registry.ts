@@ -157,7 +157,7 @@ export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
   compared: {
     part: 'coordination',
     minutes: 5,
-    missions: ['quorum-store', 'election', 'paxos'],
+    missions: ['quorum-store', 'paxos', 'replicated-log', 'election', 'lease'],
     en: {
       title: 'Five protocols compared',
       terms: ['safety', 'progress', 'consensus', 'compare-and-set', 'clock drift'],

@@ -19,7 +19,7 @@ const table: CardTable = {
           cells: [
             'Linearizable reads and writes, but no compare-and-set',
             'One value, chosen for ever: consensus',
-            'One order of all commands, so compare-and-set too',
+            'One order of all commands: enough for compare-and-set',
             'At most one leader a term. It serves under a lease',
             'One holder at a time, and a token that fences old ones off',
           ],
@@ -57,7 +57,7 @@ const table: CardTable = {
               3,
               'A majority that answers in time, and one proposer or leader that nobody interrupts. Without any bound on delays, no deterministic consensus is sure to end if one node may crash (FLP)',
             ],
-            'Lock and store that answer, and work that fits in one lease',
+            'Lock and file that answer, and work that fits in one lease',
           ],
         },
       ],
@@ -91,7 +91,7 @@ export const english = {
       {
         said: 'With good clocks a lease is enough.',
         reply:
-          'The holder can pause after its last look at the clock. Only the store can stop that write, by its token.',
+          'The holder can pause after its last look at the clock. Only the file can stop that write, by its token.',
       },
       {
         said: 'Read, then write: that is compare-and-set.',

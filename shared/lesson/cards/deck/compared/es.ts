@@ -19,7 +19,7 @@ const table: CardTable = {
           cells: [
             'Lectura y escritura linealizables, sin compare-and-set',
             'Un valor, elegido para siempre: consenso',
-            'Un solo orden de comandos, y así compare-and-set',
+            'Un solo orden de comandos: basta para compare-and-set',
             'A lo sumo un líder por mandato. Atiende con un permiso',
             'Un titular cada vez, y un número que frena a los anteriores',
           ],
@@ -63,7 +63,7 @@ const table: CardTable = {
               3,
               'Una mayoría que responda a tiempo, y un proponente o líder al que nadie interrumpa. Sin cota para los retrasos, ningún consenso determinista garantiza acabar si un nodo puede caer (FLP)',
             ],
-            'Cerrojo y almacén que respondan, y trabajo que quepa en el plazo',
+            'Cerrojo y archivo que respondan, y trabajo que quepa en el plazo',
           ],
         },
       ],
@@ -96,7 +96,7 @@ export const spanish: typeof english = {
     heard: [
       {
         said: 'Con buenos relojes basta un permiso.',
-        reply: 'El titular puede detenerse tras mirar el reloj. Solo el almacén frena esa escritura, por su número.',
+        reply: 'El titular puede detenerse tras mirar el reloj. Solo el archivo frena esa escritura, por su número.',
       },
       {
         said: 'Leer y luego escribir ya es compare-and-set.',

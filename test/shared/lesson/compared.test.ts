@@ -1,0 +1,91 @@
+import { describe, expect, test } from 'vitest'
+import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
+import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
+import { english } from '../../../shared/lesson/cards/deck/compared/en.ts'
+import { spanish } from '../../../shared/lesson/cards/deck/compared/es.ts'
+import { cardPlaces } from '../../../shared/lesson/cards/registry.ts'
+import { playRound } from '../../../shared/recording/play-headless.ts'
+import { missions } from '../../../shared/scenarios/registry.ts'
+import type { PlanStep } from '../../../shared/sim/model/plan.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { usualLimits } from '../../../shared/scenarios/usual/limits.ts'
+import { draws, seedsTo } from '../../draws.ts'
+import { goodPlan, scenarioOf } from '../scenarios/contract/rounds.ts'
+
+/** What the card `compared` says of the missions, tried on the missions themselves. */
+
+const COLUMNS = ['quorum-store', 'paxos', 'replicated-log', 'election', 'lease']
+const ROUNDS = draws({ test: 3, soak: 300 })
+
+const planOf = (steps: readonly PlanStep[]): ChaosPlan => ({
+  format: PLAN_FORMAT,
+  title: 'Trial',
+  scenario: null,
+  seed: 1,
+  steps,
+})
+
+/** The claims that bots who play well break in so many rounds. */
+function broken(scenario: Scenario, rounds: number, chaos: ChaosPlan | 'monkey'): string[] {
+  const claims = new Set<string>()
+  for (const seed of seedsTo(rounds))
+    playRound(scenario, { ...goodPlan(scenario, seed), chaos }, fact => {
+      if (fact.kind === 'breached') claims.add(fact.claim)
+    })
+  return [...claims].toSorted()
+}
+
+test('its columns are named as the map names the missions, and each of them leads to it', () => {
+  expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missions[id]?.place.en.name))
+  expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missions[id]?.place.es.name))
+  expect(cardPlaces.compared.missions).toEqual(COLUMNS)
+})
+
+describe('with clocks that jump and drift', () => {
+  const bent = (id: string): Scenario => ({
+    ...scenarioOf(id),
+    bentClocks: true,
+    chaosLimits: {
+      partition: usualLimits.partition,
+      latency: usualLimits.latency,
+      'clock-bump': { params: { byMs: [-60_000, 60_000] } },
+      'clock-drift': { durationMs: [30_000, 120_000], params: { msPerSecond: [-300, 300] } },
+    },
+  })
+
+  test.each(COLUMNS.slice(0, 3))('%s stays safe', id => expect(broken(bent(id), ROUNDS, 'monkey')).toEqual([]))
+
+  test('a worker outstays its lease, and the tokens still keep the file right', () =>
+    expect(broken(bent('lease'), 20, 'monkey')).toEqual(['lease-kept']))
+
+  test('a leader who is cut off, and whose clock is set back, serves after its successor; no term has two', () => {
+    const onLeader = { do: 'fault', atMs: 90_000, when: { kind: 'leader', forMs: 0 } } as const,
+      cut: PlanStep = { ...onLeader, id: 'cut', type: 'partition', params: { side: ['leader'] }, durationMs: 90_000 },
+      back: PlanStep = {
+        ...onLeader,
+        id: 'back',
+        type: 'clock-bump',
+        params: { nodes: ['leader'], byMs: -60_000 },
+        durationMs: null,
+      }
+    expect(broken(bent('election'), 3, planOf([cut]))).toEqual([])
+    expect(broken(bent('election'), 3, planOf([cut, back]))).toEqual(['no-stale-serve'])
+  })
+})
+
+test.each(COLUMNS)('%s stays safe when each message takes a minute', id => {
+  const params = {
+      from: ['all'],
+      to: ['all'],
+      extraMs: 30_000,
+      spreadMs: 0,
+      share: 100,
+      shape: 'constant',
+      correlation: 0,
+    },
+    // One fault adds less than a minute; two add up.
+    steps = ['one', 'two'].map(
+      name => ({ id: name, do: 'fault', atMs: 60_000, type: 'latency', params, durationMs: 400_000 }) as const,
+    )
+  expect(broken(scenarioOf(id), ROUNDS, planOf(steps))).toEqual([])
+})
