@@ -65,7 +65,7 @@ const base: Omit<
   claims,
   figures,
   leading,
-  bentClocks: false,
+  bentClocks: true,
   chaos,
   chaosLimits: usualLimits,
   allows,
