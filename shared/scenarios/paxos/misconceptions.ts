@@ -27,7 +27,8 @@ export const misconceptions: { readonly [id: string]: Misconception<Paxos> } = {
       }),
     },
     breaks: ['chosen-before-said'],
-    heldBy: 'one',
+    // The others mostly do accept in time: of one node alone it shows too seldom.
+    heldBy: 'all',
   },
   'ack-before-disk': {
     idea: english.ideas['ack-before-disk'],
@@ -35,7 +36,7 @@ export const misconceptions: { readonly [id: string]: Misconception<Paxos> } = {
       (['promise-plain', 'accept-plain', 'promise', 'accept'] as const).map(id => [id, inMemory(rules[id])]),
     ),
     breaks: ['chosen-before-said'],
-    heldBy: 'all',
+    heldBy: 'one',
   },
   'last-letter-wins': {
     idea: english.ideas['last-letter-wins'],
