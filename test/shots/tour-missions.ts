@@ -1,4 +1,5 @@
 import { scenarios } from '../../shared/scenarios/index.ts'
+import { clusterOf } from '../../shared/sim/create.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import type { Level, SimMs } from '../../shared/sim/model/types.ts'
 import type { Recording } from '../../shared/recording/format.ts'
@@ -7,7 +8,7 @@ import { sit } from '../shared/reveal/students.ts'
 import type { Walk } from './tour-class.ts'
 
 /** Seeds among which a student who practises has had every role. */
-const SEEDS = 12
+const SEEDS = 40
 /** By then the mission's plan is at work; at L3 figures have grown. */
 const FROM_MS = { L1: 70_000, L2: 70_000, L3: 280_000 } as const
 
@@ -31,15 +32,15 @@ type Moment = { recording: Recording; atMs: SimMs }
 function moments(mission: Scenario, level: Level & keyof typeof FROM_MS): Map<string | undefined, Moment> {
   const found = new Map<string | undefined, Moment>()
   for (let seed = 1; seed <= (mission.cast === undefined ? 1 : SEEDS); seed++) {
-    let role: string | undefined
+    const role = clusterOf(mission, { seed, settings: { nodes: 5, level } }).roles?.['A']
+    if (found.has(role)) continue
     const { recording, things } = sit(mission, {
       seed,
       level,
       seats: [mission.practiceSeat ?? 0],
-      onFact: (_, sim) => void (role = sim.world.nodes[0]?.self.role),
     })
     const asked = things[0]?.find(({ what, atMs }) => what === 'decision' && atMs >= FROM_MS[level])
-    if (!found.has(role)) found.set(role, { recording, atMs: (asked?.atMs ?? FROM_MS[level]) + 1_000 })
+    found.set(role, { recording, atMs: (asked?.atMs ?? FROM_MS[level]) + 1_000 })
   }
   return found
 }

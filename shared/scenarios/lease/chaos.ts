@@ -24,7 +24,7 @@ export const chaos: readonly MissionStep[] = [
     when: atWork,
     type: 'pause',
     params: { nodes: ['holder'] },
-    durationMs: 45_000,
+    durationMs: 40_000,
   },
   {
     do: 'fault',
@@ -42,6 +42,6 @@ export const chaos: readonly MissionStep[] = [
     when: atWork,
     type: 'pause',
     params: { nodes: ['holder'] },
-    durationMs: 45_000,
+    durationMs: 40_000,
   },
 ]

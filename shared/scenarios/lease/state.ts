@@ -1,6 +1,8 @@
 import type { ClockMs, Letter, Level, NodeId, OpenRequest, Roles, Timings } from '../../sim/model/types.ts'
 import type { Asker, Grant, Held, Lease, Message, MessageOf, Operation, Role, Self, Visit } from './types.ts'
 
+/** What the file holds at first: far from the tokens, so that nobody takes one number for the other. */
+export const COUNT_START = 100
 /** A worker who has missed so many asks in a row has left the line. */
 const ASKS_MISSED_MAX = 3
 
@@ -21,7 +23,7 @@ export const state = (
   clockMs: ClockMs,
   { leaseMs = 0, marginMs = 0 }: Timings,
 ): Pick<Lease, 'disk' | 'memory'> => ({
-  disk: { grant: null, leaseMs, count: 0, writtenUnder: 0, fence: 0, slack: 0, marginMs },
+  disk: { grant: null, leaseMs, count: COUNT_START, writtenUnder: 0, fence: 0, slack: 0, marginMs },
   memory: {
     heardAtMs: {},
     ask: null,

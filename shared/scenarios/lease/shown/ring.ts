@@ -56,7 +56,7 @@ export function ring(leaseMs: number, stretches: readonly Stretch[], [big, small
       ]
     })
   return [
-    ...[track, ...shown].map(stretch => arcOf(stretch, leaseMs, [x, y], canvas)),
+    ...(shown.length === 0 ? [track] : shown).map(stretch => arcOf(stretch, leaseMs, [x, y], canvas)),
     {
       kind: 'line',
       points: [
@@ -75,7 +75,7 @@ export type Middle = readonly [big: string, small: string]
 
 /** What a ring's middle says of a lease of which so much is left; below 0 it is over. */
 export const middleOf = (leftMs: number, say: LeaseWords['drawn']): Middle =>
-  leftMs > 0 ? [secondsText(leftMs, 'left'), say.left] : [secondsText(-leftMs, 'whole'), say.over]
+  leftMs > 0 ? [secondsText(leftMs, 'whole'), say.left] : [secondsText(-leftMs, 'whole'), say.over]
 
 /** Beside the ring: a headline, and lines below it. */
 export function beside([head = '', ...rows]: readonly string[], canvas: Canvas): Mark[] {

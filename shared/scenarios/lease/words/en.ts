@@ -34,7 +34,7 @@ const screen = {
       customers === 0 ? 'No customer waits.' : customers === 1 ? 'A customer waits.' : `${customers} customers wait.`,
     runs: 'By your clock the lease still runs.',
     isOver: 'By your clock the lease is over.',
-    ranOut: (node: string): string => `${node} is silent, and its lease is over.`,
+    ranOut: (node: string): string => `The lease of ${node} is over.`,
     givenBack: (node: string): string => `${node} gave the lock back.`,
     first: (node: string): string => `${node} is first in line.`,
   },
@@ -117,7 +117,7 @@ const keys = {
   ask: 'Ask for the lock',
   askAgain: (lock: string): string => `Ask ${lock} again`,
   newLease: 'for a new lease',
-  take: 'Count your lease from',
+  take: 'Take the lease',
   reads: 'reads the file',
   starts: {
     ask: { label: 'Your ask', consequence: 'when it left' },

@@ -27,7 +27,7 @@ const screen: LeaseWords['screen'] = {
       customers === 0 ? 'No espera nadie.' : customers === 1 ? 'Espera un cliente.' : `Esperan ${customers} clientes.`,
     runs: 'Según tu reloj, el permiso sigue.',
     isOver: 'Según tu reloj, el permiso acabó.',
-    ranOut: node => `${node} calla y su permiso acabó.`,
+    ranOut: node => `El permiso de ${node} acabó.`,
     givenBack: node => `${node} devolvió el cerrojo.`,
     first: node => `${node} va primero en la cola.`,
   },
@@ -107,7 +107,7 @@ const keys: LeaseWords['keys'] = {
   ask: 'Pedir el cerrojo',
   askAgain: lock => `Pedir otra vez a ${lock}`,
   newLease: 'un permiso nuevo',
-  take: 'Contar tu permiso desde',
+  take: 'Tomar el permiso',
   reads: 'lee el archivo',
   starts: {
     ask: { label: 'Tu petición', consequence: 'cuando salió' },

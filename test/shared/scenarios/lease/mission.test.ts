@@ -6,7 +6,7 @@ import { faults } from '../../../../shared/faults/index.ts'
 import { settingsFor } from '../../../../shared/recording/header.ts'
 import { truthOf } from '../../../../shared/reveal/truth.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
-import { cast } from '../../../../shared/scenarios/lease/state.ts'
+import { COUNT_START, cast } from '../../../../shared/scenarios/lease/state.ts'
 import type { Message, Self } from '../../../../shared/scenarios/lease/types.ts'
 import { actionOf } from '../../../../shared/seat/action.ts'
 import { nodeIds, turnIn } from '../../../../shared/sim/create.ts'
@@ -101,7 +101,7 @@ describe('the holder that sleeps', () => {
     at.press('B', 'write')
     at.until(() => at.heard('B', 'too-old'))
     expect([at.self('C').disk.count, at.broken(), at.wrongAt('B'), at.wrongAt('C')]).toEqual([
-      0,
+      COUNT_START,
       ['lease-kept'],
       true,
       false,
@@ -136,7 +136,7 @@ describe('the holder that sleeps', () => {
     at.wait(1_500)
     at.press('B', 'write')
     at.until(() => at.heard('B', 'too-old'))
-    expect(at.self('C').disk.count).toBe(0)
+    expect(at.self('C').disk.count).toBe(COUNT_START)
   })
 })
 
