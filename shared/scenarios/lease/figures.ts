@@ -48,7 +48,7 @@ const letIn: Figure = {
 }
 
 export const figures = {
-  'add-time': medianWait(english.figures['add-time'], 'added', 45_000),
+  'add-time': medianWait(english.figures['add-time'], 'added', 60_000),
   unused,
   'let-in': letIn,
   recovery: recovery(english.figures.recovery, () => true, [

@@ -130,9 +130,9 @@ export const rules = {
   'grant-again': answering('grant-again', 'chore', 'ask'),
   'take-back': answering('take-back', 'handler', 'free'),
   ...granting(self => running(self) === null),
+  'answer-again': { ...answering('answer-again', 'chore', 'write'), on: ['message read', 'message write'] },
   show: answering('show', 'handler', 'read', passes),
   'refuse-read': answering('refuse', 'handler', 'read', (self, token) => !passes(self, token), 'refuse-read'),
-  'answer-again': answering('answer-again', 'chore', 'write'),
   ...fencing(passes),
 } as const satisfies { [id in Sentence]: LeaseRule }
 

@@ -119,14 +119,15 @@ export const passes = ({ disk: { fence, slack } }: Self, token: number): boolean
 export const hasStored = ({ disk }: Self, { token, count }: MessageOf<'write'>): boolean =>
   token === disk.writtenUnder && count <= disk.count
 export const countIn = (message: Call['message']): number | null => (message.kind === 'write' ? message.count : null)
-export const visitOf = ({ memory }: Self, { message }: Call): Visit | undefined =>
+const visitOf = ({ memory }: Self, { message }: Call): Visit | undefined =>
   memory.visits.findLast(({ token, count }) => token === message.token && count === countIn(message))
 
-/** The answer that a write has had before, and that still stands; null for one that has to be decided. */
-export function answerBefore(self: Self, call: Call): 'stored' | 'too-old' | null {
-  if (call.message.kind === 'read') return null
-  if (passes(self, call.message.token)) return hasStored(self, call.message) ? 'stored' : null
-  return visitOf(self, call)?.isServed === false ? 'too-old' : null
+/** The answer that a read or a write has had before, and that still stands; null for one that has to be decided. */
+export function answerBefore(self: Self, call: Call): 'served' | 'refused' | null {
+  const { message } = call,
+    wasServed = visitOf(self, call)?.isServed
+  if (!passes(self, message.token)) return wasServed === false ? 'refused' : null
+  return (message.kind === 'read' ? wasServed === true : hasStored(self, message)) ? 'served' : null
 }
 export const isUndecided = (self: Self, call: Call): boolean => isOpen(self, call) && answerBefore(self, call) === null
 

@@ -39,7 +39,7 @@ describe.skipIf(needs('chromium'))('lease in a class', () => {
     await worker.keyboard.press('2')
     await runTo(lock, /B asks for the lock/)
     await lock.keyboard.press('1')
-    await runTo(worker, /Your work is done/)
+    await runTo(worker, /Work done/)
     await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 30_000 })
     await runTo(worker, /By your clock the lease is over/)
     await worker.getByText('You believe: the lock is yours', { exact: true }).waitFor()

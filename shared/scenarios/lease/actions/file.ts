@@ -39,7 +39,7 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['ac
   return {
     show: {
       ...onCard('file', ['read'], {
-        fits: () => true,
+        fits: isNew,
         consequence: self => say.fileSays(self.disk.count),
         perform: (self, read, out) => decide(self, read, true, out),
       }),
@@ -65,10 +65,10 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['ac
       label: () => say.refuse,
     },
     'answer-again': {
-      ...onCard<'write'>('file', ['write'], {
-        fits: (self, write) => !isNew(self, write),
+      ...onCard('file', ['read', 'write'], {
+        fits: (self, call) => !isNew(self, call),
         consequence: (_self, { from }) => say.to(from),
-        perform: (self, write, out) => tell(self, write, answerBefore(self, write) === 'stored', out),
+        perform: (self, call, out) => tell(self, call, answerBefore(self, call) === 'served', out),
       }),
       key: 1,
       label: () => say.sayAgain,

@@ -65,7 +65,7 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['ac
       key: 3,
       fields: {},
       label: self => say.next(lineOf(self)[0]?.node ?? ''),
-      consequence: self => say.firstInLine(nextToken(self)),
+      consequence: self => say.token(nextToken(self)),
       offered: self => lineOf(self).length > 0,
       refusal: self => (lineOf(self).length > 0 ? null : { code: 'nobody-in-line' }),
       perform: (self, _action, out) => grant(self, lineOf(self)[0] ?? fail('refused before'), out),

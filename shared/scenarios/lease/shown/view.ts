@@ -21,7 +21,7 @@ function workerNow(self: Self, say: Say): string | null {
     return ended === null || ended.refusedBy === null ? say.now.noLock : say.now.refused(ended.token)
   }
   const lease = leftMs(self) > 0 ? say.now.runs : say.now.isOver
-  if (stage === 'done') return `${say.now.done(held.job?.count ?? 0)} ${lease}`
+  if (stage === 'done') return `${say.now.done} ${lease}`
   if (stage === 'ready') return `${say.now.waiting(customers)} ${lease}`
   return leftMs(self) > 0 ? null : lease
 }

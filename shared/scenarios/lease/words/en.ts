@@ -29,7 +29,7 @@ const screen = {
   now: {
     noLock: 'A customer waits, and you do not have the lock.',
     refused: (token: number): string => `The file refused token ${token}. Your customer still waits.`,
-    done: (count: number): string => `Your work is done: ${count}.`,
+    done: 'Work done.',
     waiting: (customers: number): string =>
       customers === 0 ? 'No customer waits.' : customers === 1 ? 'A customer waits.' : `${customers} customers wait.`,
     runs: 'By your clock the lease still runs.',
@@ -145,7 +145,6 @@ const keys = {
   queue: 'Put in line',
   place: (place: number): string => `place ${place}`,
   next: (node: string): string => `Grant to ${node}`,
-  firstInLine: (token: number): string => `first in line, token ${token}`,
   sayAgain: 'Say it again',
   takeBack: 'Take it back',
   isFree: 'the lock is free',
@@ -204,7 +203,7 @@ export const english = {
     next: 'When the lease is given back or over, grant the lock to the first in line.',
     show: 'Answer a read, and keep its token if it is the highest.',
     'refuse-read': 'Refuse a read with a token below the highest.',
-    'answer-again': 'A write that comes again gets the same answer, and changes nothing.',
+    'answer-again': 'A letter that comes again gets the same answer, and changes nothing.',
     accept: 'Accept a write if you have seen no higher token.',
     refuse: 'Refuse a write with a token below the highest.',
   },

@@ -22,7 +22,7 @@ const screen: LeaseWords['screen'] = {
   now: {
     noLock: 'Un cliente espera y no tienes el cerrojo.',
     refused: token => `El archivo rechazó el número ${token}. Tu cliente aún espera.`,
-    done: count => `Tu trabajo está listo: ${count}.`,
+    done: 'Trabajo listo.',
     waiting: customers =>
       customers === 0 ? 'No espera nadie.' : customers === 1 ? 'Espera un cliente.' : `Esperan ${customers} clientes.`,
     runs: 'Según tu reloj, el permiso sigue.',
@@ -134,7 +134,6 @@ const keys: LeaseWords['keys'] = {
   queue: 'A la cola',
   place: place => `puesto ${place}`,
   next: node => `Dárselo a ${node}`,
-  firstInLine: token => `va primero, número ${token}`,
   sayAgain: 'Repetirlo',
   takeBack: 'Recogerlo',
   isFree: 'el cerrojo queda libre',
@@ -189,7 +188,7 @@ export const spanish: LeaseWords = {
     next: 'Cuando el permiso se devuelva o acabe, da el cerrojo al primero de la cola.',
     show: 'Responde a una lectura, y guarda su número si es el más alto.',
     'refuse-read': 'Rechaza una lectura con un número menor que el más alto.',
-    'answer-again': 'Una escritura repetida recibe la misma respuesta, y no cambia nada.',
+    'answer-again': 'Una carta repetida recibe la misma respuesta, y no cambia nada.',
     accept: 'Acepta una escritura si no has visto un número más alto.',
     refuse: 'Rechaza una escritura con un número menor que el más alto.',
   },
