@@ -1,0 +1,144 @@
+import { describe, expect, test } from 'vitest'
+import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
+import { wrongPlan } from '../../../../shared/chaos/validate-plan.ts'
+import { playRound } from '../../../../shared/recording/play-headless.ts'
+import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
+import { english } from '../../../../shared/scenarios/replicated-log/positions/words-en.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Ending } from '../../../../shared/sim/model/shown/position.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { sit } from '../../reveal/students.ts'
+import type { Sitting } from '../../reveal/students.ts'
+import { playWatched } from '../contract/rounds.ts'
+import { inSpanish } from '../in-spanish.ts'
+import { counting, mission } from './counting.ts'
+
+const positions = mission.positions!,
+  { verdicts } = english.figure8
+
+interface Seen extends Ending {
+  broken: string[]
+}
+
+/** How a round from a position ended. `play` plays it, and shows its facts. */
+function seen(position: string, play: (take: (fact: Fact) => void) => unknown): Seen {
+  const watch = positions[position]!.closing.watch(),
+    broken = new Set<string>()
+  play(fact => {
+    watch.take(fact)
+    if (fact.kind === 'breached') broken.add(fact.claim)
+  })
+  return { ...watch.ending(), broken: [...broken] }
+}
+
+const planOf = (position: string, own: Partial<RoundPlan>): RoundPlan => ({
+  seed: 1,
+  nodes: positions[position]!.nodes,
+  durationMs: 120_000,
+  rules: 'good',
+  chaos: 'default',
+  position,
+  ...own,
+})
+const byBots = (position: string, own: Partial<RoundPlan> = {}): Seen =>
+  seen(position, take => playRound(mission, planOf(position, own), take))
+const byStudents = (who: Scenario, sitting: Sitting): Seen =>
+  seen('figure-8', onFact => sit(who, { ...sitting, position: 'figure-8', onFact }))
+
+describe.each(Object.entries(positions))('%s', (id, position) => {
+  test('has a short brief in both languages, seats that it has, and a plan that may be played', () => {
+    const spanish = inSpanish[mission.id]!.positions![id]!
+    expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
+    expect(spanish.closing.answer).not.toBe(position.closing.answer)
+    expect(spanish.runbook.map(({ atMs }) => atMs)).toEqual(position.runbook.map(({ atMs }) => atMs))
+    expect(Object.keys(position.closing.picture.rows)).toEqual(expect.arrayContaining([...position.seats]))
+    const plan = { format: PLAN_FORMAT, title: id, scenario: mission.id, seed: null, steps: position.chaos } as const
+    expect(wrongPlan(plan, { nodes: position.nodes })).toBeNull()
+  })
+
+  test('[POSITION-8] from it, bots that play well break nothing under random faults', () => {
+    for (const seed of seedsTo(draws({ test: 1, soak: 300 })))
+      expect(playWatched(mission.id, planOf(id, { seed, chaos: 'monkey', durationMs: 300_000 })).breaches).toEqual([])
+  })
+})
+
+describe('figure 8', () => {
+  const SEEDS = seedsTo(draws({ test: 1, soak: 200 }))
+
+  test('[FIGURE-8-1] is caught with the rule that counts old terms, and passed with the right one', () => {
+    for (const seed of SEEDS) {
+      const wrong = byBots('figure-8', { seed, rules: 'counts-old-terms' })
+      expect(wrong, `seed ${seed}`).toMatchObject({ verdict: verdicts.lost, lostFrom: { A: 1, B: 1, C: 1 } })
+      expect(wrong.broken).toContain('no-lost-commit')
+      expect(byBots('figure-8', { seed }), `seed ${seed}`).toMatchObject({ verdict: verdicts.waited, broken: [] })
+    }
+  })
+
+  test.each([
+    ['alone with bots', [0]],
+    ['among four others', [0, 1, 2, 3, 4]],
+  ])('[FIGURE-8-2] a student at A, %s, who take 2 to 20 s for a key: the entry is cut from the own log', (_, seats) => {
+    for (const seed of SEEDS) {
+      const sitting = { seed, seats, keyS: [2, 20] } as const,
+        counted = byStudents(counting, sitting)
+      expect(counted, `seed ${seed}`).toMatchObject({ verdict: verdicts.lost, lostFrom: { A: 1 } })
+      expect(counted.broken).toContain('no-lost-commit')
+      expect(byStudents(mission, sitting), `seed ${seed}`).toMatchObject({ verdict: verdicts.waited, broken: [] })
+    }
+  })
+
+  test('[FIGURE-8-3] comes about even where everybody takes 20 s for every key', () => {
+    for (const seed of seedsTo(draws({ test: 1, soak: 50 })))
+      expect(byStudents(counting, { seed, seats: [0, 1, 2, 3, 4], keyS: [20, 20] }), `seed ${seed}`).toMatchObject({
+        verdict: verdicts.lost,
+        lostFrom: { A: 1 },
+      })
+  })
+
+  test('[FIGURE-8-4] without its faults ends as (e) does: the old entry is committed with a new one, and E loses its own', () => {
+    expect(byBots('figure-8', { chaos: 'none' })).toMatchObject({ verdict: verdicts.kept, broken: [] })
+    expect(byBots('figure-8', { chaos: 'none' }).lostFrom).toEqual({ E: 1 })
+    expect(byBots('figure-8', { chaos: 'none', rules: 'counts-old-terms' }).verdict).toBe(verdicts.lucky)
+  })
+
+  test('that is cut short says that nothing was settled', () => {
+    expect(byBots('figure-8', { durationMs: 20_000 })).toMatchObject({
+      verdict: verdicts.open,
+      story: 'In the end 3 of 5 disks had it.',
+    })
+  })
+})
+
+describe('figure 7', () => {
+  /** Where each node is cut, from 0, by who wins: worked out by hand from the figure. */
+  const CUT_BY: { readonly [winner: string]: Ending['lostFrom'] } = {
+    A: { D: 10, E: 10, F: 5, G: 3 },
+    B: { A: 9, D: 9, E: 9, F: 5, G: 3 },
+    D: { E: 10, F: 5, G: 3 },
+    E: { D: 10, F: 5, G: 3 },
+  }
+
+  test('[FIGURE-7-1] is won by A, B, D and E, and by nobody else; what is cut follows from who won', () => {
+    const winners = new Set<string>()
+    for (const seed of seedsTo(draws({ test: 2, soak: 200 }), [7, 14])) {
+      const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, durationMs: 90_000 }),
+        winner = verdict.slice(0, 1)
+      winners.add(winner)
+      expect({ verdict, lostFrom, broken }, `seed ${seed}`).toEqual({
+        verdict: english.figure7.won(winner),
+        // A leader may be replaced before its first letter has arrived.
+        lostFrom: story.includes('Later leaders') ? expect.objectContaining({ F: 5, G: 3 }) : CUT_BY[winner],
+        broken: [],
+      })
+      expect(story).toContain(english.figure7.commonKept)
+    }
+    expect([...winners].toSorted()).toEqual(['A', 'B', 'D', 'E'])
+  })
+
+  test('[FIGURE-7-2] where any log gets a vote, G wins and cuts what a majority had', () => {
+    const { verdict, story } = byBots('figure-7', { rules: 'any-log' })
+    expect(verdict).toBe(english.figure7.wonWrongly('G'))
+    expect(story).toContain(english.figure7.commonCut)
+  })
+})
