@@ -1,0 +1,41 @@
+import type { Page } from 'playwright-core'
+import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
+import type { site } from '../browser.ts'
+
+/**
+ * A class of two in `lease`, up to where Ada, the lock, has granted it to Bo. The file is a bot. So is D, the other
+ * worker, who is cut off.
+ */
+export async function grantedInClass(at: ReturnType<typeof site>) {
+  const { code, secret } = await openAt(at.served.url),
+    host = await joinAt(at.served.url, code, { role: 'host', secret }),
+    command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
+  const lock = await at.visit(`/play?code=${code}#name=Ada`)
+  await until('Ada', () => host.lobby.here === 1)
+  const worker = await at.visit(`/play?code=${code}#name=Bo`)
+  await until('Bo', () => host.lobby.here === 2)
+  await command({ kind: 'set-up', scenario: 'lease', level: 'L2', clusterSize: 4, minutes: 20 })
+  await command({ kind: 'stand-in', afterS: 0 })
+  await command({ kind: 'brief' })
+  await lock.getByText('You keep the lock: one lease at a time').waitFor()
+  await worker.getByRole('heading', { name: 'Rules of the worker' }).waitFor()
+  await command({ kind: 'start', chaos: false })
+  await command({ kind: 'pause' })
+  await command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['D'] }, durationMs: null })
+  for (const page of [lock, worker]) await page.locator('.dock').waitFor()
+
+  /** Lets the world run until a page shows something. Then it crawls, since a world that stands takes no key. */
+  async function runTo(page: Page, shown: RegExp): Promise<void> {
+    await command({ kind: 'speed', speed: 4 })
+    await page.getByText(shown).first().waitFor()
+    await command({ kind: 'speed', speed: 0.25 })
+    await page.waitForTimeout(STEADY_MS)
+  }
+  await command({ kind: 'resume' })
+  await runTo(worker, /you do not have the lock\./)
+  await worker.keyboard.press('2')
+  await runTo(lock, /B asks for the lock/)
+  await lock.keyboard.press('1')
+  return { lock, worker, command, runTo }
+}

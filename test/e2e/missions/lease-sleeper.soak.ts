@@ -1,0 +1,21 @@
+import { describe, test } from 'vitest'
+import { needs } from '../../needs.ts'
+import { site } from '../browser.ts'
+import { grantedInClass } from './lease-class.ts'
+
+describe.skipIf(needs('chromium'))('the holder that sleeps, in a class', () => {
+  const at = site('lease-sleeper', () => ({ newSeed: () => 1 }))
+
+  test('[LEASE-CLASS-2] wakes after its lease and writes, and both are told so afterwards', async () => {
+    const { lock, worker, command, runTo } = await grantedInClass(at)
+    await runTo(worker, /Work done\./)
+    await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 35_000 })
+    await runTo(worker, /By your clock the lease is over/)
+    await worker.getByText('You believe: the lock is yours', { exact: true }).waitFor()
+    await worker.keyboard.press('1')
+    await runTo(worker, /C has stored your/)
+    await command({ kind: 'end' })
+    await worker.getByRole('heading', { name: /too late\. Nothing stopped you\./ }).waitFor()
+    await lock.getByRole('heading', { name: 'You kept the lock for B. B was asleep.' }).waitFor()
+  })
+})
