@@ -1,6 +1,8 @@
 import type { ClockMs, Letter, Level, NodeId, OpenRequest, Roles, Timings } from '../../sim/model/types.ts'
 import type { Asker, Grant, Held, Lease, Message, MessageOf, Operation, Role, Self, Visit } from './types.ts'
 
+/** What the file holds at first: far from the tokens, so that nobody takes one number for the other. */
+export const COUNT_START = 100
 /** A worker who has missed so many asks in a row has left the line. */
 const ASKS_MISSED_MAX = 3
 
@@ -21,7 +23,7 @@ export const state = (
   clockMs: ClockMs,
   { leaseMs = 0, marginMs = 0 }: Timings,
 ): Pick<Lease, 'disk' | 'memory'> => ({
-  disk: { grant: null, leaseMs, count: 0, writtenUnder: 0, fence: 0, slack: 0, marginMs },
+  disk: { grant: null, leaseMs, count: COUNT_START, writtenUnder: 0, fence: 0, slack: 0, marginMs },
   memory: {
     heardAtMs: {},
     ask: null,
@@ -117,14 +119,15 @@ export const passes = ({ disk: { fence, slack } }: Self, token: number): boolean
 export const hasStored = ({ disk }: Self, { token, count }: MessageOf<'write'>): boolean =>
   token === disk.writtenUnder && count <= disk.count
 export const countIn = (message: Call['message']): number | null => (message.kind === 'write' ? message.count : null)
-export const visitOf = ({ memory }: Self, { message }: Call): Visit | undefined =>
+const visitOf = ({ memory }: Self, { message }: Call): Visit | undefined =>
   memory.visits.findLast(({ token, count }) => token === message.token && count === countIn(message))
 
-/** The answer that a write has had before, and that still stands; null for one that has to be decided. */
-export function answerBefore(self: Self, call: Call): 'stored' | 'too-old' | null {
-  if (call.message.kind === 'read') return null
-  if (passes(self, call.message.token)) return hasStored(self, call.message) ? 'stored' : null
-  return visitOf(self, call)?.isServed === false ? 'too-old' : null
+/** The answer that a read or a write has had before, and that still stands; null for one that has to be decided. */
+export function answerBefore(self: Self, call: Call): 'served' | 'refused' | null {
+  const { message } = call,
+    wasServed = visitOf(self, call)?.isServed
+  if (!passes(self, message.token)) return wasServed === false ? 'refused' : null
+  return (message.kind === 'read' ? wasServed === true : hasStored(self, message)) ? 'served' : null
 }
 export const isUndecided = (self: Self, call: Call): boolean => isOpen(self, call) && answerBefore(self, call) === null
 
