@@ -16,3 +16,10 @@ test('[SOLO-5] what an address does not say, or says wrongly, is left to the pag
   expect(choiceIn('?mission=none&level=L9&nodes=5&minutes=999&seed=0', scenarios)).toEqual({})
   expect(choiceIn('?mission=heartbeat&nodes=99', scenarios)).toEqual({ mission: scenarios['heartbeat'] })
 })
+
+test('a start position in an address brings its size and its length, and one that the mission lacks is left out', () => {
+  const at = (position: string) =>
+    choiceIn(`?mission=replicated-log&nodes=3&hidden=yes&position=${position}`, scenarios)
+  expect(at('figure-7')).toMatchObject({ position: 'figure-7', nodes: 7, minutes: 3, hidden: false })
+  expect(at('toString')).toEqual({ mission: scenarios['replicated-log'], nodes: 3, hidden: true })
+})

@@ -62,6 +62,8 @@ const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs, timings 
         leader: 'A',
         heard: { B: ok, C: ok, D: ok },
         match,
+        // Not at time 0: a fork into other rules, as par is, has to come before the decision.
+        copiedAtMs: clockMs + 2_000,
         sent: { ...match, E: 1 },
       },
     }

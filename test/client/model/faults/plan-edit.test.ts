@@ -20,6 +20,7 @@ import { scenarios } from '../../../../shared/scenarios/index.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '../../../../shared/sim/model/plan.ts'
 import type { PlanBegun } from '../../../../shared/wire/messages.ts'
+import type { FaultSeen } from '../../../../client/model/cluster/fault-effects.ts'
 
 const election = scenarios['election'] as Scenario,
   endMs = 600_000
@@ -253,4 +254,12 @@ describe('a plan in a link', () => {
     expect(huge.length).toBeLessThan(FRAGMENT_MAX)
     expect(await planInFragment(huge)).toEqual({ ok: false, error: null })
   })
+})
+
+test('a halt that waits is to come for as long as an earlier fault acts, and keeps its condition in a changed plan', () => {
+  const halt: PlanStep = { do: 'halt', atMs: 30_000, when: { kind: 'reached', milestone: 'mended' } },
+    acting = { id: 'cut', startedMs: 0, endedMs: null } as FaultSeen,
+    comingWith = (fault: FaultSeen) => comingOf([begun([halt])], [fault], 50_000, endMs)
+  expect(restOf('Rest', comingWith(acting), [acting], 50_000).steps).toEqual([{ ...halt, atMs: 0 }])
+  expect(comingWith({ ...acting, endedMs: 45_000 })).toEqual([])
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
 import { wrongPlan } from '../../../../shared/chaos/validate-plan.ts'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
+import { playRound, recordRound } from '../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import { english } from '../../../../shared/scenarios/replicated-log/positions/words-en.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
@@ -13,6 +13,10 @@ import type { Sitting } from '../../reveal/students.ts'
 import { playWatched } from '../contract/rounds.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { counting, mission } from './counting.ts'
+import { futuresOf } from '../../../../shared/fork/futures.ts'
+import { originOf } from '../../../../shared/fork/run.ts'
+import { replay } from '../../../../shared/recording/replay.ts'
+import { parRounds } from '../../../../shared/report/par.ts'
 
 const positions = mission.positions!,
   { verdicts } = english.figure8
@@ -102,6 +106,13 @@ describe('figure 8', () => {
     expect(byBots('figure-8', { chaos: 'none', rules: 'counts-old-terms' }).verdict).toBe(verdicts.lucky)
   })
 
+  test('[FIGURE-8-5] is where its forks begin: the promise breaks in every future after the commit, and par has a number', () => {
+    const played = replay(recordRound(mission, planOf('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 }))),
+      future = futuresOf(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
+    expect([1, 2, 3].map(n => future(n).length > 0)).toEqual([true, true, true])
+    expect(parRounds(originOf(mission, played, 0))(1).total).toBeGreaterThan(0)
+  })
+
   test('that is cut short says that nothing was settled', () => {
     expect(byBots('figure-8', { durationMs: 20_000 })).toMatchObject({
       verdict: verdicts.open,
@@ -125,10 +136,14 @@ describe('figure 7', () => {
       const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 }),
         winner = verdict.slice(0, 1)
       winners.add(winner)
-      expect({ verdict, lostFrom, broken }, `seed ${seed}`).toEqual({
+      // A leader may be replaced before its first letter has arrived: then only what every leader cuts is known.
+      const isReplaced = story.includes('Later leaders')
+      expect(
+        { verdict, lostFrom: isReplaced ? { F: lostFrom['F'], G: lostFrom['G'] } : lostFrom, broken },
+        `seed ${seed}`,
+      ).toEqual({
         verdict: english.figure7.won(winner),
-        // A leader may be replaced before its first letter has arrived.
-        lostFrom: story.includes('Later leaders') ? expect.objectContaining({ F: 5, G: 3 }) : CUT_BY[winner],
+        lostFrom: isReplaced ? { F: 5, G: 3 } : CUT_BY[winner],
         broken: [],
       })
       expect(story).toContain(english.figure7.commonKept)
