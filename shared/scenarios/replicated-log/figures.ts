@@ -109,6 +109,6 @@ export const figures = {
   behind,
   recovery: recovery(english.figures.recovery, () => true, [
     { percent: 90, atMost: 60_000 },
-    { percent: 100, atMost: 200_000 },
+    { percent: 100, atMost: 240_000 },
   ]),
 } as const satisfies { [id: string]: Figure }

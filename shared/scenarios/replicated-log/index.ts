@@ -58,7 +58,8 @@ const base: Omit<
   levels,
   misconceptions,
   workload,
-  pay: { wrongCosts: 10 },
+  // To answer reads without the log serves five more customers a night, and is wrong in about one night of two.
+  pay: { wrongCosts: 15 },
   history,
   claims,
   figures,

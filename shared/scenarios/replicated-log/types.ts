@@ -104,8 +104,8 @@ export interface ReplicatedLog {
     /** The state machine: the value of each key, and the answer to each customer's latest operation. */
     values: { [key: string]: number }
     answers: { [customer: string]: Reply }
-    /** The entries that it last cut off its log: the first index, their terms, when, and on whose word. */
-    lost: { index: number; terms: number[]; atMs: ClockMs; by: NodeId } | null
+    /** The entries that it last cut off its log: the first index, how many, and when. */
+    lost: { index: number; count: number; atMs: ClockMs } | null
   }
   message: Message
   action: Action

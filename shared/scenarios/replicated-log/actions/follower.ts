@@ -11,12 +11,12 @@ import type { Specs } from './specs.ts'
 
 const isOpen = (on: On<ReplicatedLog>): on is AppendLetter => isLetter(on, 'append') && !on.handled
 
-function cutOff(self: Self, { from, message }: AppendLetter): void {
+function cutOff(self: Self, append: Append): void {
   const { disk, memory } = self,
-    kept = keptBy(self.disk.log, message),
-    terms = disk.log.splice(kept).map(({ term }) => term)
-  if (terms.length === 0) return
-  memory.lost = { index: kept + 1, terms, atMs: self.clockMs, by: from }
+    kept = keptBy(disk.log, append),
+    count = disk.log.splice(kept).length
+  if (count === 0) return
+  memory.lost = { index: kept + 1, count, atMs: self.clockMs }
   memory.commit = Math.min(memory.commit, kept)
   for (const [peer, match] of Object.entries(memory.match)) memory.match[peer] = Math.min(match, kept)
 }
@@ -72,7 +72,7 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       warning: (self, action) => misfit(self, letterOf(self, action.letter, 'append').message),
       perform(self, action, out) {
         const sent = letterOf(self, action.letter, 'append')
-        cutOff(self, sent)
+        cutOff(self, sent.message)
         accept(self, sent, action.durable, out)
       },
     },

@@ -15,6 +15,8 @@ const COLUMNS = { least: 9, most: 12 }
 const GAP = 4
 /** The mean width of a letter of the smallest type. */
 const LETTER = 6.8
+/** The room for each note, whatever the language. */
+const ROOM = { committed: 136, cut: 184 }
 /** For so long the picture tells of entries that were cut off, in ms. */
 const LOST_MS = 12_000
 
@@ -111,7 +113,7 @@ function cutOf(self: Self, focus: Focus | null, say: Say): { index: number; word
   const { lost } = self.memory
   if (focus !== null && focus.differsFrom !== null) return { index: focus.differsFrom, words: say.differs(focus.peer) }
   if (lost === null || self.clockMs - lost.atMs > LOST_MS) return null
-  return { index: lost.index, words: say.wasCut(lost.terms.length, lost.terms[0] ?? 0) }
+  return { index: lost.index, words: say.wasCut(lost.count) }
 }
 
 /** Below the own log: how far it is committed, and the cut. Where there is no room for both, the cut is told. */
@@ -124,7 +126,7 @@ function notes(self: Self, grid: Grid, canvas: Canvas, cut: ReturnType<typeof cu
   let free = canvas.width
   if (cut !== null) {
     const x = edge(cut.index),
-      start = Math.min(x + 6, canvas.width - cut.words.length * LETTER)
+      start = Math.min(x + 6, canvas.width - ROOM.cut)
     free = Math.min(x, start) - 8
     marks.push(
       line(
@@ -138,7 +140,7 @@ function notes(self: Self, grid: Grid, canvas: Canvas, cut: ReturnType<typeof cu
     )
   }
   const words = say.committed(self.memory.commit),
-    end = left + words.length * LETTER,
+    end = left + ROOM.committed,
     to = Math.min(free, edge(self.memory.commit + 1))
   if (end <= free) marks.push(text([left, y], words, { anchor: 'start', ink: 'strong' }))
   if (end + 8 < to)

@@ -63,7 +63,7 @@ const picture = {
   ends: 'ends',
   committed: (index: number): string => (index === 0 ? 'no commit known' : `committed up to ${index}`),
   differs: (node: string): string => `not in the log of ${node}`,
-  wasCut: (length: number, term: number): string => `you cut off ${count(length)}, from term ${term}`,
+  wasCut: (length: number): string => `you cut off ${count(length)} here`,
   summary: (last: Spot, commit: number): string => `Your log: ${end(last)}. Known to be committed: ${count(commit)}.`,
 }
 
