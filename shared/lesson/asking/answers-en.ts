@@ -121,14 +121,32 @@ export const answers: MissionAnswers = {
     },
   ],
   'replicated-log': [
-    { option: 2, why: 'A log has no holes, and an entry has one place. After your no the leader goes back and sends entry 4 too.' },
+    {
+      option: 2,
+      why: 'A log has no holes, and an entry has one place. After your no the leader goes back and sends entry 4 too.',
+    },
     { option: 1, why: 'Only a minority had them, so they were never committed. The log of the new leader wins.' },
-    { option: 1, why: 'A high term only shows that it tried often. A leader must have every committed entry, so its log must not be behind yours.' },
-    { option: 2, why: 'They are on a majority of disks, and a majority elects the next leader. When its first entry is committed, all before it are again.' },
-    { option: 2, why: 'A customer is answered only after the commit. Its request may have been done elsewhere or not at all: it cannot know.' },
+    {
+      option: 1,
+      why: 'A high term only shows that it tried often. A leader must have every committed entry, so its log must not be behind yours.',
+    },
+    {
+      option: 2,
+      why: 'They are on a majority of disks, and a majority elects the next leader. When its first entry is committed, all before it are again.',
+    },
+    {
+      option: 2,
+      why: 'A customer is answered only after the commit. Its request may have been done elsewhere or not at all: it cannot know.',
+    },
     { option: 1, why: 'The last term counts first. Length decides only between logs that end in the same term.' },
-    { option: 1, why: 'A node whose log ends in term 3 could still be elected and cut it off. Once a majority has an entry of term 4, it cannot.' },
-    { option: 1, why: 'A leader that is cut off does not know that another has written since. A committed entry proves that it still led.' },
+    {
+      option: 1,
+      why: 'A node whose log ends in term 3 could still be elected and cut it off. Once a majority has an entry of term 4, it cannot.',
+    },
+    {
+      option: 1,
+      why: 'A leader that is cut off does not know that another has written since. A committed entry proves that it still led.',
+    },
   ],
   'latency-budget': [
     {

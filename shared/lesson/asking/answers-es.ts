@@ -130,14 +130,35 @@ export const answers: MissionAnswers = {
     },
   ],
   'replicated-log': [
-    { option: 2, why: 'Un registro no tiene huecos, y cada entrada tiene un solo sitio. Tras tu rechazo, el líder retrocede y envía también la 4.' },
+    {
+      option: 2,
+      why: 'Un registro no tiene huecos, y cada entrada tiene un solo sitio. Tras tu rechazo, el líder retrocede y envía también la 4.',
+    },
     { option: 1, why: 'Solo las tenía una minoría, así que nunca se confirmaron. Gana el registro del nuevo líder.' },
-    { option: 1, why: 'Un mandato alto solo dice que lo intentó muchas veces. Un líder debe tener todo lo confirmado: su registro no puede ir por detrás del tuyo.' },
-    { option: 2, why: 'Están en una mayoría de discos, y una mayoría elige al próximo líder. Al confirmarse su primera entrada, se confirman las anteriores.' },
-    { option: 2, why: 'A un cliente solo se le responde tras confirmar. Su petición pudo hacerse en otro sitio o no hacerse: no puede saberlo.' },
-    { option: 1, why: 'Primero cuenta el último mandato. La longitud solo decide entre registros que acaban en el mismo.' },
-    { option: 1, why: 'Un nodo cuyo registro acaba en el mandato 3 aún podría salir elegido y cortarla. Si una mayoría tiene una del mandato 4, ya no.' },
-    { option: 1, why: 'Un líder aislado no sabe que otro ha escrito después. Una entrada confirmada prueba que aún mandaba.' },
+    {
+      option: 1,
+      why: 'Un mandato alto solo dice que lo intentó muchas veces. Un líder debe tener todo lo confirmado: su registro no puede ir por detrás del tuyo.',
+    },
+    {
+      option: 2,
+      why: 'Están en una mayoría de discos, y una mayoría elige al próximo líder. Al confirmarse su primera entrada, se confirman las anteriores.',
+    },
+    {
+      option: 2,
+      why: 'A un cliente solo se le responde tras confirmar. Su petición pudo hacerse en otro sitio o no hacerse: no puede saberlo.',
+    },
+    {
+      option: 1,
+      why: 'Primero cuenta el último mandato. La longitud solo decide entre registros que acaban en el mismo.',
+    },
+    {
+      option: 1,
+      why: 'Un nodo cuyo registro acaba en el mandato 3 aún podría salir elegido y cortarla. Si una mayoría tiene una del mandato 4, ya no.',
+    },
+    {
+      option: 1,
+      why: 'Un líder aislado no sabe que otro ha escrito después. Una entrada confirmada prueba que aún mandaba.',
+    },
   ],
   'latency-budget': [
     {

@@ -129,14 +129,14 @@ export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
   ladder: {
     part: 'coordination',
     minutes: 3,
-    missions: ['election', 'paxos'],
+    missions: ['election', 'paxos', 'replicated-log'],
     en: { title: 'Merge, lease or agree', terms: ['majority', 'lease', 'consensus'] },
     es: { title: 'Unir, dar permiso o acordar', terms: ['mayoría', 'permiso', 'consenso'] },
   },
   quorum: {
     part: 'coordination',
     minutes: 3,
-    missions: ['quorum-store', 'election', 'paxos'],
+    missions: ['quorum-store', 'election', 'paxos', 'replicated-log'],
     en: { title: 'Quorums', terms: ['quorum', 'replica', 'write back'] },
     es: { title: 'Quórums', terms: ['quórum', 'réplica', 'reescribir'] },
   },
@@ -157,7 +157,7 @@ export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
   compared: {
     part: 'coordination',
     minutes: 5,
-    missions: ['quorum-store', 'election', 'paxos'],
+    missions: ['quorum-store', 'election', 'paxos', 'replicated-log'],
     en: {
       title: 'Five protocols compared',
       terms: ['safety', 'progress', 'consensus', 'compare-and-set', 'clock drift'],
@@ -170,7 +170,7 @@ export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
   idempotency: {
     part: 'coordination',
     minutes: 3,
-    missions: ['exactly-once'],
+    missions: ['exactly-once', 'replicated-log'],
     en: { title: 'Idempotency', terms: ['acknowledge', 'idempotent', 'idempotency key'] },
     es: { title: 'Idempotencia', terms: ['confirmar', 'idempotente', 'clave de idempotencia'] },
   },

@@ -9,7 +9,13 @@ import { onLeader } from '../voting/on-leader.ts'
  */
 export const chaos: readonly MissionStep[] = [
   onLeader(
-    { atMs: 28_000, lateMs: 4_000, type: 'loss', params: { from: ['leader'], to: ['all'], share: 25 }, durationMs: 24_000 },
+    {
+      atMs: 28_000,
+      lateMs: 4_000,
+      type: 'loss',
+      params: { from: ['leader'], to: ['all'], share: 25 },
+      durationMs: 24_000,
+    },
     10_000,
   ),
   onLeader(

@@ -81,9 +81,17 @@ export const rules = {
   },
   'take-plain': onAppend('take', named('take-plain', 'chore'), isRoutine),
   'refuse-plain': onAppend('refuse', named('refuse-plain', 'chore'), (self, { term }) => term < self.disk.term),
-  take: onAppend('take', named('take', 'judgement'), (self, append, letter) => answerTo(self, append) === 'take' && !isOvertaken(self, letter)),
+  take: onAppend(
+    'take',
+    named('take', 'judgement'),
+    (self, append, letter) => answerTo(self, append) === 'take' && !isOvertaken(self, letter),
+  ),
   cut: onAppend('cut', named('cut', 'judgement'), (self, append) => answerTo(self, append) === 'cut'),
-  refuse: onAppend('refuse', named('refuse', 'judgement'), (self, append, letter) => answerTo(self, append) === 'refuse' && !isEarly(self, letter)),
+  refuse: onAppend(
+    'refuse',
+    named('refuse', 'judgement'),
+    (self, append, letter) => answerTo(self, append) === 'refuse' && !isEarly(self, letter),
+  ),
   'catch-up': {
     ...named('catch-up', 'chore'),
     on: ['message ok', 'message no'],

@@ -38,6 +38,8 @@ describe.skipIf(needs('chromium'))('paxos in a class', () => {
     await acceptor.keyboard.press('1')
     await acceptor.getByRole('cell', { name: 'south 22' }).waitFor({ timeout: 8000 })
     await command({ kind: 'end' })
-    await proposer.getByRole('heading', { name: 'You proposed south. The highest report was north.' }).waitFor({ timeout: 8000 })
+    await proposer
+      .getByRole('heading', { name: 'You proposed south. The highest report was north.' })
+      .waitFor({ timeout: 8000 })
   })
 })

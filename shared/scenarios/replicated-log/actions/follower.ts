@@ -66,7 +66,8 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       key: 3,
       fields: { letter: letter('append'), durable: durable() },
       label: () => say.cut,
-      consequence: (self, on) => (isOpen(on) ? say.drops(keptBy(self.disk.log, on.message) + 1, self.disk.log.length) : ''),
+      consequence: (self, on) =>
+        isOpen(on) ? say.drops(keptBy(self.disk.log, on.message) + 1, self.disk.log.length) : '',
       offered: (self, on) =>
         isOpen(on) && on.message.commands.length > 0 && keptBy(self.disk.log, on.message) < self.disk.log.length,
       warning: (self, action) => misfit(self, letterOf(self, action.letter, 'append').message),

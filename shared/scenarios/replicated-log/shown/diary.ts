@@ -22,7 +22,13 @@ function noteOf(self: Self, action: Action, say: HindsightWords['diary']): strin
         dropped = action.kind === 'cut' ? log.length - keptBy(log, message) : 0
       if (message.commands.length === 0 && dropped === 0) return null
       const does =
-        action.kind === 'refuse' ? say.refuse : dropped > 0 ? say.cut(dropped) : action.durable ? say.take : say.takeUnsaved
+        action.kind === 'refuse'
+          ? say.refuse
+          : dropped > 0
+            ? say.cut(dropped)
+            : action.durable
+              ? say.take
+              : say.takeUnsaved
       return `${say.letter(message.prev, endOf(message), lastOf(log))} ${does}`
     }
     case 'commit':

@@ -147,6 +147,7 @@ export const hindsightIn = (words: HindsightWords): Hindsight<ReplicatedLog> => 
   surprise: (self, truth) => surprise(self, truth, words.headlines),
   peer: (self, peer) => ({
     was: words.was.log(lastOf(peer.disk.log), isLeader(peer)),
-    differs: isLeader(peer) !== (self.memory.leader === peer.id) || (lackedBy(peer, self) > 0 && lackedBy(self, peer) > 0),
+    differs:
+      isLeader(peer) !== (self.memory.leader === peer.id) || (lackedBy(peer, self) > 0 && lackedBy(self, peer) > 0),
   }),
 })

@@ -7,7 +7,8 @@ import type { ReplicatedLog, Self, Spot } from '../types.ts'
 
 export type Cluster = Truth<ReplicatedLog>
 
-export const awake = ({ nodes }: Cluster): Self[] => nodes.flatMap(({ self, state }) => (state === 'crashed' ? [] : self))
+export const awake = ({ nodes }: Cluster): Self[] =>
+  nodes.flatMap(({ self, state }) => (state === 'crashed' ? [] : self))
 
 export const spotIn = ({ disk }: Self, index: number): Spot => ({ index, term: termAt(disk.log, index) ?? 0 })
 export const has = ({ disk }: Self, { index, term }: Spot): boolean => termAt(disk.log, index) === term

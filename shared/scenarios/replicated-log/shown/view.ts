@@ -56,7 +56,9 @@ function view(self: Self, say: Say): StudentView {
       { label: say.plate.committed, value: String(memory.commit), where: 'memory' },
     ],
     peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, say)])),
-    ring: isLeader(self) ? null : { label: say.election(disk.term), fromMs: memory.waitsSinceMs, dueMs: standAtMs(self) },
+    ring: isLeader(self)
+      ? null
+      : { label: say.election(disk.term), fromMs: memory.waitsSinceMs, dueMs: standAtMs(self) },
     aim: isLeader(self) ? null : memory.leader,
     ...nowOf(self, say),
   }

@@ -1,0 +1,46 @@
+import type { Page } from 'playwright-core'
+import { describe, test } from 'vitest'
+import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import { needs } from '../../needs.ts'
+import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
+import { site } from '../browser.ts'
+
+describe.skipIf(needs('chromium'))('replicated-log in a class', () => {
+  const at = site('replicated-log', () => ({ newSeed: () => 1 }))
+
+  test('[LOG-CLASS-1] one student is elected, the other takes its entry, and only then is there a majority', async () => {
+    const { code, secret } = await openAt(at.served.url),
+      host = await joinAt(at.served.url, code, { role: 'host', secret }),
+      command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
+    const leader = await at.visit(`/play?code=${code}#name=Ada`)
+    await until('Ada', () => host.lobby.here === 1)
+    const follower = await at.visit(`/play?code=${code}#name=Bo`)
+    await until('Bo', () => host.lobby.here === 2)
+    await command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3, minutes: 20 })
+    await command({ kind: 'stand-in', afterS: 0 })
+    await command({ kind: 'brief' })
+    await command({ kind: 'start', chaos: false })
+    await command({ kind: 'pause' })
+    // Without the bot, nothing happens that the two have not done.
+    await command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['C'] }, durationMs: null })
+    for (const page of [leader, follower]) await page.locator('.dock').waitFor()
+
+    /** Lets the world run until a page shows something, and presses a key there while the world crawls. */
+    async function pressAt(page: Page, shown: RegExp, key: string): Promise<void> {
+      await command({ kind: 'speed', speed: 4 })
+      await page.getByText(shown).first().waitFor()
+      await command({ kind: 'speed', speed: 0.25 })
+      await page.waitForTimeout(STEADY_MS)
+      await page.keyboard.press(key)
+    }
+    await command({ kind: 'resume' })
+    await pressAt(leader, /no leader for your whole timeout/, '4')
+    await pressAt(follower, /Its log: empty\. Yours: empty\./, '1')
+    await pressAt(follower, /From the start of the log\./, '1')
+    await pressAt(leader, /of term 1 is on 2 of 3 disks/, '4')
+    await leader.getByText(/^committed up to \d/).waitFor()
+    await command({ kind: 'end' })
+    await leader.getByText(/You committed entry \d of term 1\./).waitFor()
+    await follower.getByText('You voted for A (empty).').waitFor()
+  })
+})
