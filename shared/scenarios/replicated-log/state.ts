@@ -58,6 +58,12 @@ export function standAtMs(self: Self): ClockMs {
   return waitsSinceMs + Math.round(beatMs * (FIRST_BEATS.first + seat * FIRST_BEATS.apart))
 }
 
+/** A memory with other timeouts from a term on, one a term: so many percent longer than the least. */
+export const withWaits = (memory: Self['memory'], term: number, percents: readonly number[]): Self['memory'] => ({
+  ...memory,
+  draws: percents.reduce((draws, percent, n) => draws.with((term + n) % DRAWS, percent), memory.draws),
+})
+
 export const isLeader = (self: Self): boolean => self.memory.role === 'leader'
 export const votesOf = (self: Self): number => Object.values(self.memory.votes).filter(Boolean).length
 export const hasWon = (self: Self): boolean => self.memory.role === 'candidate' && votesOf(self) >= majority(self)
