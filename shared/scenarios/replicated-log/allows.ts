@@ -1,10 +1,20 @@
-import { triggerOf } from '../../analysis/decisions/pending-rules.ts'
+import { triggerOf } from '../../sim/model/types.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { isLetter, letterOf, requestOf } from '../usual/in-hand.ts'
 import { endOf, indexOf, keptBy } from './log.ts'
 import { rules } from './rules.ts'
 import type { LogRule } from './rules.ts'
-import { answerFor, answerTo, hasWon, isLeader, mayCommit, mayGrant, standAtMs, timingOf } from './state.ts'
+import {
+  answerFor,
+  answerTo,
+  hasWon,
+  isLeader,
+  isVoteGiven,
+  mayCommit,
+  mayGrant,
+  standAtMs,
+  timingOf,
+} from './state.ts'
 import type { Action, ReplicatedLog, Self } from './types.ts'
 
 /** A timeout should outlast two heartbeats, and end while customers still wait. The latter in ms. */
@@ -13,9 +23,12 @@ const TIMEOUT = { beatsLeast: 2, msMost: 30_000 }
 /** Whether a node that plays well could do this, with what it knows. */
 export function isSound(self: Self, action: Action): boolean {
   switch (action.kind) {
-    case 'grant':
+    case 'grant': {
+      const letter = letterOf(self, action.letter, 'ask-vote')
+      return mayGrant(self, letter) || isVoteGiven(self, letter)
+    }
     case 'deny':
-      return mayGrant(self, letterOf(self, action.letter, 'ask-vote')) === (action.kind === 'grant')
+      return !mayGrant(self, letterOf(self, action.letter, 'ask-vote'))
     case 'refuse':
       return answerTo(self, letterOf(self, action.letter, 'append').message) === 'refuse'
     case 'take':

@@ -4,7 +4,7 @@ import { isLetter } from '../usual/in-hand.ts'
 import { callsForMore } from './actions/leader.ts'
 import { isEarly, isOvertaken } from './letters.ts'
 import { endOf, indexOf } from './log.ts'
-import { answerFor, answerTo, copiedUpTo, hasWon, isLeader, mayCommit, mayGrant } from './state.ts'
+import { answerFor, answerTo, copiedUpTo, hasWon, isLeader, isVoteGiven, mayCommit, mayGrant } from './state.ts'
 import type { Append, AppendLetter, Ask, Operation, ReplicatedLog, Self } from './types.ts'
 import { english } from './words/en.ts'
 
@@ -60,11 +60,7 @@ const answerable = (self: Self): OpenRequest<Operation>[] => self.requests.filte
 
 /** In the order in which they are asked. Of the rules on a letter the first that fits answers it. */
 export const rules = {
-  'grant-again': onAsk(
-    'grant',
-    named('grant-again', 'chore'),
-    ({ disk }, { from, message }) => message.term === disk.term && disk.votedFor === from,
-  ),
+  'grant-again': onAsk('grant', named('grant-again', 'chore'), isVoteGiven),
   'deny-plain': onAsk(
     'deny',
     named('deny-plain', 'chore'),

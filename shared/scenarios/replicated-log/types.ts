@@ -111,7 +111,7 @@ export interface ReplicatedLog {
   action: Action
   operation: Operation
   reply: Reply
-  refusal: { code: 'not-standing' } | { code: 'not-leading' } | { code: 'no-such-entry'; least: number; most: number }
+  refusal: { code: 'not-standing' } | { code: 'not-leading' } | { code: 'no-such-entry'; count: number }
 }
 
 export type Self = AnySelf<ReplicatedLog>

@@ -85,8 +85,8 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
       }),
       offered: self => isLeader(self) && self.memory.commit < self.disk.log.length,
       refusal(self, { index }) {
-        const [least, most] = [self.memory.commit + 1, self.disk.log.length]
-        return refusal(self) ?? (index < least || index > most ? { code: 'no-such-entry', least, most } : null)
+        const count = self.disk.log.length
+        return refusal(self) ?? (index <= self.memory.commit || index > count ? { code: 'no-such-entry', count } : null)
       },
       // An entry of an older term that a majority has gets no warning: it is the trap of the paper's figure 8.
       warning: (self, { index }) =>

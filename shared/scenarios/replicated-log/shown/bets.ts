@@ -6,8 +6,8 @@ import type { ReplicatedLog, Self } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
 import { copiesIn, has, leaderIn } from './truth.ts'
 
-/** How far ahead the bet on an entry's fate looks, in ms: a cut has healed by then. */
-const FATE_MS = 60_000
+/** How far ahead the bet on an entry's fate looks, in ms. */
+const FATE_MS = 30_000
 
 /** The index and term of the last entry, unless it is known to be committed. */
 const openEnd = ({ disk: { log }, memory }: Self): number[] | null =>
@@ -15,6 +15,15 @@ const openEnd = ({ disk: { log }, memory }: Self): number[] | null =>
 
 /** What a student may bet on while nothing waits. */
 export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<ReplicatedLog> } => ({
+  copies: {
+    values: openEnd,
+    question: ([index = 0]) => bets.copies(index),
+    answers: bets.noYes,
+    settle(truth, self, [index = 0, term = 0]) {
+      const copies = copiesIn(truth, { index, term })
+      return yesIf(copies >= majority(self), was.copies(copies, truth.nodes.length))
+    },
+  },
   fate: {
     values: openEnd,
     question: ([index = 0]) => bets.fate(index, FATE_MS / 1_000),
@@ -23,15 +32,6 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
     settle(_truth, self, [index = 0, term = 0]) {
       const isKept = has(self, { index, term })
       return yesIf(isKept, isKept ? was.kept : was.gone)
-    },
-  },
-  copies: {
-    values: openEnd,
-    question: ([index = 0]) => bets.copies(index),
-    answers: bets.noYes,
-    settle(truth, self, [index = 0, term = 0]) {
-      const copies = copiesIn(truth, { index, term })
-      return yesIf(copies >= majority(self), was.copies(copies, truth.nodes.length))
     },
   },
   longer: {

@@ -117,8 +117,7 @@ const keys = {
 const refusals: OwnSentences<ReplicatedLog['refusal']> = {
   'not-standing': () => 'You are no candidate.',
   'not-leading': () => 'You do not lead.',
-  'no-such-entry': ({ least, most }) =>
-    least > most ? 'Your whole log is committed.' : `You can commit only ${entries(least, most)}.`,
+  'no-such-entry': ({ count: length }) => `Choose an entry that is not committed yet. Your log ends at ${length}.`,
 }
 
 export const english = {

@@ -110,8 +110,7 @@ export const spanish: LogWords = {
   refusals: {
     'not-standing': () => 'No eres candidato.',
     'not-leading': () => 'No mandas.',
-    'no-such-entry': ({ least, most }) =>
-      least > most ? 'Todo tu registro está confirmado.' : `Solo puedes confirmar ${entries(least, most)}.`,
+    'no-such-entry': ({ count: length }) => `Elige una entrada aún sin confirmar. Tu registro acaba en la ${length}.`,
   },
   alarms: { beat: 'próximo latido', ask: 'pide otra vez' },
   behind: 'entradas',
