@@ -104,14 +104,14 @@ export interface ReplicatedLog {
     /** The state machine: the value of each key, and the answer to each customer's latest operation. */
     values: { [key: string]: number }
     answers: { [customer: string]: Reply }
-    /** The entries that it last cut off its log: the first index, their terms, when, and on whose word. */
-    lost: { index: number; terms: number[]; atMs: ClockMs; by: NodeId } | null
+    /** The entries that it last cut off its log: the first index, how many, and when. */
+    lost: { index: number; count: number; atMs: ClockMs } | null
   }
   message: Message
   action: Action
   operation: Operation
   reply: Reply
-  refusal: { code: 'not-standing' } | { code: 'not-leading' } | { code: 'no-such-entry'; least: number; most: number }
+  refusal: { code: 'not-standing' } | { code: 'not-leading' } | { code: 'no-such-entry'; count: number }
 }
 
 export type Self = AnySelf<ReplicatedLog>
