@@ -12,7 +12,7 @@ const WAITS_MS = 20_000
 const isSame = (one: Append, other: Append): boolean =>
   one.term === other.term && one.prev.index === other.prev.index && endOf(one) === endOf(other)
 
-/** Whether the log has come to hold all that a letter says, by another letter that the student answered after it came. */
+/** Whether the log has come to hold all that a letter says, by a later letter that the student has answered. */
 export const isOvertaken = (self: Self, { n, message }: AppendLetter): boolean =>
   answerTo(self, message) === 'take' &&
   endOf(message) <= self.disk.log.length &&

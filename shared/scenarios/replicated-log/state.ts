@@ -141,7 +141,7 @@ function noteMatch(self: Self, peer: NodeId, match: number): void {
   if (copiedUpTo(self) > before) memory.copiedAtMs = nowAfter(self, memory.copiedAtMs)
 }
 
-/** What cannot be overlooked: a higher term, who leads, and what peers have answered. Terms were `election`'s lesson. */
+/** What cannot be overlooked: a higher term, who leads, and what peers have answered. These are chores here. */
 export function arrive(self: Self, from: NodeId, message: Message): void {
   const { memory } = self
   memory.heard[from] = { atMs: self.clockMs, term: message.term, says: message.kind }

@@ -1,7 +1,7 @@
 import type { MessageSpec } from '../../sim/model/scenario.ts'
 import type { Letter, NodeId, Self } from '../../sim/model/types.ts'
 
-/** Terms and votes as Raft has them (Ongaro and Ousterhout, 2014, section 5.2), for all missions that elect a leader. */
+/** Terms and votes as Raft has them (Ongaro and Ousterhout, 2014, section 5.2), for missions that elect a leader. */
 
 export type Role = 'follower' | 'candidate' | 'leader'
 

@@ -34,7 +34,7 @@ describe.skipIf(needs('chromium'))('replicated-log in a class', () => {
       await page.keyboard.press(key)
     }
     await command({ kind: 'resume' })
-    await pressAt(leader, /no leader for your whole timeout/, '4')
+    await leader.getByRole('button', { name: /Start an election/ }).click()
     await pressAt(follower, /Its log: empty\. Yours: empty\./, '1')
     await pressAt(follower, /From the start of the log\./, '1')
     // Each new customer changes the row of keys, and a number that has just changed is not taken. A click is.

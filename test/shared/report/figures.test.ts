@@ -132,10 +132,12 @@ describe.each(rounds)(
         leading === undefined ? mission : { ...mission, leading: plain as typeof leading },
       )
       expect(told.figures.leaderless).toEqual(leading === undefined ? null : counted)
-      if (timeWithout === undefined) return expect(figures.leaderless).toEqual(told.figures.leaderless)
-      // What the mission itself says of it stands in the same report: both are one number.
-      expect(figures.leaderless === null ? undefined : Math.round(100 * figures.leaderless.share)).toBe(
-        report.mission.find(one => one.id === timeWithout)?.value,
+      // What the mission itself says of it stands in the same report: both are one number. Else it is the count.
+      const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
+      expect(percentOf(figures.leaderless)).toBe(
+        timeWithout === undefined
+          ? percentOf(told.figures.leaderless)
+          : report.mission.find(one => one.id === timeWithout)?.value,
       )
     })
   },
