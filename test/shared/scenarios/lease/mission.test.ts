@@ -34,7 +34,11 @@ function office(students: readonly string[]) {
       clockOffsetsMs: [5_000, -5_000, 0, 2_000],
     },
     earned = watchEarned(scenario, { seed: 1, settings }),
-    sim = start({ scenario, faults, sink: fact => void (facts.push(fact), earned.take(fact)) }, 1, settings),
+    sink = (fact: Fact): void => {
+      facts.push(fact)
+      earned.take(fact)
+    },
+    sim = start({ scenario, faults, sink }, 1, settings),
     self = (id: string) => sim.self(IDS.indexOf(id)) as Self,
     wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms),
     keys = (id: string) => {
@@ -74,7 +78,7 @@ type Office = ReturnType<typeof office>
 function withSleeper(...others: string[]): Office {
   const at = office(['B', 'D', ...others])
   at.press('B', 'ask')
-  at.until(() => at.self('B').memory.held?.job != null)
+  at.until(() => (at.self('B').memory.held?.job ?? null) !== null)
   at.fault('pause', { nodes: ['B'] }, 45_000)
   return at
 }
@@ -191,7 +195,7 @@ test('[LEASE-10] as the turn goes round each seat has the lock and the file once
         ids
           .map((_, turn) => cast(ids, turn)[id])
           .filter(role => role !== 'worker')
-          .toSorted(),
+          .toSorted((a = '', b = '') => a.localeCompare(b)),
       ).toEqual(['file', 'lock'])
   }
   const at = office([])
