@@ -87,6 +87,10 @@ export const mayCommit = (self: Self, index: number): boolean =>
 export const isVoteFree = (self: Self, letter: Letter<Ask>): boolean =>
   letter.message.term === self.disk.term && otherVote(self, letter) === null
 
+/** Whether a request for a vote comes from the candidate that has it already. To repeat it gives nothing new. */
+export const isVoteGiven = ({ disk }: Self, { from, message }: Letter<Ask>): boolean =>
+  message.term === disk.term && disk.votedFor === from
+
 export const mayGrant = (self: Self, letter: Letter<Ask>): boolean =>
   isVoteFree(self, letter) && isUpToDate(letter.message.last, lastOf(self.disk.log))
 

@@ -64,7 +64,7 @@ const picture = {
   ends: 'ends',
   committed: (index: number): string => (index === 0 ? 'no commit known' : `committed up to ${index}`),
   differs: (node: string): string => `not in the log of ${node}`,
-  wasCut: (length: number, term: number): string => `you cut off ${count(length)}, from term ${term}`,
+  wasCut: (length: number): string => `you cut off ${count(length)} here`,
   summary: (last: Spot, commit: number): string => `Your log: ${end(last)}. Known to be committed: ${count(commit)}.`,
 }
 
@@ -117,8 +117,7 @@ const keys = {
 const refusals: OwnSentences<ReplicatedLog['refusal']> = {
   'not-standing': () => 'You are no candidate.',
   'not-leading': () => 'You do not lead.',
-  'no-such-entry': ({ least, most }) =>
-    least > most ? 'Your whole log is committed.' : `You can commit only ${entries(least, most)}.`,
+  'no-such-entry': ({ count: length }) => `Choose an entry that is not committed yet. Your log ends at ${length}.`,
 }
 
 export const english = {
