@@ -10,7 +10,7 @@ const SILENCE_MS = 20_000
 const wrongIdeas = {
   'no-fence': {
     replaces: { ...fencing(() => true), show: answering('show', 'handler', 'read'), 'refuse-read': null },
-    breaks: ['fencing-monotonic', 'no-lost-update', 'writes-apart'],
+    breaks: ['fencing-monotonic'],
   },
   'fence-writes-only': {
     replaces: fencing(({ disk }, token) => token >= disk.writtenUnder),

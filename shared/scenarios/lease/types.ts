@@ -27,7 +27,7 @@ export interface Lease {
     sentMs: ClockMs
     sinceMs: ClockMs
     /** A worker's: what became of its last lease. */
-    ended: { token: number; refusedBy: number | null } | null
+    ended: { token: number; start: Start; refusedBy: number | null } | null
     /** A worker's: its last write that left after its lease, and the file's answer. */
     late: { token: number; byMs: number; answer: 'stored' | 'too-old' | null } | null
     /** The lock's: who waits, the first in front. */
@@ -75,6 +75,7 @@ export interface Granted {
 /** A lease as its holder sees it, by its own clock. */
 export interface Held {
   token: number
+  start: Start
   endsMs: ClockMs
   leaseMs: number
   /** When the grant came. The lock's own count began no later. */

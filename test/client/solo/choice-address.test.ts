@@ -6,7 +6,15 @@ import { scenarios } from '../../../shared/scenarios/index.ts'
 test.each(Object.values(scenarios).map(mission => [mission.id, mission] as const))(
   '[SOLO-4] %s: the address of a practice round brings the same round back',
   (_, mission) => {
-    const choice: SoloChoice = { mission, level: 'L1', nodes: 3, minutes: 5, seed: 4711, chaos: false, hidden: true }
+    const choice: SoloChoice = {
+      mission,
+      level: 'L1',
+      nodes: mission.nodes.min,
+      minutes: 5,
+      seed: 4711,
+      chaos: false,
+      hidden: true,
+    }
     expect(choiceIn(searchOf(choice), scenarios)).toEqual(choice)
   },
 )

@@ -169,7 +169,8 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
   })
 
   test('[REVEAL-8] the costs of all moments are what the cluster paid, and the dearest slip is shown', async () => {
-    const { recording } = sit(mission, { seed: 4, seats: [4], slips: 10 }),
+    // A worker of `lease` has a wrong key before it for a few seconds of each minute.
+    const { recording } = sit(mission, { seed: 4, seats: [4], slips: id === 'lease' ? 40 : 10 }),
       spanish = await missions[id]!.es(),
       { moments, earned, bets } = runThrough(revealSteps(spanish, recording, 4))
     expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)

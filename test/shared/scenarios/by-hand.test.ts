@@ -12,22 +12,30 @@ import { start } from '../../../shared/sim/simulation.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Shape } from '../../../shared/sim/model/types.ts'
 import { startOf } from '../../../shared/recording/play-headless.ts'
+import { nodeIds } from '../../../shared/sim/create.ts'
 
 const missionOf = (id: string): Scenario => scenarios[id] as Scenario
 const MINUTE_MS = 60_000
 
-/** A cluster of three students at L3, where every rule runs and their numbers are all that they have. */
+/** The smallest cluster of students at L3, where every rule runs and their numbers are all that they have. */
 function atL3(scenario: Scenario, seed = 4, sink: (fact: Fact) => void = () => undefined): Simulation {
   const sim = start(
     { scenario, faults, sink },
     seed,
-    settingsFor(scenario, seed, 3, 20 * MINUTE_MS, 'L3', ['student', 'student', 'student']),
+    settingsFor(
+      scenario,
+      seed,
+      scenario.nodes.min,
+      20 * MINUTE_MS,
+      'L3',
+      nodeIds(scenario.nodes.min).map(() => 'student'),
+    ),
   )
   sim.runUntil(MINUTE_MS)
   return sim
 }
 
-/** The last of the three, who leads no election at first: a leader has no timeout to set. */
+/** The third of them, who leads no election at first: a leader has no timeout to set. */
 const SEAT = 2
 /** The sliders that their page shows once B is picked. */
 const dials = (scenario: Scenario, sim: Simulation): Dial[] => dialsOf(scenario, sim.self(SEAT), 'B')

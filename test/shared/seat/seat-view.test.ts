@@ -49,7 +49,7 @@ for (const [id, mission] of Object.entries(scenarios)) {
     let compared = 0
     for (const seed of SEEDS) {
       const { settings, inputs } = playWild(mission, seed, {
-          nodes: 3 + (seed % 3),
+          nodes: mission.nodes.min + (seed % 3),
           durationMs: 120_000,
           gapMsMost: 2_000,
           clicks: 'any',

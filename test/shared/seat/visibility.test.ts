@@ -114,7 +114,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
 
   test('what leaves names no message by its identity, whose attempts count what others did', () => {
     const { facts } = playWild(scenario, 7, {
-      nodes: 3,
+      nodes: scenario.nodes.min,
       durationMs: 120_000,
       gapMsMost: 1_000,
       clicks: 'legal',
@@ -132,7 +132,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
     playWild(
       scenario,
       9,
-      { nodes: 3, durationMs: 60_000, gapMsMost: 1_000, clicks: 'any', faults: true, level: 'L1' },
+      { nodes: scenario.nodes.min, durationMs: 60_000, gapMsMost: 1_000, clicks: 'any', faults: true, level: 'L1' },
       sim => () => {
         for (const { self } of sim.world.nodes) {
           expect(Object.keys(self).toSorted()).toEqual([

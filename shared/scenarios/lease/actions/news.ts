@@ -28,7 +28,7 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['ac
         perform(self, { atMs, message: { token, leaseMs, askedMs, fromMs } }, out, { start }) {
           const endsMs = { ask: askedMs, answer: atMs, lock: fromMs }[start] + leaseMs
           self.memory.ask = null
-          self.memory.held = { token, endsMs, leaseMs, cameMs: atMs, copy: null, hasWritten: false, job: null }
+          self.memory.held = { token, start, endsMs, leaseMs, cameMs: atMs, copy: null, hasWritten: false, job: null }
           sendOpen(self, out)
         },
       }),

@@ -27,8 +27,8 @@ export function sendOpen(self: Self, out: Out<Lease>): void {
 
 /** Gives the lock back, and with it what was read and worked under it. `refusedBy`: the file's higher token. */
 export function leave(self: Self, out: Out<Lease>, refusedBy: number | null = null): void {
-  const { token } = heldBy(self)
-  Object.assign(self.memory, { held: null, sinceMs: self.clockMs, ended: { token, refusedBy } })
+  const { token, start } = heldBy(self)
+  Object.assign(self.memory, { held: null, sinceMs: self.clockMs, ended: { token, start, refusedBy } })
   out.send(nodeIn('lock', self.roles), { kind: 'free', token })
 }
 

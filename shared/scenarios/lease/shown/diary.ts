@@ -2,18 +2,27 @@ import { secondsText } from '../../../i18n/format.ts'
 import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { endOf, leftMs, letterOf, running } from '../state.ts'
-import type { Action, Self } from '../types.ts'
+import type { Action, Self, Start } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
 
+/** From when a worker counts, as it notes with an ask or a write: it has the lock too seldom to be found by less. */
+function startIn({ memory: { held, ended } }: Self, { kind }: Action): Start | null {
+  return kind === 'ask' || kind === 'write' ? ((held ?? ended)?.start ?? null) : null
+}
+
 function noteOf(self: Self, action: Action, say: HindsightWords['diary']): string | null {
+  const start = startIn(self, action),
+    counted = start === null ? '' : ` ${say.counts[start]}`
   switch (action.kind) {
+    case 'ask':
+      return `${say.does.ask}${counted}`
     case 'take':
-      return say.counts[action.start]
+      return `${say.mine} ${say.counts[action.start]}`
     case 'begin':
     case 'write':
     case 'release': {
       const time = secondsText(Math.abs(leftMs(self)), 'whole')
-      return `${leftMs(self) > 0 ? say.left(time) : say.over(time)} ${say.does[action.kind]}`
+      return `${leftMs(self) > 0 ? say.left(time) : say.over(time)}${counted} ${say.does[action.kind]}`
     }
     case 'grant':
     case 'next':
@@ -41,5 +50,6 @@ export const diaryIn =
   ({ diary }: HindsightWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     const text = action === null ? null : noteOf(self, action, diary)
-    return action === null || text === null ? null : { text, isClue: !isSound(self, action) }
+    if (action === null || text === null) return null
+    return { text, isClue: !isSound(self, action) || (startIn(self, action) ?? 'ask') !== 'ask' }
   }

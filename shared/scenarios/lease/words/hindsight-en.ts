@@ -69,10 +69,11 @@ export const hindsight = {
     stopped: (node: string, token: number) => [`${node} wrote with token ${token}.`, 'Your one number stopped it.'],
   },
   diary: {
+    mine: 'The lock is mine.',
     counts: {
-      ask: 'The lock is mine. I count from when I asked.',
-      answer: 'The lock is mine. I count from now.',
-      lock: 'The lock is mine. I count from the time in its letter.',
+      ask: 'I count from when I asked.',
+      answer: 'I count from when the grant came.',
+      lock: 'I count from the time in its letter.',
     },
     left: (time: string): string => `My lease has ${time} left.`,
     over: (time: string): string => `My lease ended ${time} ago.`,
@@ -80,6 +81,7 @@ export const hindsight = {
     held: (node: string, time: string): string => `The lease of ${node} has ${time} left.`,
     comes: (token: number, fence: number): string => `Token ${token} comes, and I have seen ${fence}.`,
     does: {
+      ask: 'I ask for the lock.',
       begin: 'I begin.',
       write: 'I write.',
       release: 'I give it back.',

@@ -64,10 +64,11 @@ export const hindsight: HindsightWords = {
     stopped: (node, token) => [`${node} escribió con el número ${token}.`, 'Tu único número lo paró.'],
   },
   diary: {
+    mine: 'El cerrojo es mío.',
     counts: {
-      ask: 'El cerrojo es mío. Cuento desde que lo pedí.',
-      answer: 'El cerrojo es mío. Cuento desde ahora.',
-      lock: 'El cerrojo es mío. Cuento desde la hora de su carta.',
+      ask: 'Cuento desde que lo pedí.',
+      answer: 'Cuento desde que me llegó.',
+      lock: 'Cuento desde la hora de su carta.',
     },
     left: time => `A mi permiso le quedan ${time}.`,
     over: time => `Mi permiso acabó hace ${time}.`,
@@ -75,6 +76,7 @@ export const hindsight: HindsightWords = {
     held: (node, time) => `Al permiso de ${node} le quedan ${time}.`,
     comes: (token, fence) => `Llega el número ${token}, y he visto el ${fence}.`,
     does: {
+      ask: 'Pido el cerrojo.',
       begin: 'Empiezo.',
       write: 'Escribo.',
       release: 'Lo devuelvo.',

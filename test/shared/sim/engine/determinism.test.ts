@@ -84,9 +84,9 @@ const recorded: Play = (scenario, seed, settings, inputs) => {
 
 const SEEDS = draws({ test: 12, soak: 500 })
 
-function optionsFor(seed: number): WildOptions {
+function optionsFor(seed: number, nodesMin = 3): WildOptions {
   return {
-    nodes: 3 + (seed % 5),
+    nodes: Math.max(nodesMin, 3 + (seed % 5)),
     durationMs: 24_000,
     gapMsMost: 1_200,
     clicks: 'any',
@@ -97,7 +97,7 @@ function optionsFor(seed: number): WildOptions {
 
 /** What is not the same when the round of a seed is played in another way; null when all is. */
 function difference(scenario: Scenario, seed: number): string | null {
-  const { settings, inputs, facts, digest } = playWild(scenario, seed, optionsFor(seed), sim => {
+  const { settings, inputs, facts, digest } = playWild(scenario, seed, optionsFor(seed, scenario.nodes.min), sim => {
     const laws = physics(cloneJson(sim.world), sim.world.settings, faults)
     return fact => laws.watch(fact, sim.world)
   })
