@@ -29,8 +29,10 @@ export function headlineOf({ error, peers }: Sight): readonly string[] {
 }
 
 /** When the picture was, and one fact of this round. */
-export function captionOf({ atMs, cut }: Sight, { endMs, post }: Reveal): string {
+export function captionOf({ atMs, cut, error }: Sight, { endMs, post }: Reveal): string {
   const say = texts.sight
+  if (error?.kind === 'mission' && error.scene !== undefined)
+    return say.scene(clockText(atMs, 'm:ss'), error.scene.caption)
   return `${atMs === endMs ? say.atEnd : say.at(clockText(atMs, 'm:ss'))} ${cut === null ? say.post(post.sent, post.lost) : say.cut(clockText(cut.sinceMs, 'm:ss'), cut.lost)}`
 }
 
@@ -73,7 +75,7 @@ export function momentWords(moment: Moment, scenario: Scenario): [what: string, 
     case 'left':
       return [
         moment.price > 0 ? `${say.left(moment.command)} ${say.cost(moment.price)}` : say.left(moment.command),
-        `${moment.hold === null ? say.paused : say.knew(moment.hold)} ${moment.key === null ? '' : say.key(moment.key)}`.trim(),
+        `${moment.hold === null ? say.paused : say[moment.isByRule ? 'noted' : 'knew'](moment.hold)} ${moment.key === null ? '' : say.key(moment.key)}`.trim(),
       ]
     case 'slump':
       return [say.slump(clockText(moment.untilMs, 'm:ss'), moment.points), say.unserved(moment.unserved, moment.here)]

@@ -97,7 +97,7 @@ export type FactCatalogue = Words<typeof english>
 /** How facts are told in one language, with the titles and sentences of a registry of faults in the same. */
 export interface Telling {
   /** What happened, in one sentence: the mission's own words, or the general ones. */
-  factWords(fact: Fact, scenario: Scenario): string
+  factWords(fact: Fact, scenario: Scenario, breach?: FactOf<'breached'>): string
   /** The sentence that explains a breach, with the names of the round. */
   breachSentence(fact: Pick<FactOf<'breached'>, 'claim' | 'values'>, scenario: Scenario): string
   /** The name of a kind of fault, as on the palette. */
@@ -206,8 +206,8 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
   return {
     faultTitle,
     breachSentence,
-    factWords(fact, scenario) {
-      const said = scenario.tellFact?.(fact) ?? general(fact, scenario)
+    factWords(fact, scenario, breach) {
+      const said = scenario.tellFact?.(fact, breach) ?? general(fact, scenario)
       return fact.kind === 'delivered' && fact.copy > 0 ? `${said} ${words.secondCopy}` : said
     },
   }

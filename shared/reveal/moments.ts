@@ -32,9 +32,9 @@ export type Moment = {
   | { kind: 'passed'; what: string; key: string }
   /**
    * A customer left this node. `hold`: what the ticket said last; null where the node stood still. `price`: what the
-   * mission takes off for that.
+   * mission takes off for that. `isByRule`: rules served the customers, and the screen had no tickets.
    */
-  | { kind: 'left'; command: string; hold: string | null; key: string | null; price: number }
+  | { kind: 'left'; command: string; hold: string | null; key: string | null; price: number; isByRule: boolean }
   /** The cluster lost `points` against par, while so many customers left, and so many of them `here`. */
   | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; here: number }
   | { kind: 'breach'; breach: FactOf<'breached'> }
@@ -103,6 +103,7 @@ function watchLeft(
         price: scenario.pay.priceOf?.(null, sim.self(seat).timings) ?? 0,
         command: ticket.command,
         hold,
+        isByRule: sim.world.nodes[seat]?.level === 'L3',
         key,
       })
     },

@@ -1,4 +1,5 @@
 import type { NodeId, Self, SimMs } from '../sim/model/types.ts'
+import type { FactOf } from '../sim/model/facts.ts'
 import type { Onlooker } from './play-again.ts'
 import type { PeerView, Surprise, Truth } from '../sim/model/shown/screen.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
@@ -26,7 +27,7 @@ export interface PeerSight {
   believed: PeerView
   /** Null where it was never heard. */
   silentMs: number | null
-  /** The mission's sentence of what it held; null for a crashed one. */
+  /** The mission's sentence of what it held; null for a crashed one, unless a scene tells of it. */
   held: string | null
   differs: boolean
 }
@@ -38,7 +39,13 @@ export interface Sight extends TrueMap {
   cut: { sinceMs: SimMs; lost: number } | null
 }
 
-function errorOf(scenario: Scenario, self: Self, truth: Truth, cutForMs: number): Blindness | null {
+function errorOf(
+  scenario: Scenario,
+  self: Self,
+  truth: Truth,
+  cutForMs: number,
+  breaches: readonly FactOf<'breached'>[],
+): Blindness | null {
   const living = nodesWhere(truth, node => node.state === 'ok' && node.self.id !== self.id),
     felt = cutForMs >= FELT_MS ? living : [],
     hidden = felt.filter(peer => truth.link(peer, self.id) !== 'open'),
@@ -47,7 +54,7 @@ function errorOf(scenario: Scenario, self: Self, truth: Truth, cutForMs: number)
       truth,
       node => node.state === 'crashed' && scenario.view(self).peers[node.self.id]?.belief === 'alive',
     ),
-    own = scenario.hindsight?.surprise(self, truth) ?? null
+    own = scenario.hindsight?.surprise(self, truth, breaches) ?? null
   const all: Blindness[] = own === null || own.weight < ERROR_WEIGHT ? [] : [{ kind: 'mission', ...own }]
   if (hidden.length > 1 && hidden.length === living.length) all.push({ kind: 'alone', nodes: hidden, weight: 95 })
   else if (hidden.length > 0) all.push({ kind: 'hidden', nodes: hidden, weight: 50 })
@@ -56,15 +63,19 @@ function errorOf(scenario: Scenario, self: Self, truth: Truth, cutForMs: number)
   return all.toSorted((a, b) => b.weight - a.weight)[0] ?? null
 }
 
-/** Of two errors that are about as great, the one whose cut can be drawn is the better picture. */
-const worthOf = ({ error, cut }: Pick<Sight, 'error' | 'cut'>): number => (error?.weight ?? 0) + (cut === null ? 0 : 10)
+const sceneOf = (error: Blindness | null): Surprise['scene'] => (error?.kind === 'mission' ? error.scene : undefined)
 
-function peersOf(scenario: Scenario, self: Self, truth: Truth): PeerSight[] {
+/** Of two errors that are about as great, the better picture is the one with a scene, or whose cut can be drawn. */
+const worthOf = ({ error, cut }: Pick<Sight, 'error' | 'cut'>): number =>
+  (error?.weight ?? 0) + (cut === null && sceneOf(error) === undefined ? 0 : 10)
+
+function peersOf(scenario: Scenario, self: Self, truth: Truth, error: Blindness | null): PeerSight[] {
   const { peers } = scenario.view(self)
   return truth.nodes.flatMap(({ self: peer, state }) => {
     const believed = peers[peer.id]
     if (believed === undefined) return []
-    const held = state === 'crashed' ? undefined : scenario.hindsight?.peer(self, peer)
+    const held =
+      sceneOf(error)?.peers[peer.id] ?? (state === 'crashed' ? undefined : scenario.hindsight?.peer(self, peer))
     return [
       {
         id: peer.id,
@@ -79,7 +90,7 @@ function peersOf(scenario: Scenario, self: Self, truth: Truth): PeerSight[] {
 
 /**
  * Watches what a seat believed. `last`: at `endMs`; without peers where its node did not run then. `worst`: at its
- * greatest error, the latest of equal ones; null where it made none.
+ * greatest error, the latest of equal ones, but the first of a scene; null where it made none.
  */
 export function watchSight(
   scenario: Scenario,
@@ -90,9 +101,11 @@ export function watchSight(
     worst: Sight | null = null,
     worstWorth = 0,
     cut: Sight['cut'] = null
+  const breaches: FactOf<'breached'>[] = []
   return {
     take(fact, sim) {
       const id = sim.ids[seat] ?? ''
+      if (fact.kind === 'breached') breaches.push(fact)
       if (fact.kind === 'seat-changed' && fact.node === id && fact.reason === 'latecomer') worst = null
       if (fact.kind === 'lost' && fact.reason === 'cut' && cut !== null && (fact.from === id || fact.to === id))
         cut = { ...cut, lost: cut.lost + 1 }
@@ -115,12 +128,14 @@ export function watchSight(
         peer => truth.link(peer, self.id) !== 'open' || truth.link(self.id, peer) !== 'open',
       )
       cut = isCut ? (cut ?? { sinceMs: nowMs, lost: 0 }) : null
-      const error = runs ? errorOf(scenario, self, truth, nowMs - (cut?.sinceMs ?? nowMs)) : null,
+      const error = runs ? errorOf(scenario, self, truth, nowMs - (cut?.sinceMs ?? nowMs), breaches) : null,
         // "You were elected" puzzles a student for whom a bot stood in: any error of their own comes first.
         worth = worthOf({ error, cut }) / (sim.world.nodes[seat]?.playedBy === 'student' ? 1 : 10),
-        isWorst = error !== null && (worst === null || worth >= worstWorth)
+        isWorst =
+          error !== null &&
+          (worst === null || worth > worstWorth || (worth === worstWorth && sceneOf(error) === undefined))
       if (!isWorst && nowMs < endMs) return
-      last = { ...mapOf(scenario, sim), peers: runs ? peersOf(scenario, self, truth) : [], error, cut }
+      last = { ...mapOf(scenario, sim), peers: runs ? peersOf(scenario, self, truth, error) : [], error, cut }
       if (!isWorst) return
       worst = last
       worstWorth = worth

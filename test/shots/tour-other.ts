@@ -52,7 +52,7 @@ export async function others({ browser, url, look, visit }: Walk): Promise<void>
     await look('debrief-spanish', student)
     await again.getByText('The round is over.').waitFor()
     await look('debrief-light', again)
-    await cockpit.getByText('Promesas rotas').waitFor()
+    await cockpit.getByText('Garantías rotas').waitFor()
     await look('host-debrief-spanish', cockpit)
     const replay = await visit(`${(await student.locator('.debrief a.button').getAttribute('href')) ?? ''}?lang=es`)
     await replay.locator('.replay').waitFor()

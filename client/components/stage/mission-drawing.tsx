@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks'
 import { CANVASES } from '../../../shared/sim/model/shown/drawing.ts'
 import type { Mark, Point } from '../../../shared/sim/model/shown/drawing.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { Json, OpenRequest, Self } from '../../../shared/sim/model/types.ts'
+import type { Json, Letter, OpenRequest, Self } from '../../../shared/sim/model/types.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { PacketGlyph } from './glyphs.tsx'
 import { classes, Marked } from './marked.tsx'
@@ -19,12 +19,14 @@ interface Props {
   self: Self
   /** The customer whose ticket is hot. */
   request: OpenRequest | null
+  /** The letter whose card is hot. */
+  letter: Letter | undefined
   /** What the mission's chart shows, where it may be known: it takes the place of the node's own drawing. */
   charted?: Json | undefined
 }
 
 /** The mission's drawing, between the nodes of the stage on which it lies. */
-export function MissionDrawing({ scenario, self, request, charted }: Props) {
+export function MissionDrawing({ scenario, self, request, letter, charted }: Props) {
   const place = useRef<HTMLDivElement>(null),
     { width, height } = useSize(place),
     room = frameOf(width, height).drawing,
@@ -36,7 +38,7 @@ export function MissionDrawing({ scenario, self, request, charted }: Props) {
       scale <= 0
         ? undefined
         : charted === undefined
-          ? scenario.drawing?.(self, canvas, request)
+          ? scenario.drawing?.(self, canvas, request, letter)
           : scenario.chart?.draw(charted, canvas)
   const nodes = [self.id, ...self.peers].map(id => ({ id, own: id === self.id })),
     spots = layoutNodes({ viewport: 'student', framed: true, nodes }, width, height)

@@ -92,7 +92,7 @@ function walkOf(breach: FactOf<'breached'>, facts: readonly Fact[], scenario: Sc
     prevention: scenario.claims[breach.claim]?.prevention ?? '',
     steps: breach.because.flatMap(n => {
       const fact = facts[n]
-      return fact === undefined ? [] : [{ fact, words: factWords(fact, scenario) }]
+      return fact === undefined ? [] : [{ fact, words: factWords(fact, scenario, breach) }]
     }),
   }
 }

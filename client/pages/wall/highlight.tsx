@@ -66,6 +66,7 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
     { width, height } = useSize(place),
     { map } = highlight,
     spots = spotsOf(map, width, height),
+    breach = highlight.why === 'breach' ? highlight.breach : undefined,
     witness = highlight.why === 'breach' ? highlight.witness : [],
     marked = highlight.why === 'blind' ? [highlight.node] : witness.flatMap(({ node }) => node ?? [])
   return (
@@ -104,11 +105,14 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
       </TrueMapPicture>
       {map.nodes.map(({ id, words, state }) => {
         const { x = 0, y = 0, r = 0 } = spots[id] ?? {},
-          deed = witness.findLast(({ node, kind }) => node === id && (kind === 'acted' || kind === 'replied'))
+          own = witness.filter(({ node }) => node === id),
+          deed =
+            own.findLast(({ kind }) => kind === 'acted' || kind === 'replied') ??
+            own.findLast(fact => fact.kind === 'stored' && (mission.tellFact?.(fact, breach) ?? null) !== null)
         return (
           <b key={id} style={{ left: `${x}px`, top: `${y + r * 1.62}px` }}>
             {deed !== undefined ? (
-              factWords(deed, mission)
+              factWords(deed, mission, breach)
             ) : state === 'ok' ? (
               <>
                 <span class="sr-only">{id}: </span>

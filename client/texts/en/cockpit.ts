@@ -84,7 +84,7 @@ export const texts = {
     stuck: (cluster: string, seconds: number): string => `${cluster}: nobody leads, ${seconds} s`,
     idle: (cluster: string, count: number): string => `${cluster}: ${count} idle`,
     leaders: (cluster: string, count: number): string => `${cluster}: ${count === 2 ? 'two' : count} leaders`,
-    breach: (cluster: string): string => `${cluster}: a promise broke`,
+    breach: (cluster: string): string => `${cluster}: a guarantee broke`,
     say: (words: string): string => `Say: \u201c${words}\u201d`,
     lookLeft: (cluster: string, count: number): string =>
       `${cluster}, look left. ${count === 1 ? 'A message waits' : `${count} messages wait`} for you.`,

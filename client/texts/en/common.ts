@@ -5,8 +5,9 @@ export const texts = {
   onDisk: 'on disk',
   inMemory: 'in memory',
   sum: {
-    right: (right: number): string => `${right} right`,
-    wrong: (cost: number, count: number): string => `${cost} for ${count === 1 ? 'a mistake' : `${count} mistakes`}`,
+    right: (right: number): string => `${right} ${right === 1 ? 'point' : 'points'}`,
+    wrong: (cost: number, count: number): string =>
+      `${cost} for ${count === 1 ? 'a broken guarantee' : `${count} broken guarantees`}`,
     degraded: (cost: number): string => `${cost} for poorer answers`,
     idle: (cost: number): string => `${cost} by bots`,
   },
@@ -25,7 +26,7 @@ export const texts = {
   committed: 'committed',
   /** Help levels, by what is left to the student's hand. */
   levels: { L0: 'L0 Manual', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },
-  /** What became of a promise. */
+  /** What became of a guarantee. */
   lamp: {
     kept: (times: number): string => `kept ${timesText(times)}`,
     broken: (times: number): string => `broken ${timesText(times)}`,

@@ -59,7 +59,7 @@ export const texts = {
       where: (round: number, cluster: string, node: string): string => `Round ${round}, ${cluster}, as node ${node}.`,
       earned: (all: number, node: string, own: number): string => `The cluster earned ${all}; ${node} earned ${own}.`,
       decided: (agreed: number, offered: number): string => `Decisions as a good node: ${agreed} of ${offered}.`,
-      noBreach: 'No promise was broken.',
+      noBreach: 'No guarantee was broken.',
       breaches: (count: number): string => (count === 1 ? 'One breach:' : `${count} breaches. The worst:`),
       replay: 'Watch the replay',
     },

@@ -221,7 +221,7 @@ export const texts = {
       `Bots that play well earn ${total} with the same faults: ${low} with bad luck, ${high} with good luck.`,
   },
   safety: 'Safety',
-  safetyNote: '100, less for each promise that broke. There is no number before something tried one.',
+  safetyNote: '100, less for each guarantee that broke. There is no number before something tried one.',
   inTime: 'In time',
   inTimeNote:
     'Customers of your cluster who got their answer before they left. Those whom nobody could serve do not count.',

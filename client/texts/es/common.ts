@@ -7,8 +7,8 @@ export const texts: Words<typeof english> = {
   onDisk: 'en el disco',
   inMemory: 'en la memoria',
   sum: {
-    right: right => `${right} bien`,
-    wrong: (cost, count) => `${cost} por ${count === 1 ? 'un error' : `${count} errores`}`,
+    right: right => `${right} ${right === 1 ? 'punto' : 'puntos'}`,
+    wrong: (cost, count) => `${cost} por ${count === 1 ? 'una garantía rota' : `${count} garantías rotas`}`,
     degraded: cost => `${cost} por respuestas peores`,
     idle: cost => `${cost} de los bots`,
   },

@@ -111,7 +111,7 @@ export const texts: Words<typeof english> = {
   debrief: {
     what: 'Qué pasó',
     round: (n, mission) => `Ronda ${n}: ${mission}`,
-    broken: 'Promesas rotas',
+    broken: 'Garantías rotas',
     show: (cluster, clock) => `Enseñar ${cluster} desde ${clock}`,
     noLeader: length => `Durante ${length} no mandó nadie.`,
     offPar: over =>
@@ -175,7 +175,7 @@ export const texts: Words<typeof english> = {
       after: (seconds, fault) =>
         seconds === '0' ? `cuando acabe ${fault}` : `${seconds} s después del fin de ${fault}`,
       reached: milestone => `al llegar a ${milestone}`,
-      breach: claim => `cuando se rompa ${claim ?? 'una promesa'}`,
+      breach: claim => `cuando se rompa ${claim ?? 'una garantía'}`,
     },
     monkeyTitle: seed => `Mono ${seed}`,
     savedTitle: (title, round, cluster) => `${title}, ronda ${round}, ${cluster}`,

@@ -214,7 +214,7 @@ export const texts: Words<typeof english> = {
       `Unos bots que juegan bien ganan ${total} con los mismos fallos: ${low} con mala suerte, ${high} con buena.`,
   },
   safety: 'Seguridad',
-  safetyNote: '100, menos por cada promesa rota. No hay número hasta que algo pone una a prueba.',
+  safetyNote: '100, menos por cada garantía rota. No hay número hasta que algo pone una a prueba.',
   inTime: 'A tiempo',
   inTimeNote:
     'Clientes de tu grupo que tuvieron respuesta antes de irse. No cuentan aquellos a quienes nadie podía atender.',

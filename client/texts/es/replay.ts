@@ -50,10 +50,10 @@ export const texts: Words<typeof english> = {
   },
   walk: {
     tryRule: 'Probar esta regla',
-    label: 'Promesas rotas',
-    head: breaches => (breaches === 1 ? 'Se rompió una promesa' : `${breaches} veces se rompió una promesa`),
+    label: 'Garantías rotas',
+    head: breaches => (breaches === 1 ? 'Se rompió una garantía' : `${breaches} veces se rompió una garantía`),
     key: 'B: la siguiente',
-    how: claim => ['La promesa', claim, 'se rompió así'],
+    how: claim => ['La garantía', claim, 'se rompió así'],
     facts: facts => `lo ${facts === 1 ? 'muestra 1 hecho' : `muestran ${facts} hechos`}`,
     step: (step, of) => `paso ${step} de ${of}`,
     before: 'Paso anterior',
@@ -120,7 +120,7 @@ export const texts: Words<typeof english> = {
         ? 'Futuros que rompen algo, según la bifurcación'
         : `Futuros que rompen ${claim}, según la bifurcación`,
     breaking: 'Futuros que rompen',
-    ofClaim: (claim, percent) => `${claim ?? 'alguna promesa'}${percent === null ? '' : `: ${Math.round(percent)} %`}`,
+    ofClaim: (claim, percent) => `${claim ?? 'alguna garantía'}${percent === null ? '' : `: ${Math.round(percent)} %`}`,
     curveLabel: (from, to) =>
       `Parte de cien futuros que lo rompen, según el momento de la bifurcación: de ${Math.round(from)} a ${Math.round(to)} de 100`,
     noReturn: 'punto sin retorno',
@@ -201,7 +201,7 @@ export const texts: Words<typeof english> = {
     here: cluster => `${cluster}, este`,
     there: cluster => `${cluster}, el otro`,
     figures: {
-      broke: 'Promesas rotas',
+      broke: 'Garantías rotas',
       inTime: 'Respondidas a tiempo',
       p99: '99 de 100 respuestas en',
       slowest: 'Respuesta más lenta',
@@ -286,8 +286,8 @@ export const texts: Words<typeof english> = {
   noState: 'Solo se guardaron los hechos de esta ronda: no se puede mostrar lo que sabía un nodo.',
   unfinished: 'Esta ronda no llegó a su fin.',
   factsLeft: 'Antes del primer hecho.',
-  noBreach: 'Ninguna promesa rota.',
-  untried: 'Nada puso a prueba ninguna promesa.',
+  noBreach: 'Ninguna garantía rota.',
+  untried: 'Nada puso a prueba ninguna garantía.',
   noBreachWords: 'Recorre los hechos, o elige un nodo para ver qué sabía.',
   ask: 'Pregunta a la clase',
   pickNode: 'Elige un nodo para ver qué sabía en este momento.',
@@ -353,7 +353,7 @@ export const texts: Words<typeof english> = {
   },
   spaceTime: {
     label: 'Mensajes en el tiempo: un carril por nodo, una línea por mensaje',
-    keys: 'Más y menos acercan y alejan, Mayúsculas con las flechas izquierda y derecha desplaza, 0 vuelve a la promesa rota o al cursor, 9 muestra toda la ronda, L ilumina de qué depende el hecho del cursor y a qué lleva, T cambia entre tiempo verdadero y lógico, la barra busca.',
+    keys: 'Más y menos acercan y alejan, Mayúsculas con las flechas izquierda y derecha desplaza, 0 vuelve a la garantía rota o al cursor, 9 muestra toda la ronda, L ilumina de qué depende el hecho del cursor y a qué lleva, T cambia entre tiempo verdadero y lógico, la barra busca.',
     open: 'Filtrar, buscar',
     nodes: 'Solo mensajes de estos nodos',
     kinds: 'Solo estos mensajes',

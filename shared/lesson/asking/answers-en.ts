@@ -202,7 +202,7 @@ export const answers: MissionAnswers = {
     },
     {
       option: 2,
-      why: 'Only the highest number counts. If south had been chosen under 14, the proposal under 22 would have been south too.',
+      why: 'Only the highest number counts. If south had been chosen with number 14, the proposal with number 22 would have been south too.',
     },
     {
       option: 1,

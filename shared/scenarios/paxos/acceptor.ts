@@ -43,7 +43,7 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Scenario<Paxos>
       key: 1,
       fields: { letter: letter('accept'), durable: durable() },
       label: () => say.accept,
-      consequence: (_self, on) => say.under(askOn(on)?.number ?? 0),
+      consequence: (_self, on) => say.number(askOn(on)?.number ?? 0),
       offered: (_self, on) => askOn(on)?.kind === 'accept',
       refusal,
       perform(self, action, out) {

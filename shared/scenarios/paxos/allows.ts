@@ -2,6 +2,7 @@ import { unreachable } from '../../sim/model/assert.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { isAllowedBy } from './proposals.ts'
+import { isSafeToSay } from './proposer.ts'
 import { rules } from './rules.ts'
 import type { PaxosRule } from './rules.ts'
 import {
@@ -45,7 +46,7 @@ export function isSound(self: Self, action: Action): boolean {
     case 'propose':
       return isSoundGate(self, flight, action.gate)
     case 'answer':
-      return phaseOf(self, flight) === 'chosen'
+      return isSafeToSay(self, flight)
     // The jitter is the node's own: any rest that it might have drawn will do.
     case 'again':
       return self.clockMs - (openBallots(self)[0]?.ballot.sentAtMs ?? self.clockMs) >= REST_MS

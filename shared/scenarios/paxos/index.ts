@@ -1,4 +1,3 @@
-import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import type { MessageSpec, Scenario } from '../../sim/model/scenario.ts'
 import { usualPace } from '../usual/pace.ts'
@@ -8,13 +7,15 @@ import { chaos, chaosLimits } from './chaos.ts'
 import { claims } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
+import { lateLetterIn } from './positions/late-letter.ts'
+import { twoGatesIn } from './positions/two-gates.ts'
 import { proposerActionsIn } from './proposer.ts'
 import { levels, rules } from './rules.ts'
-import { acceptorDrawing } from './shown/acceptor-drawing.ts'
 import { betsIn } from './shown/bets.ts'
 import { diaryIn } from './shown/diary.ts'
+import { drawingIn } from './shown/drawing.ts'
+import { tellFactIn } from './shown/facts.ts'
 import { hindsightIn } from './shown/hindsight.ts'
-import { proposerDrawing } from './shown/proposer-drawing.ts'
 import { tellingIn } from './shown/view.ts'
 import { hear, openBallots, state, timings } from './state.ts'
 import type { Message, Paxos } from './types.ts'
@@ -69,17 +70,13 @@ export function paxosIn(words: PaxosWords): Scenario<Paxos> {
     title: words.title,
     lesson: words.lesson,
     actions: { ...acceptorActionsIn(words.keys), ...proposerActionsIn(words) },
+    positions: { 'two-gates': twoGatesIn(words.positions), 'late-letter': lateLetterIn(words.positions) },
     refusals: words.refusals,
     bets: betsIn(words.hindsight),
     hindsight: hindsightIn(words.hindsight),
     diary: diaryIn(words.hindsight),
-    tellFact: factsIn(words.facts),
-    drawing(self, canvas, request) {
-      const waits = request ?? self.requests[0]
-      return waits === undefined
-        ? acceptorDrawing(self, canvas, words)
-        : proposerDrawing(self, canvas, waits.operation.flight, words)
-    },
+    tellFact: tellFactIn(words.facts),
+    drawing: drawingIn(words),
     ...tellingIn(words.screen),
   }
 }

@@ -21,6 +21,10 @@ export const rankOf = (report: Report): number => report?.number ?? 0
 export const highestOf = (reports: readonly Report[]): Report =>
   reports.reduce((best, one) => (rankOf(one) > rankOf(best) ? one : best), null)
 
+/** The proposal that a majority of these promises report. It is chosen, and their reader knows it. Else null. */
+export const provenBy = (reports: readonly Report[], majority: number): Report =>
+  reports.find(one => one !== null && reports.filter(other => rankOf(other) === one.number).length >= majority) ?? null
+
 /**
  * Whether some majority of these promises allows a gate: none of that majority reports anything, or the highest of its
  * reports has this gate (Lamport, “Paxos Made Simple”, 2001, section 2.2, P2c). So a proposer need not count a promise

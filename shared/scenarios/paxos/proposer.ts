@@ -7,6 +7,7 @@ import {
   JITTER_MS,
   REST_MS,
   isNewsForRivals,
+  knownChosen,
   letterAt,
   nextNumber,
   notesOf,
@@ -36,6 +37,10 @@ export function gateToSay(self: Self, flight: number): Gate | null {
   const { chosen, ballot } = notesOf(self, flight)
   return chosen?.gate ?? ballot?.gate ?? null
 }
+
+/** Whether the node knows that this gate is chosen. */
+export const isSafeToSay = (self: Self, flight: number): boolean =>
+  knownChosen(self, flight)?.gate === gateToSay(self, flight)
 
 /** A rest that begins now. Its jitter is drawn afresh for each number, so that rivals fall out of step. */
 function restFrom({ clockMs, disk, memory }: Self, flight: number, number: number): Pick<Ballot, 'sentAtMs' | 'dueMs'> {
@@ -114,7 +119,7 @@ export function proposerActionsIn({
       },
       offered: isIn('proposed', 'chosen'),
       refusal: (self, action) => (gateToSay(self, flightAt(self, action)) === null ? { code: 'propose-first' } : null),
-      warning: (self, action) => (phaseOf(self, flightAt(self, action)) === 'chosen' ? null : say.fewAccepted),
+      warning: (self, action) => (isSafeToSay(self, flightAt(self, action)) ? null : say.fewAccepted),
       perform(self, action, out) {
         const waits = requestAt(self, action.request) ?? fail('refused before'),
           { flight } = waits.operation,

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../sim/model/scenario.ts'
 import type { Letter, NodeId, OpenRequest } from '../../sim/model/types.ts'
-import { numberAbove } from './proposals.ts'
-import type { Ask, Ballot, Disk, Message, Notes, Operation, Paxos, Self, Slot } from './types.ts'
+import { numberAbove, provenBy } from './proposals.ts'
+import type { Ask, Ballot, Disk, Message, Notes, Operation, Paxos, Report, Self, Slot } from './types.ts'
 
 /** The rest of a proposer that plays well, in ms: time for a rival's whole try, even among people. */
 export const REST_MS = 20_000,
@@ -68,6 +68,18 @@ export function phaseOf(self: Self, flight: number): Phase {
   if (ballot === null) return 'new'
   if (ballot.gate !== null) return 'proposed'
   return Object.keys(ballot.reports).length >= majorityOf(self) ? 'promised' : 'asking'
+}
+
+/** What a node can know to be chosen: it has seen it, was told, or a majority of its promises report one proposal. */
+export function knownChosen(self: Self, flight: number): Report {
+  const { chosen, ballot } = notesOf(self, flight)
+  return chosen ?? provenBy(Object.values(ballot?.reports ?? {}), majorityOf(self))
+}
+
+/** The highest promise of those who said no, once they are so many that no majority is left; else null. */
+export function beatenBy(self: Self, { refusals }: Ballot): number | null {
+  const promises = Object.values(refusals)
+  return sizeOf(self) - promises.length < majorityOf(self) ? Math.max(...promises) : null
 }
 
 /** Ballots for which a customer waits, and which wait for a majority: the one whose rest ends first comes first. */

@@ -369,8 +369,13 @@ export interface Scenario<S extends Shape = Shape> {
   /** For the search for a wrong idea: a bot's note on what it is about to do, or (null) on what it leaves undone. */
   diary?(self: Self<S>, action: S['action'] | null): DiaryLine | null
   view(self: Self<S>): StudentView
-  /** A picture of what the node believes, in the place of the plate. `request`: the one in the student's hand. */
-  drawing?(self: Self<S>, canvas: Canvas, request: OpenRequest<S['operation']> | null): Drawing
+  /** A picture of what the node believes, in the place of the plate. `request`, `letter`: those in the student's hand. */
+  drawing?(
+    self: Self<S>,
+    canvas: Canvas,
+    request: OpenRequest<S['operation']> | null,
+    letter?: Letter<S['message']>,
+  ): Drawing
   chart?: Chart
   tellLetter(self: Self<S>, letter: Letter<S['message']>): Told
   tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): ToldRequest
@@ -379,9 +384,9 @@ export interface Scenario<S extends Shape = Shape> {
   tellOperation?(operation: S['operation']): string
   /**
    * A fact in one sentence, for who sees the whole cluster; null where the general words of `shared/describe/facts.ts`
-   * do.
+   * do. `breach`: the one in whose witness it is told, which says what in a write to the disk matters.
    */
-  tellFact?(fact: Fact): string | null
+  tellFact?(fact: Fact, breach?: FactOf<'breached'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
   /**
    * The default plan of a round, and what a random plan may do. Where that leaves power cuts out, nobody can cut the

@@ -9,6 +9,7 @@ import { tell } from './node.ts'
 import { waits, putOff } from './backlog.ts'
 import type { NodeId } from '../model/types.ts'
 import type { Customer } from '../model/world.ts'
+import { positionOf } from '../model/shown/position.ts'
 
 /**
  * Simulated customers: each asks one thing at a time, waits for the answer until its deadline, follows redirections,
@@ -35,21 +36,25 @@ export function ask(run: Run, customer: number): void {
   // Whose turn it is depends on the draws alone: in another history the customer goes the same round.
   const turn = isFaithful ? state.turn : state.turn++,
     next = asked[turn % asked.length] ?? 0
-  const seat = isFaithful && state.knows !== null ? state.knows : next
+  const staged = n === 1 ? positionOf(run.scenario, run.world.settings.position)?.firstRequests?.[customer] : undefined,
+    usual = isFaithful && state.knows !== null ? state.knows : next,
+    seat = staged === undefined ? usual : (run.seatOf.get(staged.node) ?? usual)
   const now = run.world.nowMs
   const { workload } = run.scenario,
     crowd = diceOf(run.world.seed, 'crowd')
   state.open = {
     n,
-    operation: workload.operation(
-      customer,
-      n,
-      dice,
-      state.carried ?? null,
-      nodeAt(run, 0).self.timings,
-      run.cluster.roles ?? {},
-      crowd,
-    ),
+    operation:
+      staged?.operation ??
+      workload.operation(
+        customer,
+        n,
+        dice,
+        state.carried ?? null,
+        nodeAt(run, 0).self.timings,
+        run.cluster.roles ?? {},
+        crowd,
+      ),
     startedMs: now,
     deadlineMs: now + workload.deadlineMs,
     hop: 0,

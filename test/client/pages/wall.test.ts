@@ -17,9 +17,9 @@ const said = (its: Partial<WallCluster>): string => {
 }
 
 test('a cluster that nothing tried is told so, on the wall and on its own pages', () => {
-  expect(said({ score: told(false) })).toContain('No promise broke.')
-  expect(said({ score: told(false, null) })).toContain('Nothing tried a promise.')
-  expect(said({ score: told(false, null) })).not.toContain('No promise broke.')
+  expect(said({ score: told(false) })).toContain('No guarantee broke.')
+  expect(said({ score: told(false, null) })).toContain('Nothing tried a guarantee.')
+  expect(said({ score: told(false, null) })).not.toContain('No guarantee broke.')
   expect(JSON.stringify(Scores({ score: told(false, null), asked: true }))).toContain('not tried')
 })
 

@@ -19,6 +19,7 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
     mission = session.scenario()
   const facts = witnessOf(session, item),
     list = useRef<HTMLOListElement>(null)
+  const breach = cluster?.fact(item.n)
   const [at, setAt] = useState(0)
   const shown = cluster?.fact(facts[at] ?? -1) ?? null
   useEffect(() => {
@@ -75,7 +76,7 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
                   ) : (
                     <>
                       <time class="mono">{clockText(fact.atMs)}</time>
-                      <span>{factWords(fact, mission)}</span>
+                      <span>{factWords(fact, mission, breach?.kind === 'breached' ? breach : undefined)}</span>
                     </>
                   )}
                 </button>

@@ -83,7 +83,7 @@ export function Requests({
                   },
                 })}
           >
-            {hot && <Keys game={game} choices={choices} hot={() => true} peers={peers} />}
+            {hot && <Keys game={game} choices={choices} hot={() => early !== true} peers={peers} />}
           </RequestTicket>
         ))}
         {children}

@@ -248,6 +248,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
                 scenario={seat.scenario}
                 self={self}
                 request={desk.tickets.find(({ hot }) => hot)?.request ?? null}
+                letter={desk.cards.find(({ state }) => state === 'hot')?.letter}
                 charted={seat.level === 'L3' ? student.chart.value : undefined}
               />
             )}

@@ -64,7 +64,7 @@ export const words: LeaderMapWords = {
   paused: ({ node, term }) => `${node} lideraba el mandato ${term}, y se quedó parado sin saberlo.`,
   crashed: ({ node, term }) => `${node} lideraba el mandato ${term}, y se cayó.`,
   expired: times => (times === 1 ? 'Un cliente esperó en vano.' : `Un cliente esperó en vano. Pasó ${times} veces.`),
-  breached: claim => Object.entries(claims).find(([id]) => id === claim)?.[1] ?? 'Se rompió una promesa.',
+  breached: claim => Object.entries(claims).find(([id]) => id === claim)?.[1] ?? 'Se rompió una garantía.',
   noMoment: 'Piensa en una forma que aquí no se dio.',
   what: 'Qué falla',
   ways: {

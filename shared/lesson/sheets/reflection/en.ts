@@ -4,7 +4,7 @@ import type { Answers, Code, Question } from './shape.ts'
 
 const common: SheetWords<Answers, Code> = {
   task: 'Choose one question. Answer it with one example from your round or your own work, in 50 to 150 words.',
-  takes: 'From your round it takes the worst moment: a broken promise, or a customer who left.',
+  takes: 'From your round it takes the worst moment: a broken guarantee, or a customer who left.',
   rubric: {
     minimum: 'An answer with a reason.',
     target: 'A concrete example, and what the choice costs.',
@@ -40,7 +40,7 @@ export const words = {
   text: 'Your answer',
   textHint: 'What happened, why, and what would you do?',
   moment: 'The most expensive moment',
-  breach: 'A promise broke:',
+  breach: 'A guarantee broke:',
   left: (node: string) => `A customer waited at ${node}, and left without an answer.`,
   was: {
     running: (node: string) => `What ${node} had last heard from the others:`,

@@ -3,7 +3,7 @@ import type { ReflectionWords } from './en.ts'
 
 export const words: ReflectionWords = {
   task: 'Elige una pregunta. Respóndela con un ejemplo de tu ronda o de tu propio trabajo, en 50 a 150 palabras.',
-  takes: 'De tu ronda toma el peor momento: una promesa rota, o un cliente que se fue.',
+  takes: 'De tu ronda toma el peor momento: una garantía rota, o un cliente que se fue.',
   rubric: {
     minimum: 'Una respuesta con un motivo.',
     target: 'Un ejemplo concreto, y lo que cuesta la decisión.',
@@ -34,7 +34,7 @@ export const words: ReflectionWords = {
   text: 'Tu respuesta',
   textHint: '¿Qué pasó, por qué, y qué harías tú?',
   moment: 'El momento más caro',
-  breach: 'Se rompió una promesa:',
+  breach: 'Se rompió una garantía:',
   left: node => `Un cliente esperó en ${node}, y se fue sin respuesta.`,
   was: {
     running: node => `Lo último que ${node} había oído de los demás:`,

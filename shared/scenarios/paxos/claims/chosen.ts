@@ -5,7 +5,7 @@ import type { Claim, ClusterInfo } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { ownerOf, rankOf } from '../proposals.ts'
-import type { Gate, Message, Operation, Proposal, Reply } from '../types.ts'
+import type { Disk, Gate, Message, Operation, Proposal, Reply } from '../types.ts'
 import { english } from '../words/claims-en.ts'
 import { changedSlots } from './written.ts'
 import type { Seen } from './written.ts'
@@ -59,7 +59,8 @@ export const agreement: Claim<Tally> = {
           firstNumber: first.number,
           second: second.gate,
           secondNumber: second.number,
-          both: first.nodes.filter(node => second.nodes.includes(node)).toSorted(),
+          firstNodes: first.nodes.toSorted(),
+          secondNodes: second.nodes.toSorted(),
         })
       }
     },
@@ -94,7 +95,7 @@ export const chosenBeforeSaid: Claim<Tally> = {
   trials: eachTries({ replied: ({ reply }) => reply }),
 }
 
-/** The values to choose from are the wishes that have reached any node. */
+/** The values to choose from are the wishes that have reached any node, and the gates of a start position. */
 export const validity: Claim<Tally & { wishes: { [flight: number]: Gate[] } }> = {
   ...english.validity,
   severity: 'severe',
@@ -106,6 +107,9 @@ export const validity: Claim<Tally & { wishes: { [flight: number]: Gate[] } }> =
       if (!(wishes[flight] ??= []).includes(wish)) wishes[flight].push(wish)
     },
     stored(state, fact, judge, cluster) {
+      if (fact.atMs === 0)
+        for (const { flight, accepted } of (fact.disk as Disk).slots)
+          if (accepted !== null) (state.wishes[flight] ??= []).push(accepted.gate)
       for (const { flight, number, gate, facts } of count(state, fact, cluster))
         if (state.wishes[flight]?.includes(gate) !== true)
           judge.breach(`${flight} ${gate}`, inOrder(...facts), { node: ownerOf(number), flight, number, gate })

@@ -1,7 +1,7 @@
 import { box, labelled, line, text } from '../../marks.ts'
 import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
 import { ownerOf } from '../proposals.ts'
-import { isAsk, openAsk, slotOf } from '../state.ts'
+import { isAsk, notesOf, slotOf } from '../state.ts'
 import type { Gate, Self, Slot } from '../types.ts'
 import type { PaxosWords } from '../words/en.ts'
 
@@ -32,14 +32,18 @@ function rungsOf({ inbox }: Self, { flight, promised, accepted }: Slot): Rung[] 
     .toSorted((a, b) => a.number - b.number)
 }
 
-/** What an acceptor holds of the flight of the newest letter that waits, or else of the latest flight. */
-export function acceptorDrawing(self: Self, { width, height, isCompact }: Canvas, words: PaxosWords): Drawing {
+/** What an acceptor holds of a flight; undefined before it has heard of any. */
+export function acceptorDrawing(
+  self: Self,
+  { width, height, isCompact }: Canvas,
+  flight: number | undefined,
+  words: PaxosWords,
+): Drawing {
   const { drawing: say, screen, gates } = words,
-    flight =
-      self.inbox.findLast(letter => openAsk(letter) !== undefined)?.message.flight ?? self.disk.slots.at(-1)?.flight,
+    { broken } = notesOf(self, flight ?? 0),
     slot = slotOf(self.disk, flight ?? 0),
     headline = flight === undefined ? say.noFlight : say.numbers(flight),
-    caption = screen.onDisk(slot),
+    caption = broken === null ? screen.onDisk(slot) : say.broken(broken.number, broken.promised),
     rungs = rungsOf(self, slot),
     step = width / (NUMBERS_SHOWN + 0.2),
     edge = (at: number): number => (width - step * Math.max(1, rungs.length)) / 2 + step * at,

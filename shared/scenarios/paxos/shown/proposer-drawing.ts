@@ -1,8 +1,8 @@
 import { box, labelled, line, text } from '../../marks.ts'
 import type { Canvas, Drawing, Mark, Tone } from '../../../sim/model/shown/drawing.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { rankOf } from '../proposals.ts'
-import { majorityOf, notesOf, sizeOf } from '../state.ts'
+import { isAllowedBy, provenBy, rankOf } from '../proposals.ts'
+import { beatenBy, knownChosen, majorityOf, notesOf, sizeOf } from '../state.ts'
 import type { Ballot, Gate, Report, Self } from '../types.ts'
 import type { PaxosWords } from '../words/en.ts'
 
@@ -70,7 +70,7 @@ function lessonOf(reports: Report[], silent: number, majority: number): 'noneAcc
   const numbers = reports.map(rankOf).filter(number => number > 0)
   if (numbers.length === 0) return 'noneAccepted'
   if (numbers.length + silent < majority) return 'tooFew'
-  return numbers.some(number => numbers.filter(one => one === number).length >= majority) ? 'did' : 'mayHave'
+  return provenBy(reports, majority) === null ? 'mayHave' : 'did'
 }
 
 function asking(self: Self, flight: number, ballot: Ballot, words: PaxosWords): Scene {
@@ -78,7 +78,8 @@ function asking(self: Self, flight: number, ballot: Ballot, words: PaxosWords): 
     promises = Object.entries(ballot.reports).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b)),
     silent = nodesOf(self).filter(node => !(node in ballot.reports)),
     majority = majorityOf(self),
-    isEnough = promises.length >= majority
+    isEnough = promises.length >= majority,
+    beaten = beatenBy(self, ballot)
   return {
     headline: say.promised(flight, promises.length, sizeOf(self), ballot.number),
     columns: [
@@ -87,13 +88,34 @@ function asking(self: Self, flight: number, ballot: Ballot, words: PaxosWords): 
         isWith: true,
         tone: report === null ? 'empty' : node === self.id ? 'own' : 'told',
         card: report === null ? say.nothing : gates[report.gate],
-        below: report === null ? say.before(ballot.number) : say.under(report.number),
+        below: report === null ? say.before(ballot.number) : say.number(report.number),
       })),
       ...silent.map(node => without(node, ballot, words)),
     ],
     dotted: isEnough ? majority : silent.length,
-    caption: isEnough ? say[lessonOf(Object.values(ballot.reports), silent.length, majority)] : say.unseen,
+    caption: isEnough
+      ? say[lessonOf(Object.values(ballot.reports), silent.length, majority)]
+      : beaten === null
+        ? say.unseen
+        : say.beaten(beaten, ballot.number),
   }
+}
+
+/** What a proposal has come to. A wrong one is told at once: the node has all that it takes to see it. */
+function outlookOf(
+  self: Self,
+  flight: number,
+  ballot: Ballot,
+  gate: Gate,
+  { drawing: say, gates }: PaxosWords,
+): string {
+  const majority = majorityOf(self),
+    known = knownChosen(self, flight),
+    beaten = beatenBy(self, ballot)
+  if (!isAllowedBy(Object.values(ballot.reports), gate, majority)) return say.notAllowed(gates[gate])
+  if (ballot.acceptedBy.length >= majority) return say.staysChosen
+  if (known !== null) return say.proven(gates[known.gate], known.number)
+  return beaten === null ? say.needs(majority) : say.beaten(beaten, ballot.number)
 }
 
 function proposed(self: Self, flight: number, ballot: Ballot, gate: Gate, words: PaxosWords): Scene {
@@ -108,12 +130,12 @@ function proposed(self: Self, flight: number, ballot: Ballot, gate: Gate, words:
         isWith: true,
         tone: node === self.id ? 'own' : 'told',
         card: gates[gate],
-        below: say.under(number),
+        below: say.number(number),
       })),
       ...others.map(node => without(node, ballot, words)),
     ],
     dotted: 0,
-    caption: acceptedBy.length >= majorityOf(self) ? say.staysChosen : say.needs(majorityOf(self)),
+    caption: outlookOf(self, flight, ballot, gate, words),
   }
 }
 

@@ -2,8 +2,9 @@ import { heardView } from '../../last-heard.ts'
 import { secondsText } from '../../../i18n/format.ts'
 import type { Scenario } from '../../../sim/model/scenario.ts'
 import type { Panel, StudentView, Told } from '../../../sim/model/shown/screen.ts'
-import type { Letter } from '../../../sim/model/types.ts'
-import { majorityOf, notesOf, openBallots, phaseOf, sizeOf, slotOf } from '../state.ts'
+import type { Letter, OpenRequest } from '../../../sim/model/types.ts'
+import { isSafeToSay } from '../proposer.ts'
+import { beatenBy, knownChosen, majorityOf, notesOf, openBallots, phaseOf, sizeOf, slotOf } from '../state.ts'
 import type { Message, Operation, Paxos, Self } from '../types.ts'
 import type { PaxosWords } from '../words/en.ts'
 
@@ -27,7 +28,7 @@ const flightsPanel = (self: Self, say: Say): Panel => ({
         String(flight),
         String(promised),
         accepted === null ? '–' : say.flights.proposal(accepted),
-        say.flights.gate(notesOf(self, flight).chosen?.gate ?? null),
+        say.flights.gate(knownChosen(self, flight)?.gate ?? null),
       ],
     })),
 })
@@ -54,7 +55,11 @@ function view(self: Self, say: Say): StudentView {
     ring:
       open === undefined || isRested
         ? null
-        : { label: say.restEnds(open.flight), fromMs: open.ballot.sentAtMs, dueMs: open.ballot.dueMs },
+        : {
+            label: say[beatenBy(self, open.ballot) === null ? 'tryEnds' : 'restEnds'](open.flight),
+            fromMs: open.ballot.sentAtMs,
+            dueMs: open.ballot.dueMs,
+          },
     now: isRested
       ? say.rested(open.flight, secondsText(open.ballot.dueMs - open.ballot.sentAtMs, 'whole'))
       : promisesNow(self, say),
@@ -83,18 +88,26 @@ function tellLetter(self: Self, { from, message, handled }: Letter<Message>, say
   }
 }
 
-function holdOf(self: Self, { flight, wish }: Operation, say: Say): string {
-  const { ballot, chosen } = notesOf(self, flight),
+function holdOf(self: Self, { operation, deadlineAtMs }: OpenRequest<Operation>, say: Say): string {
+  const { flight, wish } = operation,
+    { ballot, chosen } = notesOf(self, flight),
     wants = say.wants(wish)
   if (chosen !== null)
     return ballot?.number === chosen.number
       ? say.accepted(ballot.acceptedBy.length, sizeOf(self), chosen)
       : say.toldChosen(chosen)
   if (ballot === null) return wants
-  const { number, gate, acceptedBy, reports } = ballot
-  if (gate !== null) return say.accepted(acceptedBy.length, sizeOf(self), { number, gate })
-  const next = phaseOf(self, flight) === 'promised' ? say.propose : say.needs(majorityOf(self))
-  return `${wants} ${say.promised(Object.keys(reports).length, sizeOf(self), number)} ${next}`
+  const { number, gate, acceptedBy, reports, dueMs } = ballot,
+    promised = `${wants} ${say.promised(Object.keys(reports).length, sizeOf(self), number)}`,
+    known = knownChosen(self, flight),
+    beaten = beatenBy(self, ballot),
+    isRested = self.clockMs >= dueMs
+  if (phaseOf(self, flight) === 'promised') return promised
+  if (known !== null && known.gate === gate) return say.proven(known)
+  if (beaten !== null)
+    return `${say.beaten(beaten, number)} ${isRested ? say.askAgain : dueMs < deadlineAtMs ? say.rest : say.restAnyway}`
+  const soFar = gate === null ? promised : say.accepted(acceptedBy.length, sizeOf(self), { number, gate })
+  return `${soFar} ${isRested ? say.askAgain : say.waitFor(majorityOf(self))}`
 }
 
 /** All that a screen says, in the words of a language. */
@@ -104,12 +117,16 @@ export function tellingIn(
   return {
     view: self => view(self, say),
     tellLetter: (self, letter) => tellLetter(self, letter, say),
-    tellRequest: (self, { operation, deadlineAtMs }) => ({
-      command: say.flight(operation.flight),
-      hold: holdOf(self, operation, say),
-      countdown: say.leavesIn(operation.flight, secondsText(Math.max(0, deadlineAtMs - self.clockMs), 'left')),
-      early: openBallots(self).some(({ flight }) => flight === operation.flight),
-    }),
+    tellRequest: (self, request) => {
+      const { operation, deadlineAtMs } = request
+      return {
+        command: say.flight(operation.flight),
+        hold: holdOf(self, request, say),
+        countdown: say.leavesIn(operation.flight, secondsText(Math.max(0, deadlineAtMs - self.clockMs), 'left')),
+        early:
+          openBallots(self).some(({ flight }) => flight === operation.flight) && !isSafeToSay(self, operation.flight),
+      }
+    },
     tellReply: ({ flight, gate }) => say.replied(flight, gate),
     tellOperation: ({ flight, wish }) => say.operation(flight, wish),
     badge({ disk }) {

@@ -11,13 +11,13 @@ export const english: ClaimsWords = {
     words: 'At most one gate is chosen for a flight.',
     prevention: 'Keep your promises, and propose the reported gate with the highest number.',
     sentence: v =>
-      `Flight ${v['flight']} has two gates. A majority accepted ${v['first']} under ${v['firstNumber']}, and a majority accepted ${v['second']} under ${v['secondNumber']}. Both had ${and(v['both'] as string[])} in them.`,
+      `Flight ${v['flight']} has two gates. ${and(v['firstNodes'] as string[])} accepted ${v['first']} #${v['firstNumber']}. Then ${and(v['secondNodes'] as string[])} accepted ${v['second']} #${v['secondNumber']}.`,
   },
   'chosen-before-said': {
-    words: 'A customer is told a gate only after a majority had it on disk, under one number.',
+    words: 'A customer is told a gate only after a majority had it on disk, with the same number.',
     prevention: 'Wait until a majority has said "accepted". Say "accepted" only when it is on your disk.',
     sentence: v =>
-      `${v['node']} told a customer ${v['gate']} for flight ${v['flight']} at ${seconds(v['atMs'])}. No majority had written that gate to disk under one number.`,
+      `${v['node']} told a customer ${v['gate']} for flight ${v['flight']} at ${seconds(v['atMs'])}. No majority had written that gate to disk with the same number.`,
   },
   'promise-kept': {
     words: 'No node accepts a number below its promise, crashes included.',
@@ -29,16 +29,16 @@ export const english: ClaimsWords = {
     words: 'A proposal has the promises of a majority, and the gate of their highest report if there is one.',
     prevention: 'Wait for a majority of promises. If any reports a gate, propose the one with the highest number.',
     sentence: v =>
-      `${v['node']} proposed ${v['gate']} under ${v['number']} for flight ${v['flight']}. ${
+      `${v['node']} proposed ${v['gate']} #${v['number']} for flight ${v['flight']}. ${
         v['reported'] === null
           ? `It had ${v['promises']} of the ${v['majority']} promises that it needed.`
-          : `No majority of its ${v['promises']} promises allowed that: the highest report was ${v['reported']} under ${v['reportedNumber']}.`
+          : `No majority of its ${v['promises']} promises allowed that: the highest report was ${v['reported']} #${v['reportedNumber']}.`
       }`,
   },
   validity: {
     words: 'A chosen gate is one that a customer wanted for that flight.',
     prevention: 'If no promise reports a gate, propose the one that your customer wants.',
     sentence: v =>
-      `${v['node']} got ${v['gate']} chosen for flight ${v['flight']}, under ${v['number']}. No customer had wanted that gate.`,
+      `${v['node']} got ${v['gate']} chosen for flight ${v['flight']}, with number ${v['number']}. No customer had wanted that gate.`,
   },
 }

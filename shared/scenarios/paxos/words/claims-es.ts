@@ -11,7 +11,7 @@ export const spanish: ClaimsWords = {
     words: 'Para un vuelo se elige una puerta como máximo.',
     prevention: 'Cumple tus promesas, y propón la puerta aceptada con el número más alto.',
     sentence: v =>
-      `El vuelo ${v['flight']} tiene dos puertas. Una mayoría aceptó ${gate(v['first'])} con el ${v['firstNumber']}, y una mayoría aceptó ${gate(v['second'])} con el ${v['secondNumber']}. Ambas incluían a ${and(v['both'] as string[], 'y')}.`,
+      `El vuelo ${v['flight']} tiene dos puertas. ${and(v['firstNodes'] as string[], 'y')} aceptaron ${gate(v['first'])} con el ${v['firstNumber']}. Luego ${and(v['secondNodes'] as string[], 'y')} aceptaron ${gate(v['second'])} con el ${v['secondNumber']}.`,
   },
   'chosen-before-said': {
     words: 'Un cliente oye una puerta solo después de que una mayoría la tuviera en disco, con un mismo número.',

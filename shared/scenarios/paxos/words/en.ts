@@ -2,6 +2,7 @@ import type { Words } from '../../../i18n/catalogue.ts'
 import { and } from '../../../i18n/format.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import { english as positions } from '../positions/words-en.ts'
 import type { Gate, Message, Proposal, Refusal, Report, Slot } from '../types.ts'
 import { english as claims } from './claims-en.ts'
 import type { ClaimsWords } from './claims-en.ts'
@@ -12,7 +13,7 @@ import { lesson } from './lesson-en.ts'
 
 /** Everything that somebody who plays this mission reads, in English. Another language has files of the same shape. */
 
-const proposal = (report: Report): string => (report === null ? 'nothing' : `${report.gate} under ${report.number}`)
+const proposal = (report: Report): string => (report === null ? 'nothing' : `${report.gate} #${report.number}`)
 
 function letter(from: string, message: Message): string {
   const { flight, number } = message
@@ -44,13 +45,18 @@ const screen = {
   hasPromised: (number: number): string => `Its promise is ${number}.`,
   wants: (wish: Gate): string => `The customer wants ${wish}.`,
   promised: (count: number, of: number, number: number): string => `${count} of ${of} promised ${number}.`,
-  propose: 'Propose:',
-  needs: (majority: number): string => `You need ${majority}.`,
+  waitFor: (majority: number): string => `Wait for ${majority}.`,
+  beaten: (promised: number, number: number): string => `${promised} beat your ${number}.`,
+  rest: 'Rest, so that your rival can finish.',
+  restAnyway: 'Rest, even if this customer leaves: a new number would stop your rival too.',
+  askAgain: 'Ask again.',
+  proven: (one: Proposal): string => `A majority reported ${proposal(one)}: it is chosen.`,
   leavesIn: (flight: number, time: string): string => `Your customer for flight ${flight} leaves in ${time}.`,
   accepted: (count: number, of: number, one: Proposal): string => `${count} of ${of} accepted ${proposal(one)}.`,
   toldChosen: (one: Proposal): string => `A peer says that a majority accepted ${proposal(one)}.`,
   promisedNow: (count: number, of: number, number: number, reports: number): string =>
     `${count} of ${of} promised you ${number}, and ${reports === 0 ? 'none' : reports} of them had accepted a gate.`,
+  tryEnds: (flight: number): string => `your try for flight ${flight} ends`,
   restEnds: (flight: number): string => `your rest for flight ${flight} ends`,
   rested: (flight: number, time: string): string => `Flight ${flight}: no majority after ${time}.`,
   badge: (slot: Slot | null): string =>
@@ -61,7 +67,7 @@ const screen = {
     title: 'Your last flights',
     head: ['Flight', 'Promise', 'Accepted', 'Chosen'],
     none: 'You have promised nothing yet.',
-    proposal: ({ gate, number }: Proposal): string => `${gate} ${number}`,
+    proposal: ({ gate, number }: Proposal): string => `${gate} #${number}`,
     gate: (gate: Gate | null): string => gate ?? '?',
   },
 }
@@ -72,21 +78,25 @@ const drawing = {
     `Flight ${flight}: ${count} of ${of} promised you ${number}. They had accepted:`,
   accepted: (flight: number, count: number, of: number, gate: string): string =>
     `Flight ${flight}: ${count} of ${of} accepted ${gate}.`,
-  told: (flight: number, gate: string, number: number): string =>
-    `Flight ${flight}: ${gate} was chosen under ${number}.`,
+  told: (flight: number, gate: string, number: number): string => `Flight ${flight}: ${gate} #${number} was chosen.`,
   nothing: 'nothing',
-  before: (number: number): string => `before ${number}`,
-  under: (number: number): string => `under ${number}`,
+  before: (number: number): string => `before #${number}`,
+  number: (number: number): string => `#${number}`,
   silent: 'no answer',
   no: 'no',
   has: (promised: number): string => `has ${promised}`,
-  inBoth: (nodes: readonly string[]): string => `${and(nodes)} ${nodes.length === 1 ? 'is' : 'are'} in both`,
-  unseen: 'A majority in the dots may have chosen, and you would not know.',
-  noneAccepted: 'Every other majority has one of yours, who had accepted nothing.',
+  inBoth: (nodes: readonly string[]): string => `${and(nodes)}: in both majorities`,
+  unseen: 'Those who have not promised may have chosen a gate already.',
+  noneAccepted: 'A majority had accepted nothing, so no lower number can win.',
   tooFew: 'Too few had accepted to choose a gate before you.',
-  did: 'A majority accepted under one number: they chose before you.',
-  mayHave: 'Did the majority in the dots choose before you? You cannot know.',
-  needs: (majority: number): string => `A gate is chosen when ${majority} accept it under one number.`,
+  did: 'A majority reports the same number: that gate is chosen.',
+  mayHave: 'Did the nodes in the dotted box choose a gate? You cannot know.',
+  needs: (majority: number): string => `A gate is chosen when ${majority} accept it with the same number.`,
+  beaten: (promised: number, number: number): string => `Too many have promised more: ${promised} beat your ${number}.`,
+  proven: (gate: string, number: number): string => `The promises showed it: ${gate} #${number} is chosen.`,
+  notAllowed: (gate: string): string => `Your promises did not allow ${gate}. Two gates may be chosen.`,
+  broken: (number: number, promised: number): string =>
+    `You accepted ${number} after promising ${promised}. Two gates may be chosen.`,
   staysChosen: 'Every later majority has a node that accepted it.',
   noFlight: 'Nobody has asked you for a promise yet.',
   numbers: (flight: number): string => `Flight ${flight}: the numbers that you have seen.`,
@@ -99,18 +109,17 @@ const keys = {
   promise: 'Promise',
   number: (number: number): string => `number ${number}`,
   accept: 'Accept',
-  under: (number: number): string => `under ${number}`,
   no: 'Say no',
   promised: (number: number): string => (number === 0 ? 'yours: none' : `yours: ${number}`),
   prepare: 'Ask for promises',
   withNumber: (number: number): string => `with the number ${number}`,
   propose: 'Propose',
   gate: 'Gate',
-  gates: { north: 'North', south: 'South', west: 'West' },
+  gates: { north: 'Propose north', south: 'Propose south', west: 'Propose west' },
   fewPromises: 'No majority has promised yet. Press again to propose anyway.',
   answer: 'Tell the customer',
   forEver: (gate: string): string => `${gate}, for ever`,
-  fewAccepted: 'No majority has accepted yet. Press again to say it anyway.',
+  fewAccepted: 'No majority has accepted your number yet. Press again to say it anyway.',
   again: 'Ask again',
   againWith: (flight: number, number: number): string => `flight ${flight}, with ${number}`,
   tell: 'Say: chosen',
@@ -118,7 +127,7 @@ const keys = {
   setRest: 'Set your rest',
   rest: 'Rest between tries',
   jitter: 'Random extra, up to',
-  restPrice: 'shorter: more duels',
+  restPrice: 'shorter: rivals stop each other',
 }
 
 /** Why an action cannot be done. */
@@ -150,7 +159,7 @@ export const english = {
     'no-rest': 'The sooner I ask again, the sooner I win.',
   },
   rules: {
-    'promise-plain': 'Promise a number with more tens than your promise.',
+    'promise-plain': 'Promise a number from a later round: after 14 that is 21 or more.',
     'accept-plain': 'Accept the first gate of a flight, if its number is your promise.',
     promise: 'Promise a number that is not below your promise.',
     accept: 'Accept a gate whose number is not below your promise, whatever you accepted before.',
@@ -159,13 +168,14 @@ export const english = {
     propose:
       'When a majority has promised, propose the reported gate with the highest number. If there is none, your customer’s.',
     tell: 'When your gate is chosen, tell those who tried for the same flight.',
-    answer: 'When a majority has accepted a gate under one number, tell the customer.',
+    answer: 'When a majority has accepted a gate with the same number, tell the customer.',
     again: (time: Time) =>
-      `No majority after ${time('restMs')} to ${time('restMsMax')}? Ask again, with a higher number.`,
+      `No majority when your ring ends (usually ${time('restMs')} to ${time('restMsMax')})? Ask again, with a higher number.`,
   },
   claims,
   facts,
   hindsight,
+  positions,
   figures: { 'in-time': 'Answers in time', tries: 'Tries per customer', recovery: 'Time to recover' },
 }
 

@@ -1,9 +1,9 @@
 import { secondsText } from '../../../i18n/format.ts'
 import type { FactWords as Words } from '../../tell-facts.ts'
-import type { Action, Message } from '../types.ts'
+import type { Action, Message, Slot } from '../types.ts'
 
 /** What happens in this mission, for who sees the whole cluster. */
-export type FactWords = Words<Action, Message>
+export type FactWords = Words<Action, Message> & { stored(node: string, slot: Slot): string }
 
 const does = {
   promise: 'promises',
@@ -21,15 +21,15 @@ function named(message: Message): string {
     case 'prepare':
       return `a request to promise ${about}`
     case 'promise':
-      return `a promise of ${about}, which reports ${message.accepted === null ? 'nothing' : `${message.accepted.gate} under ${message.accepted.number}`}`
+      return `a promise of ${about}, which reports ${message.accepted === null ? 'nothing' : `${message.accepted.gate} #${message.accepted.number}`}`
     case 'accept':
-      return `a request to accept ${message.gate} under ${about}`
+      return `a request to accept ${message.gate} #${about}`
     case 'accepted':
-      return `an "accepted" of ${message.gate} under ${about}`
+      return `an "accepted" of ${message.gate} #${about}`
     case 'no':
       return `a no to ${about}, with the promise ${message.promised}`
     case 'chosen':
-      return `the news that ${message.gate} is chosen under ${about}`
+      return `the news that ${message.gate} is chosen #${about}`
   }
 }
 
@@ -42,5 +42,9 @@ export const english: FactWords = {
         : `${node} ${does[action.kind]}${'durable' in action && !action.durable ? ', and writes nothing to disk' : ''}.`,
   sent: (from, to, message) => `${from} sends ${to} ${named(message)}.`,
   arrived: (at, from, message) => `${at} gets from ${from} ${named(message)}.`,
+  stored: (node, { flight, promised, accepted }) =>
+    accepted?.number === promised
+      ? `${node} accepts ${accepted.gate} #${promised} for flight ${flight}.`
+      : `${node} promises ${promised} for flight ${flight}, and holds ${accepted === null ? 'no gate' : `${accepted.gate} #${accepted.number}`}.`,
   rang: node => `${node} has rested, and still has no majority.`,
 }

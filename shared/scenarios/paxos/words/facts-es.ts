@@ -41,5 +41,9 @@ export const spanish: FactWords = {
         : `${node} ${does[action.kind]}${'durable' in action && !action.durable ? ', sin escribir en disco' : ''}.`,
   sent: (from, to, message) => `${from} envía a ${to} ${named(message)}.`,
   arrived: (at, from, message) => `${at} recibe de ${from} ${named(message)}.`,
+  stored: (node, { flight, promised, accepted }) =>
+    accepted?.number === promised
+      ? `${node} acepta ${proposal(accepted)}, vuelo ${flight}.`
+      : `${node} promete el ${promised}, vuelo ${flight}, y ${accepted === null ? 'no tiene puerta' : `tiene ${proposal(accepted)}`}.`,
   rang: node => `${node} ha descansado, y sigue sin mayoría.`,
 }

@@ -2,6 +2,10 @@ import type { Words } from '../../../i18n/catalogue.ts'
 import { and, capital, secondsText } from '../../../i18n/format.ts'
 import type { Deed, Gate, Proposal, Slot } from '../types.ts'
 
+/** A proposal, and the majority that chose it. */
+type Choice = Proposal & { nodes: readonly string[] }
+
+const named = ({ gate, number }: Proposal): string => `${gate} #${number}`
 const who = (nodes: readonly string[]): string => (nodes.length === 0 ? 'Nobody' : and(nodes))
 
 function did(deed: Deed): string {
@@ -59,14 +63,26 @@ export const hindsight = {
     held: (nodes: readonly string[]): string => `${who(nodes)} had accepted it.`,
     highest: (number: number): string => `The highest promise was ${number}.`,
     promised: (number: number): string => (number === 0 ? 'You had promised nothing.' : `Your promise was ${number}.`),
+    onlyLower: 'No is for lower numbers, and only for them.',
     customersAt: (nodes: readonly string[]): string => `${who(nodes)} had a customer.`,
     tryTakes: 'A try needs two trips there and back, with no higher number between them.',
     peer: ({ flight, accepted }: Slot): string =>
-      `Flight ${flight}: ${accepted === null ? 'no gate' : `${accepted.gate} under ${accepted.number}`}.`,
+      `Flight ${flight}: ${accepted === null ? 'no gate' : named(accepted)}.`,
+  },
+  /** The picture below a headline. */
+  scene: {
+    disks: (flight: number): string => `what each node had accepted for flight ${flight}.`,
+    majorities: (first: Choice, second: Choice): string =>
+      `${and(first.nodes)} had chosen ${named(first)}. Then ${and(second.nodes)} chose ${named(second)}.`,
+    part: (choices: readonly Proposal[]): string =>
+      choices.length === 0
+        ? 'In neither majority.'
+        : `In ${choices.length === 1 ? 'one majority' : 'both majorities'}: ${choices.map(named).join(', then ')}.`,
   },
   /** What was believed, and what was. */
   headlines: {
     ownGate: (gate: Gate, highest: Proposal) => [`You proposed ${gate}.`, `The highest report was ${highest.gate}.`],
+    twoGates: (flight: number): string => `Now flight ${flight} has two gates.`,
     tooSoon: (gate: Gate, promises: number) => [`You proposed ${gate}.`, `Only ${promises} had promised.`],
     broken: (promised: number, number: number) => [`You promised ${promised}.`, `Then you accepted ${number}.`],
     guessed: (gate: Gate) => [`You told a customer ${gate}.`, 'You had heard no majority.'],

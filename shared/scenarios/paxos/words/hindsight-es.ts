@@ -60,12 +60,23 @@ export const hindsight: HindsightWords = {
     held: nodes => `${who(nodes, 'la había')} aceptado.`,
     highest: number => `La promesa más alta era el ${number}.`,
     promised: number => (number === 0 ? 'No habías prometido nada.' : `Tu promesa era el ${number}.`),
+    onlyLower: 'El no es para números menores, y solo para ellos.',
     customersAt: nodes => `${who(nodes, 'tenía')} un cliente.`,
     tryTakes: 'Un intento necesita dos viajes de ida y vuelta, sin un número mayor entre ellos.',
     peer: ({ flight, accepted }) => `Vuelo ${flight}: ${accepted === null ? 'sin puerta' : proposal(accepted)}.`,
   },
+  scene: {
+    disks: flight => `lo que cada nodo había aceptado para el vuelo ${flight}.`,
+    majorities: (first, second) =>
+      `${and(first.nodes, 'y')} habían elegido ${proposal(first)}. Luego ${and(second.nodes, 'y')} eligieron ${proposal(second)}.`,
+    part: choices =>
+      choices.length === 0
+        ? 'En ninguna de las dos mayorías.'
+        : `En ${choices.length === 1 ? 'una mayoría' : 'ambas mayorías'}: ${choices.map(proposal).join(', luego ')}.`,
+  },
   headlines: {
     ownGate: (gate, highest) => [`Propusiste ${gates[gate]}.`, `La más alta era ${gates[highest.gate]}.`],
+    twoGates: flight => `El vuelo ${flight} tiene dos puertas.`,
     tooSoon: (gate, promises) => [`Propusiste ${gates[gate]}.`, `Tus promesas eran solo ${promises}.`],
     broken: (promised, number) => [`Prometiste el ${promised}.`, `Después aceptaste el ${number}.`],
     guessed: gate => [`Dijiste ${gates[gate]} a un cliente.`, 'No habías oído a una mayoría.'],

@@ -2,15 +2,15 @@ import type { Lesson } from '../../../sim/model/shown/screen.ts'
 
 export const lesson: Lesson = {
   brief:
-    'Each flight needs one gate, for ever. A gate is chosen when a majority accepts it, even if nobody hears that. So ask a majority first. Two majorities always share a node: if a gate was chosen, one of yours reports it. Propose the reported gate with the highest number. Their promises stop lower numbers from winning behind your back.',
+    'Each flight needs one gate, for ever. Every try has a number. A gate is chosen when a majority accepts it with the same number, even if nobody hears that. So first ask a majority to promise: no lower numbers. Two majorities always share a node, so somebody reports any chosen gate. Propose the reported gate with the highest number.',
   ruleCard: {
     title: 'Rules of one gate',
     rules: [
       { strong: 'Below your promise? Say no.', rest: 'Else promise, or accept.' },
       { strong: 'Get promises from a majority', rest: 'before you propose. You count too.' },
       { strong: 'Did any report a gate?', rest: 'Propose that of the highest number. Else your customer’s.' },
-      { strong: 'Chosen', rest: 'is what a majority accepted under one number.' },
-      { strong: 'No majority? Rest', rest: time => `${time('restMs')} to ${time('restMsMax')}, then ask again.` },
+      { strong: 'Chosen', rest: 'is what a majority accepted with the same number.' },
+      { strong: 'No majority? Rest', rest: 'until your ring ends, then ask again.' },
     ],
   },
   runbook: [
@@ -22,14 +22,14 @@ export const lesson: Lesson = {
       atMs: 25_000,
       say: 'Make one node slow. Its letters come when higher numbers have been promised.',
       does: 'latency',
-      ask: 'You promised 23. Now "accept north under 14" arrives. What do you do?',
+      ask: 'You promised 23. Now "accept north #14" arrives. What do you do?',
       answers: ['Accept: it was sent first', 'Accept if I have no gate yet', 'Say no'],
     },
     {
       atMs: 110_000,
       say: 'Cut off a minority. It can ask, but it cannot choose. Afterwards it learns the gate from the promises.',
       does: 'partition',
-      ask: 'Three of five promise. They report nothing, south under 14, and west under 22. What do you propose?',
+      ask: 'Three of five promise. They report nothing, south #14, and west #22. What do you propose?',
       answers: ['My customer’s gate', 'South', 'West'],
     },
     {
@@ -39,7 +39,7 @@ export const lesson: Lesson = {
     },
     {
       atMs: 210_000,
-      say: 'Make a node slow again. Look for a duel: two proposers who beat each other with higher numbers.',
+      say: 'Make a node slow again. Look for two proposers who beat each other with higher numbers.',
       does: 'latency',
       ask: 'Two proposers beat each other again and again. What can go wrong?',
       answers: ['Two gates are chosen', 'It takes long, perhaps for ever', 'Nothing'],
@@ -57,7 +57,7 @@ export const lesson: Lesson = {
       answers: ['A majority has promised', 'A majority has accepted one number', 'The proposer hears of it'],
     },
     {
-      ask: 'North is chosen under 12. Later a proposal under 35 is accepted too. Which gate does it have?',
+      ask: 'North is chosen with number 12. Later a proposal with number 35 is accepted too. Which gate does it have?',
       facts: 'agreement',
       answers: ['North', 'The gate that its customer wants', 'Nobody can know'],
     },
@@ -69,11 +69,11 @@ export const lesson: Lesson = {
   ],
   glossary: {
     consensus: 'Nodes agree on one value, and it never changes.',
-    proposer: 'A node that asks for promises, and then proposes a value under its number.',
+    proposer: 'A node that asks for promises, and then proposes a value with its number.',
     acceptor: 'A node that promises and accepts. It keeps both on disk.',
     'proposal number': 'It puts tries in order. Its last digit is the seat, so no two nodes use the same.',
     promise: 'An acceptor will accept no lower number. It also reports the last proposal that it accepted.',
-    chosen: 'Accepted by a majority under one number. It can be true before any node knows it.',
+    chosen: 'Accepted by a majority with the same number. It can be true before any node knows it.',
     'duelling proposers':
       'Each beats the other with a higher number before it can finish. That costs time, never safety.',
   },

@@ -2,7 +2,7 @@ import type { Lesson } from '../../../sim/model/shown/screen.ts'
 
 export const lesson: Lesson = {
   brief:
-    'Cada vuelo necesita una puerta, para siempre. Queda elegida cuando una mayoría la acepta, aunque nadie se entere. Por eso pregunta primero a una mayoría. Dos mayorías siempre comparten un nodo: si se eligió una puerta, uno de los tuyos te la dirá. Propón la del número más alto. Sus promesas impiden que gane un número menor a tus espaldas.',
+    'Cada vuelo necesita una puerta, para siempre. Cada intento lleva un número. Una puerta queda elegida cuando una mayoría la acepta con el mismo número, aunque nadie se entere. Primero pide a una mayoría que prometa rechazar números menores. Dos mayorías siempre comparten un nodo: alguien te dirá la puerta elegida, si existe. Propón la del número más alto.',
   ruleCard: {
     title: 'Reglas de una sola puerta',
     rules: [
@@ -12,7 +12,7 @@ export const lesson: Lesson = {
       { strong: 'Elegida', rest: 'es la que una mayoría aceptó con un mismo número.' },
       {
         strong: '¿Sin mayoría? Descansa',
-        rest: time => `de ${time('restMs')} a ${time('restMsMax')} y pide otra vez.`,
+        rest: 'hasta que acabe tu anillo y pide otra vez.',
       },
     ],
   },

@@ -1,6 +1,6 @@
 import type { Fact } from '../facts.ts'
 import type { PlanStep } from '../plan.ts'
-import type { NodeId, Self, Shape } from '../types.ts'
+import type { NodeId, Self, Shape, SimMs } from '../types.ts'
 
 /** A round that begins in the midst of things, as a chess problem does, and ends with a question. */
 
@@ -40,6 +40,11 @@ export interface Position<S extends Shape = Shape> {
   seats: readonly NodeId[]
   /** What a node has at time 0. `fresh`: what it would have at the mission's beginning. */
   state(id: NodeId, fresh: Pick<Self<S>, 'disk' | 'memory' | 'clockMs' | 'timings'>): Pick<Self<S>, 'disk' | 'memory'>
+  /**
+   * By customer: when it first asks, whom, and for what. Its later requests, and those of further customers, are the
+   * workload's.
+   */
+  firstRequests?: readonly { atMs: SimMs; node: NodeId; operation: S['operation'] }[]
   /** The faults that belong to it, played once. */
   chaos: readonly PlanStep[]
   /** What steps of a plan may wait for: each tells from the disks of all nodes, by seat, whether it is reached. */

@@ -1,3 +1,4 @@
+import type { FactOf } from '../facts.ts'
 import type { ClockMs, NodeId, Self, Shape } from '../types.ts'
 
 /** What a mission shows and says: on screens, and in the lesson around the round. */
@@ -220,14 +221,19 @@ export interface Review {
 export interface Surprise {
   headline: readonly [believed: string, was: string]
   weight: number
+  /**
+   * For what the node did, which stays true while the cluster goes on to other things: the picture is of the first
+   * moment at which it is told. `caption` says what was the case then, and `peers` takes the place of `Hindsight.peer`.
+   */
+  scene?: { caption: string; peers: { readonly [node: NodeId]: { was: string; differs: boolean } } }
 }
 
 /** What a mission says when the fog lifts. `self` is a node that runs. */
 export interface Hindsight<S extends Shape = Shape> {
   /** Asked just before the action is performed; null for one that is not worth a word. */
   review(self: Self<S>, action: S['action'], truth: Truth<S>): Review | null
-  /** Beside cuts and crashes, which every mission has; null where the node was right. */
-  surprise(self: Self<S>, truth: Truth<S>): Surprise | null
+  /** Beside cuts and crashes, which every mission has; null where the node was right. `breaches`: those so far. */
+  surprise(self: Self<S>, truth: Truth<S>, breaches?: readonly FactOf<'breached'>[]): Surprise | null
   /** What a peer held that had not crashed, and whether `self` had another idea of it. */
   peer(self: Self<S>, peer: Self<S>): { was: string; differs: boolean }
 }

@@ -7,24 +7,24 @@ import { court } from '../court.ts'
 
 const under = (number: number, gate: Gate): Report => ({ number, gate })
 
-/** A claim among five nodes, and facts about flight 7. */
-function trial(claim: string) {
+/** A claim among five nodes, and facts about flight 7. What is on disk at time 0 is a start position's. */
+function trial(claim: string, atMs = 1) {
   const one = court(scenarios['paxos']!, claim),
     cause = { before: [], because: [] }
   const writes = (nodes: string, promised: number, accepted: Report, flight = 7): void => {
     for (const node of nodes)
-      one.lay(0, { ...cause, kind: 'stored', node, disk: { slots: [{ flight, promised, accepted }] } })
+      one.lay(atMs, { ...cause, kind: 'stored', node, disk: { slots: [{ flight, promised, accepted }] } })
   }
   return {
     ...one,
     writes,
     accept: (nodes: string, number: number, gate: Gate) => writes(nodes, number, under(number, gate)),
-    sends: (from: string, message: Message) => one.says(0, from, 'E', message),
-    tells: (gate: Gate, flight = 7) => one.answers(0, 'A', { kind: 'gate', flight, gate } as { kind: string }),
+    sends: (from: string, message: Message) => one.says(atMs, from, 'E', message),
+    tells: (gate: Gate, flight = 7) => one.answers(atMs, 'A', { kind: 'gate', flight, gate } as { kind: string }),
     wishes(wish: Gate, flight = 7) {
       const operation = { kind: 'gate', flight, wish },
         request = { request: 'c0/1', customer: 0, local: 1, hop: 0, deadlineAtMs: 60_000 }
-      one.lay(0, { ...cause, ...request, kind: 'requested', node: 'B', operation })
+      one.lay(atMs, { ...cause, ...request, kind: 'requested', node: 'B', operation })
     },
     said: () => one.verdicts.map(({ sentence }) => sentence),
   }
@@ -38,7 +38,7 @@ describe('agreement', () => {
     expect(said()).toEqual([])
     accept('E', 25, 'south')
     expect(said()).toEqual([
-      'Flight 7 has two gates. A majority accepted north under 11, and a majority accepted south under 25. Both had C in them.',
+      'Flight 7 has two gates. A, B and C accepted north #11. Then C, D and E accepted south #25.',
     ])
   })
 
@@ -118,7 +118,7 @@ describe('adopt-highest', () => {
   test('[PAXOS-7] the highest report decides, not the most common one, and the own disk reports too', () => {
     expect(proposes('west', south, ['B', south], ['C', west])).toEqual([])
     expect(proposes('south', west, ['B', south], ['C', south])).toEqual([
-      'A proposed south under 31 for flight 7. No majority of its 3 promises allowed that: the highest report was west under 22.',
+      'A proposed south #31 for flight 7. No majority of its 3 promises allowed that: the highest report was west #22.',
     ])
   })
 
@@ -129,7 +129,7 @@ describe('adopt-highest', () => {
 
   test('[PAXOS-9] a copy of a promise, and a promise of an older number, make no majority', () => {
     expect(proposes('north', null, ['B', null], ['B', null], ['C', null, 21])).toEqual([
-      'A proposed north under 31 for flight 7. It had 2 of the 3 promises that it needed.',
+      'A proposed north #31 for flight 7. It had 2 of the 3 promises that it needed.',
     ])
   })
 
@@ -158,5 +158,11 @@ test('[PAXOS-11] validity: a wish at any node will do, one for another flight wi
   accept('CD', 24, 'west')
   expect(said()).toEqual([])
   accept('E', 24, 'west')
-  expect(said()).toEqual(['D got west chosen for flight 7, under 24. No customer had wanted that gate.'])
+  expect(said()).toEqual(['D got west chosen for flight 7, with number 24. No customer had wanted that gate.'])
+})
+
+test('[PAXOS-28] validity: the gates of a start position were wished for before the round', () => {
+  const { accept, said } = trial('validity', 0)
+  accept('CDE', 15, 'west')
+  expect(said()).toEqual([])
 })

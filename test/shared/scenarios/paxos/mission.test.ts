@@ -58,24 +58,24 @@ test('[PAXOS-12] the screen states the reports, and no key gives the gate away',
   gets('A', { kind: 'promise', flight, number: 13, accepted: { number: 11, gate: 'south' } })
   gets('E', { kind: 'promise', flight, number: 13, accepted: null })
   const { tickets, cards } = deskOf(mission, self, 'L2', { letter: null, request: null, taken: null, last: null }, null)
-  expect(cards.map(({ told }) => told.why)).toEqual(['It had accepted nothing.', 'It had accepted south under 11.'])
+  expect(cards.map(({ told }) => told.why)).toEqual(['It had accepted nothing.', 'It had accepted south #11.'])
   expect(tickets[0]?.choices.map(({ number, label, warning }) => [number, label, warning])).toEqual([
-    [3, 'North', null],
-    [4, 'South', null],
-    [5, 'West', null],
+    [3, 'Propose north', null],
+    [4, 'Propose south', null],
+    [5, 'Propose west', null],
   ])
   expect(paxos.drawing?.(self, CANVASES[0], null).marks).toContainEqual(
-    expect.objectContaining({ text: 'A is in both' }),
+    expect.objectContaining({ text: 'A: in both majorities' }),
   )
   expect(GATES.filter(gate => isSound(self, { kind: 'propose', request: 1, gate }))).toEqual(['south'])
 })
 
 test.each([
   [[11, 0], 'You cannot know'],
-  [[11, 11, 11], 'they chose before you'],
+  [[11, 11, 11], 'that gate is chosen'],
   [[11, 0, 0, 0], 'Too few had accepted'],
   [[0, 0], 'had accepted nothing'],
-  [[11], 'you would not know'],
+  [[11], 'may have chosen a gate already'],
 ])('[PAXOS-20] of reports under %j the drawing says: %s', (numbers, words) => {
   const { self, gets } = proposer()
   for (const [at, number] of numbers.entries())
@@ -86,6 +86,43 @@ test.each([
       accepted: number === 0 ? null : { number, gate: 'west' },
     })
   expect(paxos.drawing?.(self, CANVASES[0], null).summary).toContain(words)
+})
+
+const ticketOf = (self: Self) => paxos.tellRequest(self, self.requests[0]!)
+
+test('[PAXOS-25] a ticket says to wait, then who beat it, and whether its customer outlasts the rest', () => {
+  const { self, gets } = proposer(),
+    no = (from: string) => gets(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
+  for (const from of 'AB') no(from)
+  expect(ticketOf(self)).toMatchObject({ hold: expect.stringMatching(/Wait for 3.$/), early: true })
+  expect(paxos.view(self).ring?.label).toBe('your try for flight 7 ends')
+  no('D')
+  expect(ticketOf(self).hold).toBe('25 beat your 13. Rest, so that your rival can finish.')
+  expect(paxos.view(self).ring?.label).toBe('your rest for flight 7 ends')
+  self.requests[0]!.deadlineAtMs = 16_000
+  expect(ticketOf(self).hold).toContain('even if this customer leaves')
+})
+
+test('[PAXOS-26] the drawing is of the letter in hand, unless a customer has something to decide', () => {
+  const { self, gets } = proposer()
+  for (const other of [3, 2]) gets('D', { kind: 'accept', flight: other, number: 14, gate: 'west' })
+  const drawn = () => paxos.drawing?.(self, CANVASES[0], self.requests[0]!, self.inbox[0]).summary
+  expect(drawn()).toMatch(/^Flight 3/)
+  for (const from of 'AB') gets(from, { kind: 'promise', flight, number: 13, accepted: null })
+  expect(drawn()).toMatch(/^Flight 7/)
+})
+
+test.each([
+  [[11, 11, 11], 'west', true],
+  [[11, 11, 11], 'north', false],
+  [[11, 11, 12], 'west', false],
+] as const)('[PAXOS-27] after reports of west under %j, to say %s at once is sound: %s', (numbers, gate, isSafe) => {
+  const { self, gets, does } = proposer()
+  for (const [at, number] of numbers.entries())
+    gets(self.peers[at]!, { kind: 'promise', flight, number: 13, accepted: { number, gate: 'west' } })
+  does({ kind: 'propose', request: 1, gate })
+  expect(isSound(self, { kind: 'answer', request: 1 })).toBe(isSafe)
+  expect(paxos.drawing?.(self, CANVASES[0], null).summary.includes('did not allow')).toBe(gate === 'north')
 })
 
 test('[PAXOS-13] a proposer that has promised a rival more does not accept its own proposal', () => {

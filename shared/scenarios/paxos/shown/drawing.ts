@@ -1,0 +1,18 @@
+import type { Scenario } from '../../../sim/model/scenario.ts'
+import { openAsk, openBallots } from '../state.ts'
+import type { Paxos } from '../types.ts'
+import type { PaxosWords } from '../words/en.ts'
+import { acceptorDrawing } from './acceptor-drawing.ts'
+import { proposerDrawing } from './proposer-drawing.ts'
+
+/** The picture is of the flight that the yellow keys are about. A customer comes first, unless its try only waits. */
+export const drawingIn =
+  (words: PaxosWords): NonNullable<Scenario<Paxos>['drawing']> =>
+  (self, canvas, request, letter) => {
+    const own = (request ?? self.requests[0])?.operation.flight,
+      asked = openAsk(letter)?.flight,
+      givesWay = asked !== undefined && asked !== own && openBallots(self).some(({ flight }) => flight === own)
+    return own === undefined || givesWay
+      ? acceptorDrawing(self, canvas, asked ?? self.disk.slots.at(-1)?.flight, words)
+      : proposerDrawing(self, canvas, own, words)
+  }
