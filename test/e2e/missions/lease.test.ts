@@ -4,7 +4,8 @@ import { site } from '../browser.ts'
 import { grantedInClass } from './lease-class.ts'
 
 describe.skipIf(needs('chromium'))('lease in a class', () => {
-  const at = site('lease', () => ({ newSeed: () => 1 }))
+  // With this seed both workers have a customer within four seconds.
+  const at = site('lease', () => ({ newSeed: () => 22 }))
 
   test('[LEASE-CLASS-1] the lock grants twice, and the file stops the holder who is still sure of it', async () => {
     const { lock, worker, command, runTo } = await grantedInClass(at)
