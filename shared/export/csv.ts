@@ -29,7 +29,7 @@ const columns: { readonly [name: string]: (fact: Fact, scenario: Scenario, diale
   message: fact => ('message' in fact ? fact.message : null),
   request: fact => ('request' in fact ? fact.request : null),
   customer: fact => ('customer' in fact ? fact.customer + 1 : null),
-  words: factWords,
+  words: (fact, scenario) => factWords(fact, scenario),
   before: ({ before }) => before.join(' '),
   because: ({ because }) => because.join(' '),
 }

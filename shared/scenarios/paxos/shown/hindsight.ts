@@ -46,7 +46,9 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
     default:
       return {
         did,
-        was: fitted ? was.promised(deed.promised) : `${was.promised(deed.promised)} ${was.onlyLower}`,
+        was: fitted
+          ? was.promised(deed.promised)
+          : `${was.promised(deed.promised)} ${deed.kind === 'no' ? was.onlyLower : was.lower}`,
         fitted,
         weight: deed.kind === 'no' ? 6 : 1,
       }

@@ -19,7 +19,9 @@ function did(deed: Deed): string {
       return `You said no to ${deed.number} for ${flight}.`
     case 'propose':
       return `You proposed ${deed.gate} for ${flight}. ${
-        deed.highest === null ? 'No gate was reported.' : `The highest report was ${deed.highest.gate}.`
+        deed.highest === null
+          ? `No gate was reported${deed.gate === deed.wish ? '' : `, and your customer wanted ${deed.wish}`}.`
+          : `The highest report was ${deed.highest.gate}.`
       }`
     case 'answer':
       return `You said ${deed.gate} for ${flight}.`
@@ -63,7 +65,8 @@ export const hindsight = {
     held: (nodes: readonly string[]): string => `${who(nodes)} had accepted it.`,
     highest: (number: number): string => `The highest promise was ${number}.`,
     promised: (number: number): string => (number === 0 ? 'You had promised nothing.' : `Your promise was ${number}.`),
-    onlyLower: 'No is for lower numbers, and only for them.',
+    onlyLower: 'Say no only to a lower number.',
+    lower: 'A lower number gets a no.',
     customersAt: (nodes: readonly string[]): string => `${who(nodes)} had a customer.`,
     tryTakes: 'A try needs two trips there and back, with no higher number between them.',
     peer: ({ flight, accepted }: Slot): string =>

@@ -18,7 +18,9 @@ function did(deed: Deed): string {
       return `Dijiste no al ${deed.number} ${flight}.`
     case 'propose':
       return `Propusiste ${gates[deed.gate]} ${flight}. ${
-        deed.highest === null ? 'Ninguna promesa traía puerta.' : `La más alta era ${gates[deed.highest.gate]}.`
+        deed.highest === null
+          ? `Ninguna promesa traía puerta${deed.gate === deed.wish ? '' : `, y tu cliente quería ${gates[deed.wish]}`}.`
+          : `La más alta era ${gates[deed.highest.gate]}.`
       }`
     case 'answer':
       return `Dijiste ${gates[deed.gate]} ${flight}.`
@@ -60,7 +62,8 @@ export const hindsight: HindsightWords = {
     held: nodes => `${who(nodes, 'la había')} aceptado.`,
     highest: number => `La promesa más alta era el ${number}.`,
     promised: number => (number === 0 ? 'No habías prometido nada.' : `Tu promesa era el ${number}.`),
-    onlyLower: 'El no es para números menores, y solo para ellos.',
+    onlyLower: 'Di no solo a un número menor.',
+    lower: 'A un número menor se le dice no.',
     customersAt: nodes => `${who(nodes, 'tenía')} un cliente.`,
     tryTakes: 'Un intento necesita dos viajes de ida y vuelta, sin un número mayor entre ellos.',
     peer: ({ flight, accepted }) => `Vuelo ${flight}: ${accepted === null ? 'sin puerta' : proposal(accepted)}.`,

@@ -100,7 +100,17 @@ test('[CAP-SHOWN-5] a customer who left is told before slow answers where that c
   const isTold = (price: number): boolean =>
     chiefMoments([
       ...slow,
-      { kind: 'left', atMs: 90_000, verdict: null, cost: 0, price, command: 'withdraw', hold: '', key: null },
+      {
+        kind: 'left',
+        atMs: 90_000,
+        verdict: null,
+        cost: 0,
+        price,
+        command: 'withdraw',
+        hold: '',
+        key: null,
+        isByRule: false,
+      },
     ]).some(({ kind }) => kind === 'left')
   expect([isTold(3), isTold(0)]).toEqual([true, false])
 })
