@@ -1,0 +1,31 @@
+import { isValidElement, toChildArray } from 'preact'
+import type { ComponentChildren, ComponentProps, VNode } from 'preact'
+import { expect, test } from 'vitest'
+import { momentWords } from '../../../client/localized/reveal-words.ts'
+import { Keys } from '../../../client/pages/play/round/keys.tsx'
+import { Requests } from '../../../client/pages/play/round/requests.tsx'
+import { runThrough } from '../../../shared/recording/run-steps.ts'
+import { revealSteps } from '../../../shared/reveal/reveal.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import { sit } from '../../shared/reveal/students.ts'
+
+const within = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =>
+  toChildArray(children).flatMap(one => (isValidElement(one) ? [one, ...within(one.props.children)] : []))
+
+test.each([true, false])('the keys of a ticket are yellow unless it is early: %s', early => {
+  const ticket = { request: { n: 1, atMs: 0, deadlineAtMs: 9 }, hold: '', hot: true, early, choices: [] },
+    given = { game: { student: { outcomes: { value: [] } } }, desk: { view: {}, tickets: [ticket] }, asked: true },
+    keys = within(Requests(given as unknown as ComponentProps<typeof Requests>)).find(({ type }) => type === Keys)
+  expect(keys?.props.hot?.()).toBe(!early)
+})
+
+test.each([
+  ['L2', 'Your screen said'],
+  ['L3', 'Your node’s last note'],
+] as const)('of a customer who left at %s the reveal says: %s', (level, words) => {
+  const mission = scenarios['paxos']!,
+    hasty = { ...mission, workload: { ...mission.workload, deadlineMs: 5_000 } },
+    { recording } = sit(hasty, { seed: 1, level, seats: [0], durationMs: 60_000 }),
+    left = runThrough(revealSteps(hasty, recording, 0)).moments.find(({ kind }) => kind === 'left')
+  expect(momentWords(left!, hasty)[1]).toContain(words)
+})
