@@ -100,7 +100,7 @@ export function proposerActionsIn({
       key: 3,
       fields: { request: request(), gate: { type: 'choice', label: say.gate, options: GATES } },
       label: () => say.propose,
-      // Each on a line of its own: side by side they have no room for the verb.
+      // Keys of full size: three small ones side by side have no room for the verb.
       row: () => GATES,
       option: (_self, gate) => ({ label: say.gates[gate as Gate], consequence: '' }),
       offered: isIn('asking', 'promised'),

@@ -369,7 +369,7 @@ export interface Scenario<S extends Shape = Shape> {
   /** For the search for a wrong idea: a bot's note on what it is about to do, or (null) on what it leaves undone. */
   diary?(self: Self<S>, action: S['action'] | null): DiaryLine | null
   view(self: Self<S>): StudentView
-  /** A picture of what the node believes, in the place of the plate. `request`, `letter`: those in the student's hand. */
+  /** A picture of what the node believes, in the place of the plate. `request`, `letter`: those in hand. */
   drawing?(
     self: Self<S>,
     canvas: Canvas,
@@ -382,10 +382,7 @@ export interface Scenario<S extends Shape = Shape> {
   tellReply(reply: S['reply']): string
   /** What a customer wants, in a few words, for who sees the whole cluster; absent: the operation's own fields. */
   tellOperation?(operation: S['operation']): string
-  /**
-   * A fact in one sentence, for who sees the whole cluster; null where the general words of `shared/describe/facts.ts`
-   * do. `breach`: the one in whose witness it is told, which says what in a write to the disk matters.
-   */
+  /** A fact in words, from above; null where `shared/describe/facts.ts` does. `breach`: whose witness it is in. */
   tellFact?(fact: Fact, breach?: FactOf<'breached'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
   /**

@@ -37,6 +37,7 @@ describe.skipIf(needs('chromium'))('paxos in a class', () => {
     await runTo(acceptor, /A asks: accept north #21, flight 1/)
     await acceptor.keyboard.press('1')
     await acceptor.getByRole('cell', { name: 'north #21' }).waitFor()
+    await runTo(proposer, /B accepted north #21/)
     await command({ kind: 'end' })
     await proposer.getByRole('heading', { name: 'You proposed north. Now flight 1 has two gates.' }).waitFor()
   })
