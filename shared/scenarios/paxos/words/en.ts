@@ -62,7 +62,7 @@ const screen = {
   badge: (slot: Slot | null): string =>
     slot === null
       ? 'no promise yet'
-      : `flight ${slot.flight}: promised ${slot.promised}, accepted ${proposal(slot.accepted)}`,
+      : `flight ${slot.flight}: ${slot.accepted === null ? `promised ${slot.promised}` : proposal(slot.accepted)}`,
   flights: {
     title: 'Your last flights',
     head: ['Flight', 'Promise', 'Accepted', 'Chosen'],

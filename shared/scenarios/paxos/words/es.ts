@@ -58,7 +58,7 @@ const screen: PaxosWords['screen'] = {
   badge: slot =>
     slot === null
       ? 'aún sin promesa'
-      : `vuelo ${slot.flight}: prometió el ${slot.promised}${slot.accepted === null ? '' : `, aceptó ${proposal(slot.accepted)}`}`,
+      : `vuelo ${slot.flight}: ${slot.accepted === null ? `prometió el ${slot.promised}` : proposal(slot.accepted)}`,
   flights: {
     title: 'Tus últimos vuelos',
     head: ['Vuelo', 'Promesa', 'Aceptada', 'Elegida'],
