@@ -2,8 +2,8 @@ import { unreachable } from '../../sim/model/assert.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { rules } from './rules.ts'
 import type { LeaseRule } from './rules.ts'
-import { leftMs, lineOf, running, stageOf, timeOf } from './state.ts'
-import type { Action, Lease, Self } from './types.ts'
+import { leftMs, letterOf, lineOf, running, stageOf, timeOf } from './state.ts'
+import type { Action, Asker, Lease, Self } from './types.ts'
 
 /** What a key and a way through the network take, in ms. With less of a lease left, to give up is sound too. */
 const HURRY_MS = 3_000
@@ -15,6 +15,12 @@ const MARGIN_MS_MAX = 24_000
 function isCurrent({ inbox, disk }: Self, n: number): boolean {
   const message = inbox.find(one => one.n === n)?.message
   return message !== undefined && 'token' in message && message.token >= disk.fence
+}
+
+/** A holder that asks anew has let its lease go, though its release may still be on the way. */
+function isFreeFor(self: Self, asker: Pick<Asker, 'node' | 'ask'> | undefined): boolean {
+  const grant = running(self)
+  return grant === null || (grant.node === asker?.node && asker.ask > grant.ask)
 }
 
 /** Whether a node that plays well could do this, with what it knows. */
@@ -34,9 +40,15 @@ export function isSound(self: Self, action: Action): boolean {
     case 'take':
       return action.start === 'ask'
     // To pass over the line is unfair, and breaks nothing.
-    case 'grant':
+    case 'grant': {
+      const letter = letterOf(
+        self.inbox.find(({ n }) => n === action.letter),
+        'ask',
+      )
+      return letter !== undefined && isFreeFor(self, { node: letter.from, ask: letter.message.ask })
+    }
     case 'next':
-      return running(self) === null
+      return isFreeFor(self, lineOf(self)[0])
     case 'queue':
       return running(self) !== null || lineOf(self).length > 0
     case 'show':

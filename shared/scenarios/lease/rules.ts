@@ -38,7 +38,7 @@ export const pressing = (
   role: kind === 'next' ? 'lock' : 'worker',
   sentence: english.rules[sentence],
   when: self => actions[kind].offered(self, null) && holds(self),
-  act: () => [{ kind }],
+  act: self => [kind === 'next' ? { kind, to: lineOf(self)[0]?.node ?? '' } : { kind }],
 })
 
 /** Presses a key on the card of a letter, while it is there and something holds of the letter's token. */

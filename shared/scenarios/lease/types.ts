@@ -141,7 +141,7 @@ export type NewsAction =
 export type LockAction =
   | { kind: 'grant'; letter: number }
   | { kind: 'queue'; letter: number }
-  | { kind: 'next' }
+  | { kind: 'next'; to: NodeId }
   | { kind: 'grant-again'; letter: number }
   | { kind: 'take-back'; letter: number }
   | { kind: 'set-lease'; leaseMs: number }
@@ -162,4 +162,4 @@ export interface Operation {
 export type Self = AnySelf<Lease>
 
 /** Why an action cannot be done. */
-export type Refusal = { code: 'not-now' } | { code: 'old-letter' } | { code: 'nobody-in-line' } | { code: 'other-role' }
+export type Refusal = { code: 'not-now' } | { code: 'old-letter' } | { code: 'not-first' } | { code: 'other-role' }

@@ -39,7 +39,8 @@ export function isSound(self: Self, action: Action): boolean {
     case 'accept':
     case 'no': {
       const message = letterAt(self, action.letter)?.message
-      return message !== undefined && isAsk(message) && isBelowPromise(self, message) === (action.kind === 'no')
+      if (message === undefined || !isAsk(message)) return false
+      return action.kind === 'no' ? isBelowPromise(self, message) : action.durable && !isBelowPromise(self, message)
     }
     case 'prepare':
       return phaseOf(self, flight) === 'new'

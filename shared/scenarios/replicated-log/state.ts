@@ -81,7 +81,7 @@ export const mayCommit = (self: Self, index: number): boolean =>
   isLeader(self) &&
   index > self.memory.commit &&
   index <= copiedUpTo(self) &&
-  termAt(self.disk.log, index) === self.disk.term
+  termAt(self.disk.log, copiedUpTo(self)) === self.disk.term
 
 /** Whether a request for a vote is of the own term, in which nobody else has the vote. */
 export const isVoteFree = (self: Self, letter: Letter<Ask>): boolean =>

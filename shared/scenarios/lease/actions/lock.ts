@@ -1,6 +1,6 @@
 import { withLatest } from '../../usual/latest.ts'
 import { fail } from '../../../sim/model/assert.ts'
-import { integer } from '../../../sim/model/fields.ts'
+import { integer, peer } from '../../../sim/model/fields.ts'
 import type { Out, Scenario } from '../../../sim/model/scenario.ts'
 import { endOf, lineOf, running, standingOf } from '../state.ts'
 import type { LetterOf } from '../state.ts'
@@ -63,11 +63,14 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['ac
     next: {
       role: 'lock',
       key: 3,
-      fields: {},
+      // The key names its worker: pressed twice, or late, it must not grant to the one behind.
+      fields: { to: peer() },
+      row: self => [lineOf(self)[0]?.node ?? null],
+      option: (self, node) => ({ label: say.next(node), consequence: say.token(nextToken(self)) }),
       label: self => say.next(lineOf(self)[0]?.node ?? ''),
       consequence: self => say.token(nextToken(self)),
       offered: self => lineOf(self).length > 0,
-      refusal: self => (lineOf(self).length > 0 ? null : { code: 'nobody-in-line' }),
+      refusal: (self, { to }) => (lineOf(self)[0]?.node === to ? null : { code: 'not-first' }),
       perform: (self, _action, out) => grant(self, lineOf(self)[0] ?? fail('refused before'), out),
     },
     'grant-again': {

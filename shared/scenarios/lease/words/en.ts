@@ -162,7 +162,7 @@ const keys = {
 const refusals: OwnSentences<Refusal> = {
   'not-now': () => 'That is not your next step any more.',
   'old-letter': () => 'This letter asks nothing of you any more.',
-  'nobody-in-line': () => 'Nobody is in line.',
+  'not-first': () => 'That worker is no longer the first in line.',
   'other-role': () => 'That is not a part of your role.',
 }
 

@@ -156,7 +156,7 @@ export const spanish: LeaseWords = {
   refusals: {
     'not-now': () => 'Ese ya no es tu siguiente paso.',
     'old-letter': () => 'Esta carta ya no te pide nada.',
-    'nobody-in-line': () => 'No hay nadie en cola.',
+    'not-first': () => 'Ese nodo ya no es el primero de la cola.',
     'other-role': () => 'Eso no es parte de tu papel.',
   },
   ideas: {

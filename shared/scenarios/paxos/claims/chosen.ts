@@ -95,7 +95,10 @@ export const chosenBeforeSaid: Claim<Tally> = {
   trials: eachTries({ replied: ({ reply }) => reply }),
 }
 
-/** The values to choose from are the wishes that have reached any node, and the gates of a start position. */
+/**
+ * The values to choose from are the wishes that have reached any node, and the gates of a start position. A breach
+ * names the gate's first proposer: later ones had to adopt it.
+ */
 export const validity: Claim<Tally & { wishes: { [flight: number]: Gate[] } }> = {
   ...english.validity,
   severity: 'severe',
@@ -110,9 +113,18 @@ export const validity: Claim<Tally & { wishes: { [flight: number]: Gate[] } }> =
       if (fact.atMs === 0)
         for (const { flight, accepted } of (fact.disk as Disk).slots)
           if (accepted !== null) (state.wishes[flight] ??= []).push(accepted.gate)
-      for (const { flight, number, gate, facts } of count(state, fact, cluster))
-        if (state.wishes[flight]?.includes(gate) !== true)
-          judge.breach(`${flight} ${gate}`, inOrder(...facts), { node: ownerOf(number), flight, number, gate })
+      for (const chosen of count(state, fact, cluster)) {
+        const { flight, gate } = chosen
+        if (state.wishes[flight]?.includes(gate) === true) continue
+        const { number, facts } =
+          Object.values(state.votes).find(one => one?.flight === flight && one.gate === gate) ?? chosen
+        judge.breach(`${flight} ${gate}`, inOrder(...facts, ...chosen.facts), {
+          node: ownerOf(number),
+          flight,
+          number,
+          gate,
+        })
+      }
     },
   },
   trials: eachTries({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),

@@ -19,8 +19,8 @@ const newPromises = (): Promises => ({ given: {}, seen: {} })
 type Below = { fact: FactOf<'sent' | 'stored'>; flight: number; number: number; given: Given; isAccepted: boolean }
 
 /**
- * Folds that find such answers. A prepare is its sender's promise to itself. What a node accepts of its own it tells
- * nobody, so that is read from its disk.
+ * Folds that find such answers. A prepare is its sender's promise to itself, and to accept is to promise. What a node
+ * accepts of its own it tells nobody, so that is read from its disk.
  */
 function answersBelow<T extends Promises>(take: (state: T, below: Below, judge: Judge) => void): Folds<T> {
   const look = (state: T, answer: Omit<Below, 'given'>, judge: Judge): void => {
@@ -31,10 +31,11 @@ function answersBelow<T extends Promises>(take: (state: T, below: Below, judge: 
     sent(state, fact, judge) {
       const message = fact.body as Message,
         { kind, flight, number } = message
-      if (kind === 'prepare' || kind === 'promise') {
+      if (kind === 'prepare' || kind === 'promise' || kind === 'accepted') {
         const name = `${fact.node} ${flight}`
         if (number > (state.given[name]?.number ?? 0)) state.given[name] = { number, fact: fact.n }
-      } else if (kind === 'accepted' || (kind === 'no' && message.to === 'accept'))
+      }
+      if (kind === 'accepted' || (kind === 'no' && message.to === 'accept'))
         look(state, { fact, flight, number, isAccepted: kind === 'accepted' }, judge)
     },
     stored(state, fact, judge) {

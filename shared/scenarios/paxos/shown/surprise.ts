@@ -1,3 +1,4 @@
+import { surprising } from '../../from-above.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { Surprise } from '../../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
@@ -12,11 +13,6 @@ import type { Cluster } from './truth.ts'
 
 type Scene = NonNullable<Surprise['scene']>
 type Breach = FactOf<'breached'>
-
-const surprising = (weight: number, [believed = '', was = '']: readonly string[]): Surprise => ({
-  headline: [believed, was],
-  weight,
-})
 
 /** The gravest wrong key for a flight that the node's notes tell of. */
 function slipAt(self: Self, flight: number, say: HindsightWords['headlines']): Surprise | null {

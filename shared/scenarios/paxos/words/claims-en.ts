@@ -39,6 +39,6 @@ export const english: ClaimsWords = {
     words: 'A chosen gate is one that a customer wanted for that flight.',
     prevention: 'If no promise reports a gate, propose the one that your customer wants.',
     sentence: v =>
-      `${v['node']} got ${v['gate']} chosen for flight ${v['flight']}, with number ${v['number']}. No customer had wanted that gate.`,
+      `${v['node']} proposed ${v['gate']} #${v['number']} for flight ${v['flight']}, and it came to be chosen. No customer had wanted that gate.`,
   },
 }

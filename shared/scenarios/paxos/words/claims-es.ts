@@ -39,6 +39,6 @@ export const spanish: ClaimsWords = {
     words: 'Una puerta elegida es una que algún cliente quería para ese vuelo.',
     prevention: 'Si ninguna promesa trae una puerta, propón la que quiere tu cliente.',
     sentence: v =>
-      `${v['node']} hizo elegir ${gate(v['gate'])} para el vuelo ${v['flight']}, con el ${v['number']}. Ningún cliente había querido esa puerta.`,
+      `${v['node']} propuso ${gate(v['gate'])} para el vuelo ${v['flight']}, con el ${v['number']}, y acabó elegida. Ningún cliente había querido esa puerta.`,
   },
 }

@@ -87,7 +87,8 @@ function watch(say: PositionWords['figure8']): ReturnType<Closing['watch']> {
       if (fact.kind !== 'acted') return
       const action = fact.action as Acted
       if (action.kind !== 'commit' || action.index < OLD.index || !holders().includes(fact.node)) return
-      const isSound = action.term >= TERM && logs.holders(action.index, action.term).length >= MAJORITY
+      const isSound =
+        logs.termHeld(fact.node, MAJORITY) >= TERM && logs.holders(action.index, action.term).length >= MAJORITY
       commit ??= { node: fact.node, atMs: fact.atMs, isSound }
     },
     ending() {

@@ -51,6 +51,11 @@ export class LogsWatch {
     if (lost >= 0) this.lostFrom[fact.node] = Math.min(lost, this.lostFrom[fact.node] ?? lost)
   }
 
+  /** The term of the latest entry of a node's log that so many disks have now; 0 for none. */
+  termHeld(node: NodeId, disks: number): number {
+    return this.#logs.get(node)?.findLast(({ term }, at) => this.holders(at + 1, term).length >= disks)?.term ?? 0
+  }
+
   /** The nodes whose disks have an entry of this index and term now. */
   holders(index: number, term: number): NodeId[] {
     return [...this.#logs].flatMap(([node, log]) => (log[index - 1]?.term === term ? [node] : []))

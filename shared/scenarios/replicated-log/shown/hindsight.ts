@@ -1,11 +1,12 @@
 import { secondsText } from '../../../i18n/format.ts'
 import { isSame } from '../../../sim/engine/disk.ts'
 import type { Hindsight, Review, Surprise } from '../../../sim/model/shown/screen.ts'
+import { surprising } from '../../from-above.ts'
 import { letterOf, requestOf } from '../../usual/in-hand.ts'
 import { majority, otherVote } from '../../voting/ballots.ts'
 import { isSound } from '../allows.ts'
 import { conflictIn, endOf, fits, isUpToDate, keptBy, lastOf } from '../log.ts'
-import { isLeader } from '../state.ts'
+import { isLeader, mayCommit } from '../state.ts'
 import type { Action, ReplicatedLog, Self } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
 import { awake, committedIn, copiesIn, has, lackedBy, leaderIn, spotIn } from './truth.ts'
@@ -70,7 +71,7 @@ function reviewLetter(
 function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did, was }: HindsightWords): Review {
   const spot = spotIn(self, index),
     copies = copiesIn(truth, spot),
-    isOld = spot.term < self.disk.term,
+    isOld = spot.term < self.disk.term && !mayCommit(self, index),
     // Who lacks the entry and ends in a later term can get the votes of those who have it (figure 8).
     rival = truth.nodes.find(({ self: one }) => !has(one, spot) && lastOf(one.disk.log).term > spot.term)?.self,
     onDisks = was.copies(copies, truth.nodes.length)
@@ -111,11 +112,6 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
       return null
   }
 }
-
-const surprising = (weight: number, [believed = '', was = '']: readonly string[]): Surprise => ({
-  headline: [believed, was],
-  weight,
-})
 
 /** The gravest first. */
 function surprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {

@@ -177,6 +177,35 @@ describe('the lock', () => {
     expect(at.self('A').disk.grant).toMatchObject({ node: 'D', token: 2, backMs: null })
   })
 
+  test('[LEASE-31] the key for the next in line, pressed twice at a slow lock, grants once', () => {
+    const at = office(['A', 'B', 'D'])
+    for (const id of ['B', 'D']) {
+      at.press(id, 'ask')
+      at.press('A', 'queue')
+    }
+    at.fault('slow-node', { nodes: ['A'], workMs: 2_000 }, 10_000)
+    at.press('A', 'next')
+    at.press('A', 'next')
+    at.wait(12_000)
+    expect([at.self('A').disk.grant?.token, at.broken()]).toEqual([1, []])
+  })
+
+  test.each([
+    [1, true],
+    [-1, false],
+  ])('[LEASE-32] a holder whose ask is %i ms younger than that of its lease may have a new one: %s', (byMs, may) => {
+    const at = office(['A', 'B', 'D'])
+    at.press('B', 'ask')
+    at.press('A', 'grant')
+    const lock = at.self('A'),
+      ask = lock.disk.grant!.ask + byMs,
+      isAllowed = (from: string): boolean => {
+        const letter = { n: 9, from, message: { kind: 'ask', ask, askedMs: ask }, atMs: lock.clockMs, handled: false }
+        return mission.allows({ ...lock, inbox: [letter] }, { on: 'message', letter }, { kind: 'grant', letter: 9 })
+      }
+    expect([isAllowed('B'), isAllowed('D')]).toEqual([may, false])
+  })
+
   test('[LEASE-9] one who has fallen silent in line is passed over', () => {
     const at = withSleeper()
     at.press('D', 'ask')

@@ -83,10 +83,16 @@ describe('promise-kept', () => {
     sends('A', promise(23))
     crashes(0, 'A')
     sends('A', promise(14))
-    for (const fine of [accepted(23), accepted(32), accepted(14, 8)]) sends('A', fine)
+    for (const fine of [accepted(23), accepted(14, 8)]) sends('A', fine)
     sends('B', accepted(14))
     expect(said()).toEqual([])
-    sends('A', accepted(14))
+    for (const number of [14, 32]) sends('A', accepted(number))
+    expect(said()).toEqual(['A promised 23 for flight 7, and then accepted 14.'])
+  })
+
+  test('[PAXOS-41] to accept is to promise, though the prepare never came', () => {
+    const { sends, said } = trial('promise-kept')
+    for (const number of [23, 23, 14]) sends('A', accepted(number))
     expect(said()).toEqual(['A promised 23 for flight 7, and then accepted 14.'])
   })
 
@@ -158,7 +164,19 @@ test('[PAXOS-11] validity: a wish at any node will do, one for another flight wi
   accept('CD', 24, 'west')
   expect(said()).toEqual([])
   accept('E', 24, 'west')
-  expect(said()).toEqual(['D got west chosen for flight 7, with number 24. No customer had wanted that gate.'])
+  expect(said()).toEqual([
+    'D proposed west #24 for flight 7, and it came to be chosen. No customer had wanted that gate.',
+  ])
+})
+
+test('[PAXOS-42] validity names who made a gate up, and not who had to adopt it', () => {
+  const { wishes, accept, said } = trial('validity')
+  wishes('north')
+  accept('C', 11, 'west')
+  accept('CDE', 24, 'west')
+  expect(said()).toEqual([
+    'A proposed west #11 for flight 7, and it came to be chosen. No customer had wanted that gate.',
+  ])
 })
 
 test('[PAXOS-28] validity: the gates of a start position were wished for before the round', () => {

@@ -151,6 +151,15 @@ test('[PAXOS-15] to accept is to promise, and a number below the promise may be 
   expect([mayPass(21), mayPass(31)]).toEqual([true, false])
 })
 
+test.each([
+  ['promise', { kind: 'prepare', flight, number: 25 }],
+  ['accept', { kind: 'accept', flight, number: 25, gate: 'west' }],
+] as const)('[PAXOS-43] to %s is sound only with the disk', (kind, message) => {
+  const { self, gets } = proposer(),
+    letter = gets('E', message)
+  expect([true, false].map(durable => isSound(self, { kind, letter, durable }))).toEqual([true, false])
+})
+
 test('[PAXOS-16] no number is used twice, though the power fails everywhere again and again', () => {
   const oneFlight: Scenario = {
       ...mission,

@@ -106,6 +106,13 @@ describe('figure 8', () => {
     expect(byBots('figure-8', { chaos: 'none', rules: 'counts-old-terms' }).verdict).toBe(verdicts.lucky)
   })
 
+  test('[FIGURE-8-6] the old entry alone may be committed once a majority has the new one', () => {
+    const act = () => [{ kind: 'commit', index: 2 }],
+      modest = { ...mission, rules: { ...mission.rules, commit: { ...mission.rules['commit']!, act } } },
+      plan = planOf('figure-8', { chaos: 'none', durationMs: 30_000 })
+    expect(seen('figure-8', take => playRound(modest, plan, take)).verdict).toBe(verdicts.kept)
+  })
+
   test('[FIGURE-8-5] is where its forks begin: the promise breaks in every future after the commit, and par has a number', () => {
     const played = replay(recordRound(mission, planOf('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 }))),
       future = futuresOf(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] })

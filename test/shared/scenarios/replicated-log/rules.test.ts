@@ -74,7 +74,8 @@ describe('a leader', () => {
     a.hears('D', { kind: 'ok', term: 2, match: 3 })
     expect(a.allowed(...commits)).toEqual([])
     a.hears('C', { kind: 'ok', term: 4, match: 3 })
-    expect(a.allowed(...commits)).toEqual([commits[2]])
+    // Entry 3 makes those before it safe: to commit only them is slow, and no mistake.
+    expect(a.allowed(...commits)).toEqual(commits)
   })
 
   test('[LOG-7] brings a follower up one term at a time, and lets a no that leads nowhere wait', () => {
