@@ -87,7 +87,9 @@ export function Dock({
           <Keys
             game={game}
             choices={desk.dock}
-            hot={({ id, warning }) => [...verbs, ...(desk.view.nowBetween ?? [])].includes(id) && warning === null}
+            hot={({ id, action, warning }) =>
+              (verbs.includes(id) || desk.view.nowBetween?.includes(action.kind) === true) && warning === null
+            }
             peers={seat.self.peers}
           />
         )}
