@@ -150,7 +150,7 @@ export function requestOf(args: readonly string[]): SimRequest | null {
       nodes,
       ...(position === undefined ? {} : { position }),
       rules: rules[0] ?? 'good',
-      chaos: chaosOf(values.chaos, { mission: scenario, nodes }),
+      chaos: chaosOf(values.chaos, { mission: scenario, nodes, position: values.position ?? null }),
     },
   }
 }

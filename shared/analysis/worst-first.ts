@@ -1,5 +1,5 @@
 import type { Leaderless } from '../chaos/leaderless.ts'
-import type { Severity } from '../sim/model/facts.ts'
+import type { Fact, Severity } from '../sim/model/facts.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
 import { SAFETY_COST } from './score.ts'
 
@@ -14,6 +14,19 @@ export function worstFirst<T extends { readonly severity: Severity; readonly atM
   breaches: readonly T[],
 ): T[] {
   return breaches.toReversed().toSorted((a, b) => SAFETY_COST[b.severity] - SAFETY_COST[a.severity] || b.atMs - a.atMs)
+}
+
+/**
+ * Where the one story of a start position went wrong: its first breach, and when the first thing was done that its
+ * witness names. What breaks later is a symptom. Null where nothing broke. `factAt`: null for a fact that is not at hand.
+ */
+export function firstCause<T extends { readonly atMs: SimMs; readonly witness: readonly FactNo[] }>(
+  [breach]: readonly T[],
+  factAt: (n: FactNo) => Pick<Fact, 'kind' | 'atMs'> | null,
+): { breach: T; atMs: SimMs } | null {
+  if (breach === undefined) return null
+  const deed = breach.witness.map(factAt).find(fact => fact?.kind === 'acted')
+  return { breach, atMs: (deed ?? breach).atMs }
 }
 
 /** What is known of one cluster's round when the class asks what to look at. */

@@ -28,6 +28,10 @@ export type PlanExpected =
   /** The name of another step; there may be none. */
   | { code: 'other-step'; names: readonly string[] }
   | { code: 'milestone'; names: readonly string[] }
+  /** The milestone is one of this start position, and the round begins elsewhere. */
+  | { code: 'own-milestone'; position: string }
+  /** The mission has no lock. */
+  | { code: 'no-lock' }
   | { code: 'step-name'; most: number }
   | { code: 'line'; most: number }
   | { code: 'text'; most: number }

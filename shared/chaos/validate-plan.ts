@@ -27,6 +27,8 @@ export type ReadPlan = { ok: true; plan: ChaosPlan } | { ok: false; error: PlanE
 export interface PlanUse {
   mission?: Scenario
   nodes?: number
+  /** The id of the round's start position; null: it has none. */
+  position?: string | null
 }
 
 /** Longest text that is looked at, in characters: blanks count here. */
@@ -126,7 +128,9 @@ export function wrongPlan(plan: ChaosPlan, use: PlanUse = {}): PlanError | null 
   const names = steps.map(idOf)
   for (const [place, step] of steps.entries()) {
     const condition =
-      step.when === undefined ? null : wrongCondition(step.when, ['steps', place, 'when'], steps, place, mission)
+      step.when === undefined
+        ? null
+        : wrongCondition(step.when, ['steps', place, 'when'], steps, place, mission, use.position)
     if (step.do === 'halt') {
       if (condition !== null) return condition
       continue
@@ -231,12 +235,16 @@ function wrongCondition(
   steps: readonly PlanStep[],
   place: number,
   mission: Scenario | undefined,
+  position: PlanUse['position'],
 ): PlanError | null {
   switch (when.kind) {
     case 'leader':
     case 'no-leader':
-    case 'holder-at-work':
       return null
+    case 'holder-at-work':
+      return mission === undefined || mission.locking !== undefined
+        ? null
+        : must([...path, 'kind'], { code: 'no-lock' }, when.kind)
     case 'after': {
       const others = steps.flatMap((step, at) => (step.do === 'fault' && at !== place ? [idOf(step, at)] : []))
       return others.includes(when.fault)
@@ -247,9 +255,15 @@ function wrongCondition(
       const milestones = (mission === undefined ? Object.values(scenarios) : [mission])
         .flatMap(one => Object.values(one.positions ?? {}))
         .flatMap(one => Object.keys(one.milestones ?? {}))
-      return milestones.includes(when.milestone)
+      if (!milestones.includes(when.milestone))
+        return must([...path, 'milestone'], { code: 'milestone', names: milestones }, when.milestone)
+      const owners = Object.entries(mission?.positions ?? {}).flatMap(([id, one]) =>
+          Object.hasOwn(one.milestones ?? {}, when.milestone) ? id : [],
+        ),
+        [owner] = owners
+      return position === undefined || owner === undefined || owners.includes(position ?? '')
         ? null
-        : must([...path, 'milestone'], { code: 'milestone', names: milestones }, when.milestone)
+        : must([...path, 'milestone'], { code: 'own-milestone', position: owner }, when.milestone)
     }
     case 'breach': {
       const claims = (mission === undefined ? Object.values(scenarios) : [mission]).flatMap(one =>

@@ -15,6 +15,9 @@ const expected: PlanErrorWords['expected'] = {
     names.length === 0
       ? 'ser un hito de una posición inicial, y no hay ninguno'
       : `ser un hito de una posición inicial, uno de ${names.join(', ')}`,
+  'own-milestone': ({ position }) =>
+    `ser un hito que esta ronda pueda alcanzar (este necesita la posición inicial ${position})`,
+  'no-lock': () => 'ser algo que pueda ocurrir en esta misión (no tiene cerrojo)',
   'step-name': ({ most }) => `ser un nombre de 1 a ${most} letras, cifras y guiones`,
   line: ({ most }) => `ser una línea de 1 a ${most} caracteres`,
   text: ({ most }) => `ser un texto de como mucho ${most} caracteres`,

@@ -23,6 +23,9 @@ const expected: PlanErrorWords['expected'] = {
     names.length === 0
       ? 'be a milestone of a start position, and there is none'
       : `be a milestone of a start position, one of ${names.join(', ')}`,
+  'own-milestone': ({ position }) =>
+    `be a milestone that this round can reach (this one needs the start position ${position})`,
+  'no-lock': () => 'be something that can happen in this mission (it has no lock)',
   'step-name': ({ most }) => `be a name of 1 to ${most} letters, digits and dashes`,
   line: ({ most }) => `be a line of 1 to ${most} characters`,
   text: ({ most }) => `be a text of at most ${most} characters`,

@@ -6,7 +6,7 @@ interface Props {
   /** The id of the one that is chosen; undefined: the mission's beginning. */
   value: string | undefined
   words: { label: string; beginning: string }
-  class: string
+  class?: string
   onChange: (id: string | undefined, position: Position | undefined) => void
 }
 

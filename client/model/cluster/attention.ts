@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { Position } from '../../../shared/sim/model/shown/position.ts'
 import type { Level, NodeId, SimMs } from '../../../shared/sim/model/types.ts'
 import type { IdleSeat } from '../../../shared/wire/messages.ts'
 import type { ClusterSeen } from './cockpit.ts'
@@ -19,20 +20,23 @@ export type Need = {
   idle: readonly IdleSeat[]
 } & (
   | { kind: 'stuck'; forMs: SimMs }
+  /** The plan of a start position waits. `held-up`: while students are idle. */
+  | { kind: 'awaits' | 'held-up'; milestone: string }
   | { kind: 'idle' | 'stood-in' }
   | { kind: 'away'; count: number }
   | { kind: 'leaders'; leaders: readonly NodeId[] }
   | { kind: 'breach'; breach: BreachSeen }
 )
 
-const ORDER: readonly Need['kind'][] = ['stuck', 'idle', 'leaders', 'breach', 'away', 'stood-in']
+const ORDER: readonly Need['kind'][] = ['held-up', 'stuck', 'idle', 'leaders', 'breach', 'awaits', 'away', 'stood-in']
 const longest = (seats: readonly IdleSeat[]): number => Math.max(0, ...seats.map(({ forMs }) => forMs))
 const weightOf = (need: Need): number => (need.kind === 'stuck' ? need.forMs : longest(need.idle) + need.idle.length)
 
 /**
  * The clusters that need their instructor, first those where nothing goes on: nobody leads, then students who do
  * nothing. What broke comes after, since it is for the debrief. Each cluster once; none while all is well. `nowMs`:
- * the simulated time of a cluster. `away`: by cluster, for how many absent students bots play.
+ * the simulated time of a cluster. `away`: by cluster, for how many absent students bots play. `position`: where
+ * the round began.
  */
 export function needsOf(
   scenario: Scenario,
@@ -41,6 +45,7 @@ export function needsOf(
   idle: readonly IdleSeat[],
   nowMs: (cluster: ClusterSeen) => SimMs,
   away: readonly number[] = [],
+  position?: Position,
 ): Need[] {
   const soonMs = scenario.leading?.soonMs(scenario.timings(level)) ?? Infinity
   return clusters
@@ -56,11 +61,14 @@ export function needsOf(
           idle: here.filter(one => !one.isStoodIn),
         }
       if (cluster.ended) return []
+      const milestone = position === undefined ? null : cluster.awaited(position, atMs),
+        breach = cluster.above.breaches.findLast(one => one.severity === 'severe' && one.atMs > atMs - NEWS_MS)
+      if (milestone !== null && own.idle.length > 0) return [{ ...own, kind: 'held-up', milestone }]
+      if (milestone !== null && breach === undefined) return [{ ...own, kind: 'awaits', milestone }]
       if (cluster.led && leaders.length === 0 && forMs >= (own.idle.length > 0 ? LASTS_MS : soonMs))
         return [{ ...own, kind: 'stuck', forMs }]
       if (own.idle.length > 1 || longest(own.idle) >= ALONE_IDLE_MS) return [{ ...own, idle: here, kind: 'idle' }]
       if (leaders.length > 1 && forMs >= LASTS_MS) return [{ ...own, kind: 'leaders', leaders }]
-      const breach = cluster.above.breaches.findLast(one => one.severity === 'severe' && one.atMs > atMs - NEWS_MS)
       if (breach !== undefined) return [{ ...own, kind: 'breach', breach }]
       // Bots keep this cluster going, but its students learn nothing.
       const count = away[cluster.cluster] ?? 0

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
+import { awaitedMilestone } from '../../../shared/chaos/awaited.ts'
 import { watchLeaderless } from '../../../shared/chaos/leaderless.ts'
 import type { Leaderless } from '../../../shared/chaos/leaderless.ts'
 import { watchLeaders } from '../../../shared/chaos/leaders.ts'
@@ -14,11 +15,12 @@ import type { Score, ScoreState } from '../../../shared/analysis/score.ts'
 import { worstFirst } from '../../../shared/analysis/worst-first.ts'
 import { watchTrials } from '../../../shared/analysis/trials.ts'
 import type { Standing } from '../../../shared/analysis/trials.ts'
+import type { Position } from '../../../shared/sim/model/shown/position.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Badge } from '../../../shared/sim/model/shown/screen.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Figure } from '../../../shared/sim/model/figure.ts'
-import type { Level, NodeId, SimMs } from '../../../shared/sim/model/types.ts'
+import type { Level, NodeId, Shape, SimMs } from '../../../shared/sim/model/types.ts'
 import type { CockpitCluster, PlanBegun, ToClient } from '../../../shared/wire/messages.ts'
 import { above } from './observer.ts'
 import type { Above, BreachSeen } from './observer.ts'
@@ -80,6 +82,8 @@ export interface ClusterSeen {
   actedMs(node: NodeId): SimMs | null
   /** The plans that nobody called off. */
   readonly plans: readonly PlanBegun[]
+  /** The milestone of the round's start position that those plans wait for; null for none. */
+  awaited(position: Position, nowMs: SimMs): string | null
   /** The moments that instructors marked. */
   readonly marks: readonly SimMs[]
   score(): Score
@@ -212,7 +216,9 @@ function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wa
   const leaders = watchLeaders(scenario),
     leaderless = watchLeaderless(scenario),
     /** By node, when its student last did something. */
-    acted = new Map<NodeId, SimMs>()
+    acted = new Map<NodeId, SimMs>(),
+    /** By seat. In a round from a start position each is told at time 0. */
+    disks: Shape['disk'][] = []
   let leading = 0
   /** The last facts, by their number modulo how many are kept. */
   const recent: Fact[] = []
@@ -225,6 +231,8 @@ function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wa
     clockOffsetsMs: start.clockOffsetsMs,
     badges: start.badges,
     plans: start.plans,
+    awaited: ({ milestones }, nowMs) =>
+      awaitedMilestone(folded.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
     marks: start.marks,
     ended: false,
     asked: isAsked(scenario, nodes.length),
@@ -251,6 +259,7 @@ function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wa
         if (leadNow !== leading) folded.leadersSinceMs = fact.atMs
         leading = leadNow
         if (fact.kind === 'acted' && fact.rule === null) acted.set(fact.node, fact.atMs)
+        if (fact.kind === 'stored') disks[nodes.indexOf(fact.node)] = fact.disk
         foldScore(score, fact, scenario)
         earned.take(fact)
         trials.take(fact)

@@ -154,14 +154,18 @@ export function wordsOf(fault: Fault, params: FaultParams, nodes: readonly NodeI
   const fields = Object.entries(fault.fields)
   const named = (value: readonly Json[]): string =>
     nodes.length > 0 && value.length === nodes.length ? texts.faults.whole : value.join(' ')
-  const whom = fields
-    .filter(([, field]) => isNodes(field))
-    .map(
-      ([name, { label }], place) =>
-        (place === 0 ? '' : name === 'to' ? ` ${texts.faults.to} ` : `, ${label.toLowerCase()} `) +
-        named([params[name] ?? ''].flat()),
-    )
-    .join('')
+  const [from, to] = [params['from'], params['to']].map(value => named([value ?? ''].flat()))
+  const whom =
+    from === to && from?.includes(' ') === true
+      ? `${from}, ${texts.faults.eachToEach}`
+      : fields
+          .filter(([, field]) => isNodes(field))
+          .map(
+            ([name, { label }], place) =>
+              (place === 0 ? '' : name === 'to' ? ` ${texts.faults.to} ` : `, ${label.toLowerCase()} `) +
+              named([params[name] ?? ''].flat()),
+          )
+          .join('')
   const dial = fields
     .map(([name, field]) => (field.type === 'integer' ? numberText(field, Number(params[name])) : ''))
     .find(word => word !== '')

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { Mark, Wordmark, spaced } from '../../components/index.ts'
 import { isCardId } from '../../../shared/lesson/cards/ids.ts'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
+import { PositionPicture } from '../../components/position/closing.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { scenarios } from '../../localized/all-missions.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -122,7 +123,7 @@ function Briefing({ view }: { view: WallView }) {
   const mission = scenarios[view.scenario],
     position = positionOf(mission, view.position)
   return (
-    <main class="wall wall-briefing">
+    <main class={position === undefined ? 'wall wall-briefing' : 'wall wall-briefing has-position'}>
       <Head view={view} />
       <section>
         <p class="wall-kicker">{texts.briefing}</p>
@@ -140,6 +141,12 @@ function Briefing({ view }: { view: WallView }) {
             ))}
         </ol>
       </section>
+      {position !== undefined && (
+        <aside class="wall-position">
+          <PositionPicture picture={position.closing.picture} />
+          <h2>{position.closing.question}</h2>
+        </aside>
+      )}
     </main>
   )
 }

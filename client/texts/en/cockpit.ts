@@ -85,6 +85,16 @@ export const texts = {
     idle: (cluster: string, count: number): string => `${cluster}: ${count} idle`,
     leaders: (cluster: string, count: number): string => `${cluster}: ${count === 2 ? 'two' : count} leaders`,
     breach: (cluster: string): string => `${cluster}: a guarantee broke`,
+    awaits: (cluster: string): string => `${cluster}: the plan waits`,
+    heldUp: (students: string): string => `Idle: ${students}.`,
+    until: (milestone: string): string => `Until ${milestone} is reached.`,
+    /** By the milestones of start positions: who has to do what. */
+    milestones: {
+      'new-term-on-majority': 'Until E is elected, and two more take its entry.',
+      'logs-mended': 'Until somebody is elected, and all take its entry.',
+      'a-has-promised': 'Until A gives a promise.',
+      'e-has-proposed': 'Until E has the promises of A and B, and proposes.',
+    } as { readonly [milestone: string]: string },
     say: (words: string): string => `Say: \u201c${words}\u201d`,
     lookLeft: (cluster: string, count: number): string =>
       `${cluster}, look left. ${count === 1 ? 'A message waits' : `${count} messages wait`} for you.`,
@@ -102,6 +112,15 @@ export const texts = {
         ...(requests === 0 ? [] : [`${requests} ${requests === 1 ? 'customer waits' : 'customers wait'}`]),
       ].join(', '),
     leadersAdvice: (nodes: string): string => `${nodes}. Ask: how could they know?`,
+  },
+  /** What all nodes hold, side by side; the legend by mission. */
+  held: {
+    label: 'What each node holds',
+    legends: {
+      'replicated-log': 'Logs: each entry shows its term. Filled: the node takes it as committed.',
+      paxos: 'By flight: what was accepted. Filled: the node knows it is chosen.',
+    } as { readonly [mission: string]: string },
+    final: 'final',
   },
   tiles: {
     label: 'Clusters',
@@ -145,6 +164,7 @@ export const texts = {
     /** In a few words of a fault: all nodes, and the way of its messages. */
     whole: 'all',
     to: 'to',
+    eachToEach: 'each to each',
     break: 'Break',
     where: 'Where',
     here: 'This cluster',
@@ -210,6 +230,7 @@ export const texts = {
     label: 'The judge',
     on: (cluster: string): string => `The judge on ${cluster}`,
     lit: 'lit when tried',
+    noRival: 'no rival yet',
     severities: { severe: 'severe', minor: 'minor', liveness: 'liveness' },
     feed: 'Broken claims',
     feedAll: 'all clusters',

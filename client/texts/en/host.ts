@@ -88,6 +88,8 @@ export const texts = {
     title: 'Next round',
     mission: 'Mission',
     position: { label: 'Start from', beginning: 'The beginning' },
+    positions: 'Start positions',
+    onWall: 'Put a card on the wall:',
     help: 'Help',
     helpLevel: 'Help level',
     nodes: 'Nodes',

@@ -81,6 +81,15 @@ export const texts: Words<typeof english> = {
     idle: (cluster, count) => `${cluster}: ${count} sin hacer nada`,
     leaders: (cluster, count) => `${cluster}: ${count === 2 ? 'dos' : count} líderes`,
     breach: cluster => `${cluster}: garantía rota`,
+    awaits: cluster => `${cluster}: el plan espera`,
+    heldUp: students => `Sin hacer nada: ${students}.`,
+    until: milestone => `Hasta llegar a ${milestone}.`,
+    milestones: {
+      'new-term-on-majority': 'Hasta que E gane y otros dos tomen su entrada.',
+      'logs-mended': 'Hasta que alguien gane y todos tomen su entrada.',
+      'a-has-promised': 'Hasta que A dé una promesa.',
+      'e-has-proposed': 'Hasta que E tenga las promesas de A y B, y proponga.',
+    },
     say: words => `Di: «${words}»`,
     lookLeft: (cluster, count) =>
       `${cluster}, mirad a la izquierda. ${count === 1 ? 'Os espera un mensaje' : `Os esperan ${count} mensajes`}.`,
@@ -98,6 +107,14 @@ export const texts: Words<typeof english> = {
         ...(requests === 0 ? [] : [requests === 1 ? 'espera 1 cliente' : `esperan ${requests} clientes`]),
       ].join(', '),
     leadersAdvice: nodes => `${nodes}. Pregunta: ¿cómo podrían saberlo?`,
+  },
+  held: {
+    label: 'Lo que guarda cada nodo',
+    legends: {
+      'replicated-log': 'Registros: cada entrada muestra su mandato. Rellena: el nodo la da por confirmada.',
+      paxos: 'Por vuelo: lo aceptado. Relleno: el nodo sabe que está elegido.',
+    },
+    final: 'definitivo',
   },
   tiles: {
     label: 'Grupos',
@@ -157,6 +174,7 @@ export const texts: Words<typeof english> = {
     /** In a few words of a fault: all nodes, and the way of its messages. */
     whole: 'todos',
     to: 'a',
+    eachToEach: 'entre sí',
     break: 'Romper',
     where: 'Dónde',
     here: 'Este grupo',
@@ -218,6 +236,7 @@ export const texts: Words<typeof english> = {
   judge: {
     label: 'El juez',
     on: cluster => `El juez sobre ${cluster}`,
+    noRival: 'aún sin rival',
     lit: 'con luz si se probó',
     severities: { severe: 'grave', minor: 'leve', liveness: 'viveza' },
     feed: 'Garantías rotas',

@@ -89,6 +89,8 @@ export const texts: Words<typeof english> = {
     mission: 'Misión',
     help: 'Ayuda',
     position: { label: 'Empezar en', beginning: 'El principio' },
+    positions: 'Posiciones iniciales',
+    onWall: 'Proyectar una tarjeta:',
     helpLevel: 'Nivel de ayuda',
     nodes: 'Nodos',
     speed: (times, seconds) => `El tiempo va a ${times}x: un minuto simulado dura ${seconds} s.`,

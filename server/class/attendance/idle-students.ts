@@ -1,5 +1,6 @@
 import { waitsFor } from '../../../shared/analysis/decisions/waiting.ts'
 import type { Waits } from '../../../shared/analysis/decisions/waiting.ts'
+import { awaitedMilestone } from '../../../shared/chaos/awaited.ts'
 import { seatOf } from '../../../shared/classroom/seats.ts'
 import { STAND_IN_S_USUAL } from '../../../shared/classroom/limits.ts'
 import type { IdleSeat, ToClient } from '../../../shared/wire/messages.ts'
@@ -15,6 +16,12 @@ const LOOK_MS_MAX = 2_000
 const TOLD_FROM_MS = 10_000
 /** The instructor is told how long it is in steps of so much, in wall ms: it is no clock. */
 const TOLD_STEP_MS = 5_000
+
+/**
+ * While the plan of a start position waits for a milestone, a node plays by its rules after so long at most, in wall
+ * ms. Such a story goes from seat to seat, so the waits for idle students add up.
+ */
+const AWAITED_MS_MAX = 15_000
 
 /** Who let things wait is idle still for so long after the last of them was gone, in wall ms: it is no flicker. */
 const STAYS_MS = 20_000
@@ -78,7 +85,7 @@ export class IdleStudents {
       return
     }
     if (standIn === 'idle') {
-      const forMs = Math.max(before?.forMs ?? 0, afterS * 1_000) + passedMs
+      const forMs = (before?.forMs ?? afterS * 1_000) + passedMs
       this.#idle.set(student, { forMs, waits: NOTHING, calmMs: 0, isStoodIn: true })
       if (afterS === 0) seats.takeBack(student)
       return
@@ -87,7 +94,8 @@ export class IdleStudents {
     if (node.pausedAtMs !== null) return
     const waits = node.up ? waitsFor(cluster.scenario, node.level, cluster.sim.self(seat)) : NOTHING,
       forMs = (before?.forMs ?? 0) + (waits.rule === null ? 0 : passedMs),
-      isStoodIn = afterS > 0 && forMs >= afterS * 1_000
+      isAwaited = awaitedMilestone(cluster.plans, cluster.nowMs, name => cluster.sim.hasReached(name)) !== null,
+      isStoodIn = afterS > 0 && forMs >= Math.min(afterS * 1_000, isAwaited ? AWAITED_MS_MAX : Infinity)
     this.#idle.set(student, {
       forMs,
       waits,

@@ -37,7 +37,9 @@ export function ownPlanOf({ chaos, plan, setUp, durationMs }: Playing): OwnPlan 
 export function unfitPlan({ plan, setUp }: ClassRecord): Refused | null {
   const mission = scenarios[setUp.scenario]
   const wrong =
-    plan === undefined || mission === undefined ? null : wrongPlan(plan, { mission, nodes: setUp.clusterSize })
+    plan === undefined || mission === undefined
+      ? null
+      : wrongPlan(plan, { mission, nodes: setUp.clusterSize, position: setUp.position ?? null })
   return wrong === null ? null : { code: 'unfit-plan', error: wrong }
 }
 
@@ -53,8 +55,12 @@ export async function runPlan(
 ): Promise<string | Refused | null> {
   if (instead !== true && clusters.some(one => one.plansRunning >= PLANS_MAX))
     return `At most ${PLANS_MAX} plans run in a cluster at a time. Wait for one to end, or halt all chaos.`
-  for (const { scenario, sim } of clusters) {
-    const wrong = wrongPlan(plan, { mission: scenario, nodes: sim.ids.length })
+  for (const { scenario, sim, header } of clusters) {
+    const wrong = wrongPlan(plan, {
+      mission: scenario,
+      nodes: sim.ids.length,
+      position: header.settings.position ?? null,
+    })
     if (wrong !== null) return { code: 'unfit-plan', error: wrong }
   }
   const { steps, seed } = plan

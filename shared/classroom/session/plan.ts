@@ -65,8 +65,8 @@ export type Cue = { late?: WhenLate } & (
   | { kind: 'demo' | 'sentences' }
   /** The mission is set up and briefed. */
   | { kind: 'rules' }
-  /** The same, and the next press starts the round. */
-  | { kind: 'round'; minutes: number }
+  /** The same, and the next press starts the round. `position`: the id of a start position of the plan's mission. */
+  | { kind: 'round'; minutes: number; position?: string }
   /** The instructor opens another page: the replay of a cluster, or the lab. */
   | { kind: 'replay' | 'lab' }
 )

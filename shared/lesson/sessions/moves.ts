@@ -8,6 +8,7 @@ import { SENTENCE_COUNT } from '../../classroom/session/shown.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
 import { MINUTES_USUAL } from '../../classroom/round-length.ts'
 import { scenarios } from '../../scenarios/index.ts'
+import { positionOf } from '../../sim/model/shown/position.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
 import {
   cueAt,
@@ -86,12 +87,18 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, mome
   return record.phase === 'round' ? yes(followClass(begun, nowMs)) : goTo(begun, at, moment)
 }
 
+/** The size of the clusters in a round of a plan: as it is, unless a start position has its own. */
+const sizeFor = (record: ClassRecord, scenario: string, position: string | undefined): number =>
+  positionOf(scenarios[scenario], position)?.nodes ?? record.setUp.clusterSize
+
 /** Why a round of a plan cannot be played: better said now than in the middle of a class. Null when all can. */
 function unplayable(record: ClassRecord, { mission: { faults, ...mission }, steps }: SessionPlan): string | null {
-  const { clusterSize } = record.setUp,
-    minutes = Math.max(1, ...steps.flatMap(({ cues }) => cues.map(cue => (cue.kind === 'round' ? cue.minutes : 0)))),
-    set = setUp({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes })
-  if (!set.ok) return set.reason
+  const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
+  for (const { minutes, position } of [{ minutes: 1, position: undefined }, ...rounds]) {
+    const clusterSize = sizeFor(record, mission.scenario, position),
+      set = setUp({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
+    if (!set.ok) return set.reason
+  }
   return faults === 'leader-paused' && scenarios[mission.scenario]?.leading === undefined
     ? 'Nobody leads in this mission. Choose other faults for the session plan.'
     : null
@@ -146,19 +153,24 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
   }
 }
 
-/** The class in the briefing of a round of the plan. The size of its clusters stays, and what they chose. */
+/** The class in the briefing of a round of the plan. What its clusters chose stays, where it still fits. */
 function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undefined, here: readonly string[]): Change {
   const { faults, ...mission } = running.plan.mission,
     cue = at && cueAt(running.plan, at),
     isShort = at !== undefined && cue?.late === 'short' && running.shortened.includes(at.step),
     minutes = cue?.kind !== 'round' ? MINUTES_USUAL : isShort ? shortMinutes(cue) : cue.minutes,
-    { clusterSize, chosen, scenario } = record.setUp
-  const set = setUp(record, { ...mission, clusterSize, minutes, ...(scenario === mission.scenario ? { chosen } : {}) })
+    position = cue?.kind === 'round' ? cue.position : undefined,
+    clusterSize = sizeFor(record, mission.scenario, position),
+    { chosen, scenario } = record.setUp,
+    isAlike = scenario === mission.scenario && clusterSize === record.setUp.clusterSize
+  const set = setUp(record, { ...mission, clusterSize, minutes, position, ...(isAlike ? { chosen } : {}) })
   if (!set.ok) return set
   const planned = choosePlan(set.record, chaosOf(faults))
   if (!planned.ok) return planned
   // A class that is briefed already keeps its seats, as the instructor may have moved them.
-  return record.phase === 'briefing' && planned.record.clusters[0]?.seats.length === clusterSize
+  return record.phase === 'briefing' &&
+    planned.record.clusters[0]?.seats.length === clusterSize &&
+    position === record.setUp.position
     ? show({ ...planned.record, phase: 'briefing' }, null, 0)
     : brief(planned.record, here)
 }

@@ -90,12 +90,14 @@ interface Played {
   /** Of the sheet's questions. */
   question?: number
   hasLab?: true
+  /** The start position of the second round. */
+  position?: string
 }
 
 /** Two rounds, and the replay of one. */
 function played(
   ready: string,
-  { mission, cards: [first, second, last], sheet: id, question, hasLab }: Played,
+  { mission, cards: [first, second, last], sheet: id, question, hasLab, position }: Played,
 ): SessionPlan {
   const isElection = mission.scenario === 'election',
     written: Cue = { kind: 'sheet', sheet: id, minutes: 7, ...(question === undefined ? {} : { question }) }
@@ -108,8 +110,15 @@ function played(
       step('demo', 3, isElection ? 'election-demo' : 'demo', late('skip', { kind: 'demo' })),
       step('play', 5, 'play', { kind: 'round', minutes: 5 }),
       step('debrief', 6, 'moment', result('moment'), result('answer'), spareCard(first)),
-      step('play', 5, 'play-again', late('short', { kind: 'round', minutes: 5 })),
-      step('debrief', 6, 'compare', result('answer'), spareCard(second)),
+      ...(position === undefined
+        ? [
+            step('play', 5, 'play-again', late('short', { kind: 'round', minutes: 5 })),
+            step('debrief', 6, 'compare', result('answer'), spareCard(second)),
+          ]
+        : [
+            step('play', 5, 'play', late('short', { kind: 'round', minutes: 5, position })),
+            step('debrief', 6, 'moment', result('moment'), result('answer'), spareCard(second)),
+          ]),
       step(
         'replay',
         10,
@@ -135,7 +144,7 @@ const CLASSES: { readonly [scenario: string]: Omit<Played, 'mission'> & { missio
   'exactly-once': { cards: ['idempotency', 'backpressure', 'kafka'], sheet: 'reflection', question: 4 },
   sharding: { cards: ['copy-or-split', 'crdt'], sheet: 'explain' },
   'latency-budget': { cards: ['tail', 'circuit-breaker'], sheet: 'time-budget', mission: { level: 'L3' } },
-  'replicated-log': { cards: ['ladder', 'idempotency'], sheet: 'reflection', question: 5 },
+  'replicated-log': { cards: ['ladder', 'idempotency'], sheet: 'reflection', question: 5, position: 'figure-8' },
   paxos: { cards: ['quorum', 'compared'], sheet: 'reflection', question: 1 },
 }
 

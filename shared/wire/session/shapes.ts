@@ -47,7 +47,7 @@ const cue = z.discriminatedUnion('kind', [
   sheet.extend(late),
   home.extend(late),
   result.extend(late),
-  plain('round').extend({ minutes: z.int().min(1).max(ROUND_MINUTES_MAX), ...late }),
+  plain('round').extend({ minutes: z.int().min(1).max(ROUND_MINUTES_MAX), position: id.exactOptional(), ...late }),
 ])
 
 const step = z.strictObject({

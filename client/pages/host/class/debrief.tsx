@@ -1,4 +1,4 @@
-import { worthShowing } from '../../../../shared/analysis/worst-first.ts'
+import { firstCause, worthShowing } from '../../../../shared/analysis/worst-first.ts'
 import type { Par } from '../../../../shared/report/par.ts'
 import { BreachItem, Button, Icon, Verdict } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -10,6 +10,7 @@ import { texts } from '../../../texts/cockpit.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { picked } from '../lesson/ask/picked.ts'
+import { WallCards } from '../lesson/wall-cards.tsx'
 import { HostBar } from './lobby.tsx'
 import { followFacts } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
@@ -108,6 +109,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
               )
             })}
           </ol>
+          <WallCards session={session} mission={(played ?? scenario)?.id ?? lobby.scenario} />
         </section>
         <section class="next" aria-label={hostTexts.setup.title}>
           <h2>{hostTexts.setup.title}</h2>
@@ -212,7 +214,13 @@ function WatchThis({ session, replayOf, pars }: Kept) {
     cluster = seen?.clusters.find(one => one.cluster === found?.cluster),
     id = found === null ? null : replayOf(found.cluster)
   if (found === null || cluster === undefined || id === null) return null
-  const breach = found.why === 'breach' ? cluster.above.breaches.find(({ n }) => n === found.n) : undefined,
+  const cause =
+      session.recordings.value?.position === undefined
+        ? null
+        : firstCause(cluster.above.breaches, n => cluster.fact(n)),
+    { atMs } = cause ?? found,
+    breach =
+      cause?.breach ?? (found.why === 'breach' ? cluster.above.breaches.find(({ n }) => n === found.n) : undefined),
     why =
       found.why === 'breach'
         ? (session.scenario()?.claims[breach?.claim ?? '']?.sentence(breach?.values ?? {}) ?? '')
@@ -223,11 +231,11 @@ function WatchThis({ session, replayOf, pars }: Kept) {
     <p class="debrief-show">
       <a
         class="button"
-        href={pathTo(`/replay/${id}#${found.why === 'breach' ? `breach=${found.n}` : `t=${found.atMs}`}`)}
+        href={pathTo(`/replay/${id}#${found.why === 'breach' && cause === null ? `breach=${found.n}` : `t=${atMs}`}`)}
         target="_blank"
         rel="noreferrer"
       >
-        <Icon name="play" /> <span>{words.show(cluster.name, clockText(found.atMs, 'm:ss'))}</span>
+        <Icon name="play" /> <span>{words.show(cluster.name, clockText(atMs, 'm:ss'))}</span>
       </a>{' '}
       {why}
     </p>

@@ -75,6 +75,9 @@ export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterS
 
 const keyOf = (item: FeedItem): string => `${item.cluster} ${item.n}`
 
+/** An election with one candidate does not try these claims, and "not tried" would read as if there had been none. */
+const TRIED_BY_RIVALS: ReadonlySet<string> = new Set(['one-vote', 'election-safety'])
+
 /** All lamps of a cluster; what is due counts down. */
 function Lamps({ session, cluster }: { session: Session; cluster: ClusterSeen }) {
   followTime(session)
@@ -83,7 +86,15 @@ function Lamps({ session, cluster }: { session: Session; cluster: ClusterSeen })
   return (
     <div class="lamps">
       {cluster.lamps(nowMs).map(lamp => (
-        <LampRow key={lamp.claim} lamp={lamp} note={standingText(lamp.standing, nowMs)} />
+        <LampRow
+          key={lamp.claim}
+          lamp={lamp}
+          note={
+            lamp.standing.state === 'untried' && TRIED_BY_RIVALS.has(lamp.claim)
+              ? texts.noRival
+              : standingText(lamp.standing, nowMs)
+          }
+        />
       ))}
     </div>
   )

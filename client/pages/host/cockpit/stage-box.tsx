@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Button, Icon, Stage } from '../../../components/index.ts'
+import { HeldTable } from '../../../components/stage/held-table.tsx'
 import { PacketLegend } from '../../../components/stage/packet-legend.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { Look } from '../../../model/cluster/observer.ts'
@@ -90,6 +91,7 @@ export function StageBox(props: StageBoxProps) {
         if (event.target instanceof Element && event.target.closest('.node-menu') === null) setMenu(null)
       }}
     >
+      {eyes === null && <HeldTable mission={lobby.scenario} nodes={cluster.nodes} badges={cluster.badges} />}
       <Stage
         theme={theme.value}
         label={eyes === null ? texts.stage.truth(cluster.name) : texts.eyes.seen(eyes.node)}

@@ -6,7 +6,9 @@ import { firstCue, shortMinutes } from '../../../../shared/lesson/sessions/cues.
 import { classNumberOf } from '../../../../shared/lesson/sessions/ready.ts'
 import { holdsAt } from '../../../../shared/lesson/sessions/script-cues.ts'
 import { isSheetId, sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
+import { positionOf } from '../../../../shared/sim/model/shown/position.ts'
 import { stopOf, wordsOf } from '../../../localized/course.ts'
+import { missionNow } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/session.ts'
 
@@ -19,6 +21,10 @@ export function missionName(scenario: string): string {
   const stop = stopOf(scenario)
   return stop === undefined ? scenario : wordsOf(stop).name
 }
+
+/** A start position is called by its id until its mission is loaded. */
+const roundName = (scenario: string, position: string | undefined): string =>
+  position === undefined ? missionName(scenario) : (positionOf(missionNow(scenario), position)?.title ?? position)
 
 export function planName(plan: SessionPlan): string {
   if (plan.title !== undefined) return plan.title
@@ -43,7 +49,7 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
     case 'sheet':
       return texts.sheet(sheetName(cue.sheet))
     case 'round':
-      return texts.round(missionName(plan.mission.scenario), cue.minutes)
+      return texts.round(roundName(plan.mission.scenario, cue.position), cue.minutes)
     case 'result':
       return texts.results[cue.part]
     default:

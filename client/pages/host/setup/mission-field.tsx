@@ -14,7 +14,8 @@ export function MissionField({
 }: {
   session: Session
   current: string
-  onChoose: (id: string) => void
+  /** `position`: the id of one of its start positions. */
+  onChoose: (id: string, position?: string) => void
 }) {
   const [showsMap, setShowsMap] = useState(false),
     listId = useId()
@@ -39,16 +40,35 @@ export function MissionField({
         class="field"
         disabled={isLoading}
         value={current}
-        onChange={event => onChoose(event.currentTarget.value)}
+        onChange={({ currentTarget: list }) => {
+          const [id = current, position] = list.value.split('/')
+          // The field below names the position, and this one its mission.
+          list.value = id
+          onChoose(id, position)
+        }}
       >
         {stops.map(stop => (
           <option key={stop.id} value={stop.id}>
-            {wordsOf(stop).question}
+            {`${wordsOf(stop).name}: ${wordsOf(stop).question}`}
           </option>
         ))}
+        <optgroup label={texts.setup.positions}>
+          {stops.flatMap(stop =>
+            Object.entries(missionNow(stop.id)?.positions ?? {}).map(([id, { title }]) => (
+              <option key={`${stop.id}/${id}`} value={`${stop.id}/${id}`}>
+                {`${wordsOf(stop).name}: ${title}`}
+              </option>
+            )),
+          )}
+        </optgroup>
       </select>
       {showsMap && (
-        <CourseSheet session={session} current={current} onTake={onChoose} onClose={() => setShowsMap(false)} />
+        <CourseSheet
+          session={session}
+          current={current}
+          onTake={id => onChoose(id)}
+          onClose={() => setShowsMap(false)}
+        />
       )}
     </div>
   )

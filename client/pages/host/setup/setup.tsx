@@ -83,9 +83,16 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
       <MissionField
         session={session}
         current={lobby.scenario}
-        onChoose={scenario => {
-          const { usualLevel } = missionNow(scenario) ?? {}
-          setUp({ scenario, position: undefined, ...(usualLevel === undefined ? {} : { level: usualLevel }) })
+        onChoose={(scenario, position) => {
+          const next = missionNow(scenario),
+            { usualLevel } = next ?? {},
+            { minutes } = positionOf(next, position) ?? {}
+          setUp({
+            scenario,
+            position,
+            ...(minutes === undefined ? {} : { minutes }),
+            ...(usualLevel === undefined ? {} : { level: usualLevel }),
+          })
         }}
       />
       {mission !== null && (
@@ -185,7 +192,11 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
     else if (who === 'monkey' && mission !== null) void use(monkey(mission, lobby.clusterSize))
   }
   const load = async (file: File): Promise<void> => {
-    const read = await readFile(file, { ...(mission === null ? {} : { mission }), nodes: lobby.clusterSize })
+    const read = await readFile(file, {
+      ...(mission === null ? {} : { mission }),
+      nodes: lobby.clusterSize,
+      position: lobby.position ?? null,
+    })
     setError(read.error)
     if (read.plan !== null) await use(read.plan)
   }

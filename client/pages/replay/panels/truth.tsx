@@ -1,6 +1,9 @@
+import type { ReadonlySignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
+import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
 import type { FactNo, NodeId, SimMs } from '../../../../shared/sim/model/types.ts'
 import { Stage } from '../../../components/index.ts'
+import { HeldTable } from '../../../components/stage/held-table.tsx'
 import { PacketLegend } from '../../../components/stage/packet-legend.tsx'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import type { Player } from '../../../model/replay/player.ts'
@@ -17,6 +20,8 @@ export interface TruthProps {
   round: Round
   theme: 'dark' | 'light'
   scene: () => StageScene
+  /** Of the scene; null where there is no room for what the nodes hold. */
+  badges: ReadonlySignal<readonly Badge[]> | null
   /** Whose horizon greys out the rest; null for nobody's. */
   greyFor: NodeId | null
   walk: BreachWalk | null
@@ -28,12 +33,27 @@ export interface TruthProps {
 }
 
 /** The cluster from above at the cursor, as it really was, with the facts of the breach that is walked. */
-export function Truth({ round, theme, scene, greyFor, walk, index, nowMs, playing, player, onPick }: TruthProps) {
+export function Truth({
+  round,
+  theme,
+  scene,
+  badges,
+  greyFor,
+  walk,
+  index,
+  nowMs,
+  playing,
+  player,
+  onPick,
+}: TruthProps) {
   const place = useRef<HTMLDivElement>(null),
     { height } = useSize(place),
     bare = height < HEIGHT_PX_FOR_WORDS
   return (
     <div class={bare ? 'replay-stage is-bare' : 'replay-stage'} ref={place}>
+      {badges !== null && (
+        <HeldTable mission={round.scenario.id} nodes={round.replayed.recording.header.nodes} badges={badges.value} />
+      )}
       <Stage
         theme={theme}
         label={texts.truth(round.replayed.recording.header.cluster)}

@@ -18,6 +18,7 @@ export function TruthSeen({ page, seen }: { page: Page; seen: Seen }) {
       round={round}
       theme={page.theme}
       scene={seen.scene}
+      badges={branches.branch === null && page.view === 'stage' ? seen.badges : null}
       greyFor={seen.greyFor}
       walk={branches.branch === null ? chosen : null}
       index={cursor.index}

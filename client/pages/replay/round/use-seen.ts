@@ -1,5 +1,7 @@
+import { useSignal } from '@preact/signals'
 import { useMemo, useRef } from 'preact/hooks'
 import { Knowledge } from '../../../../shared/analysis/causality/causal-past.ts'
+import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
 import type { NodeId } from '../../../../shared/sim/model/types.ts'
 import type { Look } from '../../../model/cluster/observer.ts'
 import { newsOf } from '../../../model/replay/could-know.ts'
@@ -13,7 +15,9 @@ export type Seen = ReturnType<typeof useSeen>
 export function useSeen({ round, cursor: { player, playing, index }, branches: { branch }, picked, view }: Page) {
   const { facts, recording } = round.replayed,
     { header } = recording
-  const students = useRef<readonly boolean[]>([])
+  const students = useRef<readonly boolean[]>([]),
+    /** Of the scene that was drawn last. */
+    badges = useSignal<readonly Badge[]>([])
   const look = useMemo(
     (): Look => ({ selected: picked, still: !playing, students: seat => students.current[seat] ?? false }),
     [picked, playing],
@@ -22,6 +26,7 @@ export function useSeen({ round, cursor: { player, playing, index }, branches: {
     const ms = player.at(performance.now()),
       state = round.cursor.at(ms)
     students.current = state.students
+    badges.value = state.badges
     return round.above.sceneAt(ms, state.badges, look)
   }
   const otherScene = (): StageScene => {
@@ -44,6 +49,7 @@ export function useSeen({ round, cursor: { player, playing, index }, branches: {
   // Beside a node's own screen only what it could know is lit.
   const greyFor = branch === null && view === 'eyes' ? looker : null
   return {
+    badges,
     knowledge,
     news,
     horizon,

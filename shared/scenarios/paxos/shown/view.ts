@@ -129,13 +129,22 @@ export function tellingIn(
     },
     tellReply: ({ flight, gate }) => say.replied(flight, gate),
     tellOperation: ({ flight, wish }) => say.operation(flight, wish),
-    badge({ disk }) {
+    badge({ disk }, self) {
       const last = disk.slots.at(-1)
       return {
         fill: last === undefined ? 'empty' : last.accepted === null ? 'third' : 'full',
         pennant: false,
         tab: last === undefined ? '' : String(last.promised),
         words: say.badge(last ?? null),
+        held: disk.slots
+          .slice(-2)
+          .toSorted((a, b) => a.flight - b.flight)
+          .map(({ flight, accepted }) => [
+            flight,
+            accepted === null ? '–' : say.flights.proposal(accepted),
+            // A crashed node has no memory.
+            accepted !== null && 'notes' in self.memory && knownChosen(self, flight)?.gate === accepted.gate,
+          ]),
       }
     },
   }

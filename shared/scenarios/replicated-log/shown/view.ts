@@ -10,6 +10,9 @@ import { appendInHand, isOvertaken } from '../letters.ts'
 
 type Say = LogWords['screen']
 
+/** Entries that a badge shows: the longest log of Figure 7 has so many. */
+const HELD_MAX = 12
+
 /** What a peer was last heard to be. Followers do not talk to each other, so their silence is no reason to suspect. */
 function peerView(self: Self, peer: NodeId, say: Say): PeerView {
   const heard = self.memory.heard[peer],
@@ -136,6 +139,10 @@ export const tellingIn = (
       pennant: role === 'leader',
       tab: `T${disk.term}`,
       words: say.badge(role, disk.log.length),
+      held: disk.log.slice(-HELD_MAX).map(({ term }, at, { length }) => {
+        const index = disk.log.length - length + at + 1
+        return [index, term, index <= (memory.commit ?? 0)] as const
+      }),
     }
   },
 })

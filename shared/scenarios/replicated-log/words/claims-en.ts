@@ -6,9 +6,12 @@ import type { Command } from '../types.ts'
 import { command } from './names-en.ts'
 
 /** Two reads of one key look alike: their customers tell them apart. */
-function told(value: Json | undefined): string {
+function told(value: Json | undefined, rival: Json | undefined): string {
   const one = value as Command
-  return one === null ? command(one) : `“${command(one)}” (request ${one.number} of customer ${one.customer})`
+  if (one === null) return command(one)
+  const whose =
+    command(one) === command(rival as Command) ? ` (request ${one.number} of customer ${one.customer + 1})` : ''
+  return `“${command(one)}”${whose}`
 }
 
 /** The shared claims in their own words, but for commands, which are told as the screen tells them. */
@@ -18,12 +21,12 @@ export const english: { readonly [C in ClaimId]: ClaimWords } = {
     ...claims['log-matching'],
     sentence: v =>
       v['firstBefore'] === v['secondBefore']
-        ? `Entry ${v['index']} of term ${v['term']} was ${told(v['firstCommand'])} at ${v['first']}, and ${told(v['secondCommand'])} at ${v['second']}.`
+        ? `Entry ${v['index']} of term ${v['term']} was ${told(v['firstCommand'], v['secondCommand'])} at ${v['first']}, and ${told(v['secondCommand'], v['firstCommand'])} at ${v['second']}.`
         : claims['log-matching'].sentence(v),
   },
   'state-machine-safety': {
     ...claims['state-machine-safety'],
     sentence: v =>
-      `As entry ${v['index']}, ${v['first']} applied ${told(v['firstCommand'])}, and later ${v['second']} applied ${told(v['secondCommand'])}.`,
+      `As entry ${v['index']}, ${v['first']} applied ${told(v['firstCommand'], v['secondCommand'])}, and later ${v['second']} applied ${told(v['secondCommand'], v['firstCommand'])}.`,
   },
 }

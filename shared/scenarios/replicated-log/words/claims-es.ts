@@ -6,9 +6,12 @@ import type { ClaimId } from '../claims.ts'
 import type { Command } from '../types.ts'
 import { command } from './names-es.ts'
 
-function told(value: Json | undefined): string {
+function told(value: Json | undefined, rival: Json | undefined): string {
   const one = value as Command
-  return one === null ? command(one) : `«${command(one)}» (petición ${one.number} del cliente ${one.customer})`
+  if (one === null) return command(one)
+  const whose =
+    command(one) === command(rival as Command) ? ` (petición ${one.number} del cliente ${one.customer + 1})` : ''
+  return `«${command(one)}»${whose}`
 }
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
@@ -20,7 +23,7 @@ export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
       'Acepta entradas solo si tu registro tiene la anterior, con el mismo mandato; y un líder escribe una sola entrada en cada sitio.',
     sentence: v =>
       v['firstBefore'] === v['secondBefore']
-        ? `La entrada ${v['index']} del mandato ${v['term']} era ${told(v['firstCommand'])} en ${v['first']}, y ${told(v['secondCommand'])} en ${v['second']}.`
+        ? `La entrada ${v['index']} del mandato ${v['term']} era ${told(v['firstCommand'], v['secondCommand'])} en ${v['first']}, y ${told(v['secondCommand'], v['firstCommand'])} en ${v['second']}.`
         : `La entrada ${v['index']} del mandato ${v['term']} seguía a una del mandato ${v['firstBefore']} en ${v['first']}, y a una del mandato ${v['secondBefore']} en ${v['second']}.`,
   },
   'leader-completeness': {
@@ -47,7 +50,7 @@ export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
     words: 'Todos los nodos aplican la misma orden en el mismo índice.',
     prevention: 'Aplica solo lo confirmado, en el orden del registro.',
     sentence: v =>
-      `Como entrada ${v['index']}, ${v['first']} aplicó ${told(v['firstCommand'])}, y después ${v['second']} aplicó ${told(v['secondCommand'])}.`,
+      `Como entrada ${v['index']}, ${v['first']} aplicó ${told(v['firstCommand'], v['secondCommand'])}, y después ${v['second']} aplicó ${told(v['secondCommand'], v['firstCommand'])}.`,
   },
   linearizable: {
     ...linearizableInSpanish,

@@ -124,6 +124,11 @@ export interface Badge {
   pennant: boolean
   tab: string
   words: string
+  /**
+   * The last few things that the node holds, to be set beside those of the others: the entries of a log, say. `place`
+   * names the column, and rises; `isFinal`: the node takes it that this will stay.
+   */
+  held?: readonly (readonly [place: number, shown: string | number, isFinal: boolean])[]
 }
 
 /**

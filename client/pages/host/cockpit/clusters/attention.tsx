@@ -1,6 +1,7 @@
 import { and } from '../../../../../shared/i18n/format.ts'
 import { saidAt } from '../../../../../shared/scenarios/said-at.ts'
 import type { Scenario } from '../../../../../shared/sim/model/scenario.ts'
+import { positionOf } from '../../../../../shared/sim/model/shown/position.ts'
 import type { IdleSeat } from '../../../../../shared/wire/messages.ts'
 import { needsOf } from '../../../../model/cluster/attention.ts'
 import type { Need } from '../../../../model/cluster/attention.ts'
@@ -22,7 +23,15 @@ export function needsNow({ session, lobby }: InRound): Need[] {
     wallMs = performance.now()
   return scenario === null
     ? []
-    : needsOf(scenario, lobby.level, clusters, session.idle.value, cluster => cluster.clock.at(wallMs), away)
+    : needsOf(
+        scenario,
+        lobby.level,
+        clusters,
+        session.idle.value,
+        cluster => cluster.clock.at(wallMs),
+        away,
+        positionOf(scenario, lobby.position),
+      )
 }
 
 /** What waits at a node whose student does nothing, and for how long. */
@@ -57,6 +66,9 @@ function reasonOf(need: Need): string {
   switch (need.kind) {
     case 'stuck':
       return texts.stuck(need.name, Math.round(need.forMs / 1_000))
+    case 'awaits':
+    case 'held-up':
+      return texts.awaits(need.name)
     case 'idle':
     case 'stood-in':
       return texts.idle(need.name, need.idle.length)
@@ -77,6 +89,12 @@ function adviceOf(need: Need, scenario: Scenario, { level, clusters }: InRound['
     who = and(
       idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
     )
+  if (need.kind === 'awaits' || need.kind === 'held-up') {
+    const until = texts.milestones[need.milestone] ?? texts.until(need.milestone),
+      seats = idle.flatMap(({ cluster, seat }) => clusters[cluster]?.seats[seat] ?? []),
+      named = seats.map(one => (seats.length > 2 ? one.node : `${one.name} (${one.node})`))
+    return named.length === 0 ? until : `${texts.heldUp(and(named))} ${until}`
+  }
   if (need.kind === 'idle') return texts.idleWho(who, Math.round(Math.max(...idle.map(({ forMs }) => forMs)) / 1_000))
   if (need.kind === 'away') return texts.awayAdvice
   if (need.kind === 'stood-in') return texts.stoodIn(who)

@@ -80,9 +80,11 @@ function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { words: st
   const { breaches } = cluster.score()
   if (breaches > 0) return { words: texts.tiles.breaches(breaches), bad: true }
   if (idle > 0 && cluster.leaders().length < 2) return { words: texts.tiles.idle(idle), bad: false }
-  const leads = cluster
-    .leaders()
-    .map(node => texts.tiles.leads(node, cluster.badges[cluster.nodes.indexOf(node)]?.tab ?? ''))
+  // Who leads at a start position was elected before the first fact.
+  const isUntold = cluster.leadersSinceMs === 0 && cluster.leaders().length === 0
+  const leads = (isUntold ? cluster.nodes.filter((_, seat) => cluster.badges[seat]?.pennant) : cluster.leaders()).map(
+    node => texts.tiles.leads(node, cluster.badges[cluster.nodes.indexOf(node)]?.tab ?? ''),
+  )
   const active = cluster.above.faultsAt(nowMs).length
   if (!cluster.led) return { words: active === 0 ? texts.tiles.calm : texts.tiles.faults(active), bad: false }
   const calm = active === 0 ? '' : `, ${texts.tiles.faults(active)}`

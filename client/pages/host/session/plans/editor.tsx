@@ -15,7 +15,7 @@ import { fileName } from '../../../../model/faults/plan-script.ts'
 import { texts as common } from '../../../../texts/common.ts'
 import { texts } from '../../../../texts/session.ts'
 import { missionName, planName, stepName } from '../names.ts'
-import { newCue, replaced } from './edits.ts'
+import { begunAt, newCue, replaced } from './edits.ts'
 import { sessionErrorWords } from './error-words.ts'
 import { Line, Order, Pick } from './fields.tsx'
 import { StepFields } from './step-fields.tsx'
@@ -73,7 +73,19 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
   return (
     <div class="plan-editor">
       <Line label={words.name} value={plan.title ?? ''} most={TITLE_LENGTH_MAX} onChange={title => change({ title })} />
-      <MissionFields mission={plan.mission} onChange={mission => change({ mission })} />
+      <MissionFields
+        mission={plan.mission}
+        onChange={mission =>
+          change({
+            mission,
+            // A start position is one of its mission.
+            steps:
+              mission.scenario === plan.mission.scenario
+                ? steps
+                : steps.map(one => ({ ...one, cues: one.cues.map(cue => begunAt(cue, undefined)) })),
+          })
+        }
+      />
       <div class="plan-steps" role="group" aria-label={words.total(minutesOf(plan))}>
         {steps.map(({ minutes }, at) => (
           <Button key={at} pressed={at === index} onClick={() => setIndex(at)}>

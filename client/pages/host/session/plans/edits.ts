@@ -34,3 +34,10 @@ export function newCue(kind: Cue['kind']): Cue {
       return { kind }
   }
 }
+
+/** A round from this start position, or with undefined from its mission's beginning. Other cues stay as they are. */
+export function begunAt(cue: Cue, position: string | undefined): Cue {
+  if (cue.kind !== 'round') return cue
+  const { position: _before, ...round } = cue
+  return position === undefined ? round : { ...round, position }
+}

@@ -12,10 +12,13 @@ import { CARD_IDS, isCardId } from '../../../../../shared/lesson/cards/ids.ts'
 import { hasShortForm } from '../../../../../shared/lesson/sessions/cues.ts'
 import { SHEET_IDS } from '../../../../../shared/lesson/sheets/ids.ts'
 import { Button } from '../../../../components/index.ts'
+import { PositionField } from '../../../../components/position/position-field.tsx'
 import { deck } from '../../../../localized/cards.ts'
+import { missionNow } from '../../../../localized/missions.ts'
+import { texts as hostTexts } from '../../../../texts/host.ts'
 import { texts } from '../../../../texts/session.ts'
 import { cardName, cueName, sheetName, wordsOfStep } from '../names.ts'
-import { newCue, replaced } from './edits.ts'
+import { begunAt, newCue, replaced } from './edits.ts'
 import { Line, Minutes, Order, Pick } from './fields.tsx'
 
 const words = texts.edit
@@ -54,6 +57,14 @@ export function StepFields({ plan, step, onChange }: StepProps) {
         {cues.map((cue, index) => (
           <li key={index} class="plan-row">
             <CueFields cue={cue} onChange={next => change({ cues: replaced(cues, index, next) })} />
+            {cue.kind === 'round' && (
+              <PositionField
+                mission={missionNow(plan.mission.scenario) ?? {}}
+                value={cue.position}
+                words={hostTexts.setup.position}
+                onChange={id => change({ cues: replaced(cues, index, begunAt(cue, id)) })}
+              />
+            )}
             <Order name={cueName(plan, cue)} list={cues} index={index} onChange={next => change({ cues: next })} />
           </li>
         ))}

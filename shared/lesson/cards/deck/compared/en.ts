@@ -17,11 +17,11 @@ const table: CardTable = {
       rows: [
         {
           cells: [
-            'Linearizable reads and writes, but no compare-and-set',
+            'Linearizable if R + W > N and reads write back. No compare-and-set',
             'One value, chosen for ever: consensus',
             'One order of all commands: enough for compare-and-set',
             'At most one leader a term. It serves under a lease',
-            'One holder at a time, and a token that fences old ones off',
+            'One valid lease at a time. A token stops who still believes',
           ],
         },
       ],
@@ -113,9 +113,9 @@ export const english = {
       'Five missions head the columns of a table. With promises, the two phases of the quorum store become Paxos. Many decisions in order are a log. The election gives the log its leader, and a lease lets a leader answer alone. A log can keep the lock that gives leases; ours is one node.',
     labels: {
       ...missions,
-      storeIs: 'ABD register',
+      storeIs: 'ABD, not Dynamo',
       paxosIs: 'single decree',
-      logIs: 'Raft, as in etcd',
+      logIs: 'Raft’s log',
       electionIs: 'Raft’s, with a lease',
       leaseIs: 'as in Chubby',
       promises: 'add promises',

@@ -17,11 +17,11 @@ const table: CardTable = {
       rows: [
         {
           cells: [
-            'Lectura y escritura linealizables, sin compare-and-set',
+            'Linealizable si R + W > N y leer reescribe. Sin compare-and-set',
             'Un valor, elegido para siempre: consenso',
             'Un solo orden de comandos: basta para compare-and-set',
             'A lo sumo un líder por mandato. Atiende con un permiso',
-            'Un titular cada vez, y un número que frena a los anteriores',
+            'Un solo permiso válido. Su número frena al titular viejo',
           ],
         },
       ],
@@ -118,9 +118,9 @@ export const spanish: typeof english = {
       'Cinco misiones encabezan las columnas de una tabla. Con promesas, las dos fases del quórum se vuelven Paxos. Muchas decisiones en orden son un registro. La elección da su líder al registro, y un permiso deja que un líder responda solo. Un registro puede guardar el cerrojo que da los permisos; el nuestro es un solo nodo.',
     labels: {
       ...missions,
-      storeIs: 'algoritmo ABD',
+      storeIs: 'ABD, no Dynamo',
       paxosIs: 'de un solo decreto',
-      logIs: 'Raft, como en etcd',
+      logIs: 'el de Raft',
       electionIs: 'de Raft, con permiso',
       leaseIs: 'como en Chubby',
       promises: 'añade promesas',

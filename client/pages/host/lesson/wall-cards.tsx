@@ -1,0 +1,25 @@
+import { cardsOfMission } from '../../../../shared/lesson/cards/registry.ts'
+import { texts } from '../../../texts/host.ts'
+import { cardName } from '../session/names.ts'
+import type { Session } from '../state/session.ts'
+
+/** The concept cards of a mission, by its id: a press puts one on the wall. */
+export function WallCards({ session, mission }: { session: Session; mission: string }) {
+  const cards = cardsOfMission(mission)
+  if (cards.length === 0) return null
+  return (
+    <p class="card-links">
+      <span>{texts.setup.onWall}</span>
+      {cards.map(card => (
+        <button
+          type="button"
+          class="link"
+          key={card}
+          onClick={() => void session.command({ kind: 'show', slide: { kind: 'card', card } })}
+        >
+          {cardName(card)}
+        </button>
+      ))}
+    </p>
+  )
+}
