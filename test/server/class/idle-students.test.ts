@@ -63,6 +63,21 @@ describe('idle students', () => {
     expect(idle()).toEqual([])
   })
 
+  test('[POSITION-20] while the plan of a position waits, idle students hold it up for 15 s each, unless the instructor says never', async () => {
+    for (const name of ['Ann', 'Ben', 'Cho', 'Dev', 'Eve']) await Visitor.student(session, name)
+    const isHealed = (): boolean => session.round?.clusters[0]?.sim.hasReached('new-term-on-majority') === true
+    for (const afterS of [120, 0]) {
+      await done({ kind: 'stand-in', afterS })
+      await done({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 5, position: 'figure-8' })
+      await done({ kind: 'brief' })
+      await done({ kind: 'start', chaos: true })
+      await pass(90)
+      expect(isHealed()).toBe(afterS > 0)
+      await done({ kind: 'end' })
+      await pass(2)
+    }
+  })
+
   test('[IDLE-8] a customer who had enough and left does not make it less: it adds up until a key is touched', async () => {
     const [ann] = await play(['Ann'], 5)
     await done({ kind: 'stand-in', afterS: 120 })

@@ -1,3 +1,4 @@
+import { cardsOfMission } from '../../../shared/lesson/cards/registry.ts'
 import { takeUp } from '../../e2e/student/played-so-far.ts'
 import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
 import { sit } from '../../shared/reveal/students.ts'
@@ -8,6 +9,7 @@ import type { Walk } from '../tour-class.ts'
 export async function positions(walk: Walk): Promise<void> {
   if (walk.wants('position-alone')) await alone(walk)
   if (walk.wants('position-class')) await inClass(walk)
+  for (const lang of ['en', 'es']) if (walk.wants(`position-eight-${lang}`)) await figure8InClass(walk, lang)
 }
 
 async function alone({ visit, look }: Walk): Promise<void> {
@@ -62,5 +64,46 @@ async function inClass({ url, visit, look }: Walk): Promise<void> {
   for (const page of [wall, cockpit]) await page.locator('.closing-round').waitFor()
   await look('position-class-wall-answer', wall, true)
   await look('position-class-debrief', cockpit)
+  await done(host.command({ kind: 'close' }))
+}
+
+/** Figure 8 in two clusters and one language: the logs while the plan waits, all debriefs, and a card on the wall. */
+async function figure8InClass({ url, visit, look }: Walk, lang: string): Promise<void> {
+  const { code, secret } = await openAt(url, 'Raft'),
+    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
+    wall = await visit(`/wall?lang=${lang}#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`),
+    cockpit = await visit(`/host?lang=${lang}#${code}.${secret}`),
+    student = await visit(`/play?code=${code}&lang=${lang}#name=Ada`),
+    name = `position-eight-${lang}`,
+    passed = (ms: number) => until(`${ms} ms`, () => host.all('times').some(({ nowMs }) => (nowMs[0] ?? 0) > ms))
+  for (let n = 1; n < 8; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
+  await cockpit.locator('.setup select').first().selectOption('replicated-log/figure-8')
+  await until('the position', () => host.lobby.position === 'figure-8')
+  await look(`${name}-set-up`, cockpit, true)
+  await done(host.command({ kind: 'set-up', scenario: mission.id, level: 'L3', clusterSize: 5, position: 'figure-8' }))
+  await done(host.command({ kind: 'brief' }))
+  await wall.locator('.position-picture').waitFor()
+  await look(`${name}-wall-briefing`, wall, true)
+  await done(host.command({ kind: 'start', chaos: true }))
+  await passed(12_000)
+  await done(host.command({ kind: 'pause' }))
+  await cockpit.locator('.held .is-final').first().waitFor()
+  await look(`${name}-cockpit`, cockpit, true)
+  await done(host.command({ kind: 'resume' }))
+  await passed(60_000)
+  await done(host.command({ kind: 'end' }))
+  await wall.locator('.wall-closing').waitFor()
+  await wall.keyboard.press('Space')
+  for (const page of [wall, cockpit, student]) await page.locator('.closing-round').waitFor()
+  await look(`${name}-wall-answer`, wall, true)
+  await look(`${name}-student`, student)
+  await look(`${name}-debrief`, cockpit)
+  await cockpit.locator('.card-links button').nth(cardsOfMission(mission.id).indexOf('compared')).click()
+  await wall.locator('.wall-closing').waitFor({ state: 'detached' })
+  await wall.getByText('FLP').first().waitFor()
+  await look(`${name}-wall-card`, wall, true)
+  const replay = await visit(`/replay/${(await host.first('recordings')).recordings[0]?.id}?lang=${lang}#t=50000`)
+  await replay.locator('.held .is-final').first().waitFor()
+  await look(`${name}-replay`, replay, true)
   await done(host.command({ kind: 'close' }))
 }

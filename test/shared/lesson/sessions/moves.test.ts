@@ -165,3 +165,15 @@ test("[SESSION-18] a ready line stands at the cue that it is about, and an instr
     expect(where(step, 'students')).not.toEqual([])
   }
 })
+
+test('[POSITION-21] the class of the replicated log plays Figure 8 second, in clusters of five; an unknown position is refused at once', () => {
+  const plan = coursePlans.find(({ mission }) => mission.scenario === 'replicated-log') as SessionPlan,
+    fresh = newClass('Tuesday'),
+    first = go(kept(beginSession({ ...fresh, setUp: { ...fresh.setUp, clusterSize: 3 } }, plan, at(0))), 2)
+  expect([first.setUp.position, first.setUp.clusterSize]).toEqual([undefined, 3])
+  expect(go(first, 4)).toMatchObject({ phase: 'briefing', setUp: { position: 'figure-8', clusterSize: 5 } })
+  expect(go(go(first, 4), 2).setUp.position).toBeUndefined()
+  expect(beginSession(fresh, { ...plan, mission: game.mission }, at(0))).toMatchObject({
+    reason: 'election has no start position figure-8, nor any other.',
+  })
+})

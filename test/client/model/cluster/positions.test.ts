@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest'
+import { needsOf } from '../../../../client/model/cluster/attention.ts'
+import type { ClusterSeen } from '../../../../client/model/cluster/cockpit.ts'
+import { heldPlaces } from '../../../../client/model/cluster/held.ts'
+import { wordsOf } from '../../../../client/model/faults/form.ts'
+import { texts } from '../../../../client/texts/cockpit.ts'
+import { firstCause } from '../../../../shared/analysis/worst-first.ts'
+import { awaitedMilestone } from '../../../../shared/chaos/awaited.ts'
+import { registry } from '../../../../shared/faults/index.ts'
+import { replay } from '../../../../shared/recording/replay.ts'
+import { scenarios } from '../../../../shared/scenarios/index.ts'
+import type { Fault } from '../../../../shared/sim/model/fault.ts'
+import type { Position } from '../../../../shared/sim/model/shown/position.ts'
+import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
+import { countedInFigure8, mission } from '../../../shared/scenarios/replicated-log/counting.ts'
+
+/** What the cockpit tells of a round from a start position. */
+
+const figure8 = mission.positions?.['figure-8'] as Position
+
+test('[POSITION-23] a plan that waits is told from the time of its step until the milestone, and first where somebody is idle', () => {
+  const clusterOf = (cluster: number, isReached: boolean) =>
+    ({
+      cluster,
+      leaders: () => ['A'],
+      above: { breaches: [] },
+      awaited: ({ chaos }: Position, nowMs: number) =>
+        awaitedMilestone([{ fromMs: 0, steps: chaos }], nowMs, () => isReached),
+    }) as unknown as ClusterSeen
+  const clusters = [clusterOf(0, false), clusterOf(1, true), clusterOf(2, false)],
+    idle = [{ cluster: 2, seat: 4, forMs: 10_000, letters: 0, requests: 0, rule: 'stand', isStoodIn: false }],
+    told = (atMs: number) =>
+      needsOf(mission, 'L2', clusters, idle, () => atMs, [], figure8).map(({ cluster, kind }) => `${cluster} ${kind}`)
+  expect(told(1_000)).toEqual([])
+  expect(told(60_000)).toEqual(['2 held-up', '0 awaits'])
+})
+
+test('[POSITION-24] every milestone has its sentence', () => {
+  const milestones = Object.values(scenarios)
+    .flatMap(({ positions = {} }) => Object.values(positions))
+    .flatMap(position => Object.keys(position.milestones ?? {}))
+  expect(Object.keys(texts.attention.milestones)).toEqual(expect.arrayContaining(milestones))
+})
+
+test('[POSITION-25] logs stand side by side at the end of the longest, so that no held entry looks missing', () => {
+  const badge = (...places: number[]) => ({ held: places.map(place => [place, 1, false]) }) as unknown as Badge
+  expect(heldPlaces([badge(1), badge(8, 9, 10), badge(7, 8, 9), badge()])).toEqual([8, 9, 10])
+  expect(heldPlaces([badge(), badge()])).toEqual([])
+})
+
+test('[POSITION-26] the debrief of Figure 8 points at the early commit, not at its symptoms', () => {
+  const { facts } = replay(countedInFigure8().recording),
+    breaches = facts.flatMap(fact => (fact.kind === 'breached' ? { atMs: fact.atMs, witness: fact.because } : [])),
+    commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
+  expect(commit?.atMs).toBeLessThan(breaches[0]?.atMs ?? 0)
+  expect(firstCause(breaches, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)
+})
+
+test('[POSITION-27] a fault from some nodes to the same is told as one among them', () => {
+  const among = ['B', 'C', 'D']
+  expect(wordsOf(registry['one-way'] as Fault, { from: among, to: among })).toBe('B C D, each to each')
+})
