@@ -18,7 +18,7 @@ export function worstFirst<T extends { readonly severity: Severity; readonly atM
 
 /**
  * Where the one story of a start position went wrong: its first breach, and when the first thing was done that its
- * witness names. What breaks later is a symptom. Null where nothing broke. `factAt`: null for a fact that is not at hand.
+ * witness names. What breaks later is a symptom. Null where nothing broke. `factAt`: null for a fact not at hand.
  */
 export function firstCause<T extends { readonly atMs: SimMs; readonly witness: readonly FactNo[] }>(
   [breach]: readonly T[],

@@ -594,18 +594,3 @@ test.each([
   }
   expect(readsOf(steps, fields)).toBeLessThanOrEqual(readsOf(1, 1))
 })
-
-test('[POSITION-22] a plan that waits for what cannot come in its round is refused', () => {
-  const wrong = (when: PlanCondition, id: string, position: string | null = null): string | null => {
-    const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }],
-      plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps },
-      error = wrongPlan(plan, { mission: scenarios[id] as Scenario, position })
-    return error && planErrorWords(error)
-  }
-  const mended = { kind: 'reached', milestone: 'logs-mended' } as const
-  expect(wrong({ kind: 'holder-at-work' }, 'lease')).toBeNull()
-  expect(wrong({ kind: 'holder-at-work' }, 'paxos')).toContain('it has no lock')
-  expect(wrong(mended, 'replicated-log', 'figure-7')).toBeNull()
-  for (const other of [null, 'figure-8'])
-    expect(wrong(mended, 'replicated-log', other)).toContain('needs the start position figure-7')
-})

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
+import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
+import { wrongPlan } from '../../../shared/chaos/validate-plan.ts'
+import { planErrorWords } from '../../../shared/describe/plan-errors.ts'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import type { PlanCondition, PlanStep } from '../../../shared/sim/model/plan.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+
+test('[POSITION-22] a plan that waits for what cannot come in its round is refused', () => {
+  const wrong = (when: PlanCondition, id: string, position: string | null = null): string | null => {
+    const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }],
+      plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps },
+      error = wrongPlan(plan, { mission: scenarios[id] as Scenario, position })
+    return error && planErrorWords(error)
+  }
+  const mended = { kind: 'reached', milestone: 'logs-mended' } as const
+  expect(wrong({ kind: 'holder-at-work' }, 'lease')).toBeNull()
+  expect(wrong({ kind: 'holder-at-work' }, 'paxos')).toContain('it has no lock')
+  expect(wrong(mended, 'replicated-log', 'figure-7')).toBeNull()
+  for (const other of [null, 'figure-8'])
+    expect(wrong(mended, 'replicated-log', other)).toContain('needs the start position figure-7')
+})
