@@ -4,6 +4,9 @@ import { heldPlaces } from '../../model/cluster/held.ts'
 import { texts } from '../../texts/cockpit.ts'
 import './held-table.css'
 
+/** So many columns of numbers leave most of the room to the stage. */
+const NARROW_PLACES_MAX = 6
+
 interface Props {
   /** Its id. */
   mission: string
@@ -15,9 +18,13 @@ interface Props {
 /** What all nodes truly hold, a row a node, beside the stage; nothing in a mission whose badges do not tell. */
 export function HeldTable({ mission, nodes, badges }: Props) {
   if (badges.every(({ held }) => held === undefined)) return null
-  const places = heldPlaces(badges)
+  const places = heldPlaces(badges),
+    isWordy = badges.some(({ held = [] }) => held.some(([, shown]) => typeof shown === 'string'))
   return (
-    <figure class="held" aria-label={texts.held.label}>
+    <figure
+      class={isWordy ? 'held is-wordy' : places.length > NARROW_PLACES_MAX ? 'held is-wide' : 'held'}
+      aria-label={texts.held.label}
+    >
       <table>
         <thead>
           <tr>

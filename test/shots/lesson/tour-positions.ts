@@ -85,7 +85,7 @@ async function figure8InClass({ url, visit, look }: Walk, lang: string): Promise
   await wall.locator('.position-picture').waitFor()
   await look(`${name}-wall-briefing`, wall, true)
   await done(host.command({ kind: 'start', chaos: true }))
-  await passed(12_000)
+  await passed(14_000)
   await done(host.command({ kind: 'pause' }))
   await cockpit.locator('.held .is-final').first().waitFor()
   await look(`${name}-cockpit`, cockpit, true)

@@ -75,7 +75,7 @@ export function StageBox(props: StageBoxProps) {
           node => seats.find(one => one.node === node)?.playedBy !== 'student',
         )
       : {
-          ...cluster.above.sceneAt(nowMs, cluster.badges, look.current.look),
+          ...uncrowded(cluster.above.sceneAt(nowMs, cluster.badges, look.current.look)),
           aim: caught === null ? aim.peek() : { nodes: [], links: [[caught.fact.node, caught.fact.to]] },
         }
   }
@@ -169,6 +169,14 @@ export function StageBox(props: StageBoxProps) {
     </div>
   )
 }
+
+/** Words at more cuts than this would cover the nodes. The list of faults has them all. */
+const CUTS_WORDED_MAX = 2
+
+const uncrowded = (scene: StageScene): StageScene =>
+  scene.cuts.filter(({ label }) => label !== '').length > CUTS_WORDED_MAX
+    ? { ...scene, cuts: scene.cuts.map(cut => ({ ...cut, label: '', sublabel: '' })) }
+    : scene
 
 /** The side that counts as cut off. */
 const smaller = ([one, other]: readonly [readonly string[], readonly string[]]): readonly string[] =>
