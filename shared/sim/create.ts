@@ -197,9 +197,9 @@ export function createWorld(scenario: Scenario, seed: Seed, settings: Settings):
     // They begin evenly spread over the ring, so that together they have soon been everywhere.
     const turn = firstSeat + Math.floor((customer * settings.nodes) / customers)
     world.customers.push({ n: 0, lastFact: -1, knows: null, turn, open: null })
+    const byMs = scenario.workload.firstByMs?.(customer) ?? scenario.workload.gapMs(settings.level)[1]
     const atMs =
-      position?.firstRequests?.[customer]?.atMs ??
-      drawBetween(seed, 'first request', customer, 0, 1_000, scenario.workload.gapMs(settings.level)[1])
+      position?.firstRequests?.[customer]?.atMs ?? drawBetween(seed, 'first request', customer, 0, 1_000, byMs)
     push(world.queue, { atMs, order: world.order++, event: { kind: 'ask', customer } })
   }
   return world

@@ -51,7 +51,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
   }
   return (
     <section class="bet" aria-label={texts.bet.title}>
-      <p>{asked.isPast ? <b>{texts.bet.when(secondsText(agoMs, 'whole'))}</b> : texts.bet.title}</p>
+      <p>{asked.isPast && agoMs >= 1_000 ? <b>{texts.bet.when(secondsText(agoMs, 'whole'))}</b> : texts.bet.title}</p>
       <h3>{bet.question(asked.values)}</h3>
       <div class="bet-keys">
         {bet.answers.map((answer, at) => (

@@ -12,9 +12,18 @@ import { seconds } from '../common/words.ts'
  * Cheriton, "Leases", 1989); null for never. Who takes a lock again holds it until the new time.
  * `clockMs`: when it is taken by the clock of a lock service, where `untilMs` is by that clock too. `grant`: where
  * grants have numbers, to leave an earlier one leaves nothing, and each that comes too soon is a breach of its own.
+ * `ask`: the number of the holder's ask that is granted. Only a newer ask shows that it has let its earlier grants go.
  */
 export type Holding =
-  | { change: 'taken'; lock: string; holder: string; untilMs: SimMs | null; clockMs?: number; grant?: number }
+  | {
+      change: 'taken'
+      lock: string
+      holder: string
+      untilMs: SimMs | null
+      clockMs?: number
+      grant?: number
+      ask?: number
+    }
   | { change: 'left'; lock: string; holder: string; grant?: number }
 
 interface Holder {
@@ -23,6 +32,7 @@ interface Holder {
   atMs: SimMs
   untilMs: SimMs | null
   grant: number | null
+  ask?: number
 }
 interface Holders {
   locks: Table<Holder[]>
@@ -52,9 +62,10 @@ export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Claim<H
       )
       return
     }
-    const { clockMs = fact.atMs } = event,
-      others = holders.filter(one => one.holder !== holder && (one.untilMs === null || one.untilMs > clockMs))
-    for (const one of others) {
+    const { clockMs = fact.atMs, untilMs, ask } = event,
+      isReplaced = (one: Holder): boolean => one.holder === holder && (ask ?? Infinity) > (one.ask ?? -Infinity),
+      kept = holders.filter(one => !isReplaced(one) && (one.untilMs === null || one.untilMs > clockMs))
+    for (const one of kept.filter(other => other.holder !== holder)) {
       judge.breach(`${lock} ${one.holder} ${holder}${grant === null ? '' : ` ${grant}`}`, [one.fact, fact.n], {
         lock,
         first: one.holder,
@@ -64,7 +75,10 @@ export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Claim<H
         secondMs: fact.atMs,
       })
     }
-    setEntry(state.locks, lock, [...others, { holder, fact: fact.n, atMs: fact.atMs, untilMs: event.untilMs, grant }])
+    setEntry(state.locks, lock, [
+      ...kept,
+      { holder, fact: fact.n, atMs: fact.atMs, untilMs, grant, ...(ask === undefined ? {} : { ask }) },
+    ])
   }),
   // A lock is taken by another than the last to take it.
   trials: trials<{ last: Table<string> }>({

@@ -7,6 +7,8 @@ import type { Action, Asker, Lease, Self } from './types.ts'
 
 /** What a key and a way through the network take, in ms. With less of a lease left, to give up is sound too. */
 const HURRY_MS = 3_000
+/** The ring shows whole seconds, in ms. */
+const ROUNDING_MS = 1_000
 /** A shorter lease leaves no time for one write; a longer one lets a sleeper block all for over a minute. In ms. */
 const LEASE_MS = { least: 24_000, most: 60_000 }
 /** A holder who wants more of its lease left gives most leases back unused, in ms. */
@@ -23,16 +25,19 @@ function isFreeFor(self: Self, asker: Pick<Asker, 'node' | 'ask'> | undefined): 
   return grant === null || (grant.node === asker?.node && asker.ask > grant.ask)
 }
 
+/** With so much of a lease left, work and write can just be done, in ms. */
+export const enoughMsOf = (self: Self): number => timeOf(self, 'workMs') + HURRY_MS
+
 /** Whether a node that plays well could do this, with what it knows. */
 export function isSound(self: Self, action: Action): boolean {
-  const enoughMs = timeOf(self, 'workMs') + HURRY_MS
+  const enoughMs = enoughMsOf(self)
   switch (action.kind) {
     // Between two pieces of work a holder may always let the others have their turn.
     case 'ask':
     case 'release':
       return stageOf(self) === 'ready' || leftMs(self) < HURRY_MS
     case 'begin':
-      return leftMs(self) >= enoughMs
+      return leftMs(self) >= Math.max(enoughMs, self.disk.marginMs - ROUNDING_MS)
     case 'write':
       return leftMs(self) > 0
     case 'repeat':

@@ -40,7 +40,7 @@ const base: Omit<
   locking,
   speed: usualPace.speed,
   // One turn with the lock is six ways through the network, and all others wait for it.
-  latency: { shape: 'log-normal', medianMs: 1_500, leastMs: 1_000, mostMs: 3_000 },
+  latency: { shape: 'log-normal', medianMs: 1_000, leastMs: 700, mostMs: 2_000 },
   state,
   messages: {
     ask: { letter: 'R', family: 'ask', name: 'ACQUIRE', about },

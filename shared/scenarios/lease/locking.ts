@@ -10,8 +10,8 @@ interface State {
 }
 
 /**
- * Who holds the lock. While a student works who has not slept yet, only such a holder counts as at work: a plan that
- * put a bot to sleep would keep the night from the one who came to have it.
+ * Who holds the lock. While students work, only they count as at work, and first those who have not slept yet: a plan
+ * that hit a bot would keep the night from the one who came to have it.
  */
 export const locking: Locking = {
   init: (): State => ({ holder: null, isWorking: false, byHand: {}, slept: {} }),
@@ -27,7 +27,9 @@ export const locking: Locking = {
   },
   holder: ({ holder }: State) => holder,
   isAtWork({ holder, isWorking, byHand, slept }: State) {
-    const awaited = Object.keys(byHand).filter(node => slept[node] === undefined)
+    const students = Object.keys(byHand),
+      rested = students.filter(node => slept[node] === undefined),
+      awaited = rested.length > 0 ? rested : students
     return isWorking && (awaited.length === 0 || awaited.includes(holder ?? ''))
   },
 }

@@ -110,14 +110,15 @@ const isFirstJob = ({ memory }: Self): boolean => memory.held?.hasWritten === fa
 
 /**
  * A holder counts from its ask and the lock from its grant, so the holder's lease ends first though their clocks differ
- * (Gray and Cheriton, “Leases”, 1989). All others wait while a holder thinks: so its first work begins by itself.
+ * (Gray and Cheriton, “Leases”, 1989). All others wait while one thinks: so the first work of a lease begins by itself,
+ * and a lock that comes back goes on by itself.
  */
 export const rules = {
   ask: pressing('ask', 'judgement', ['alarm idle', 'request'], self => stageOf(self) === 'idle'),
   take: taking('ask'),
   decline: answering('decline', 'chore', 'granted'),
   note: answering('note', 'chore', 'copy'),
-  'begin-first': pressing('begin', 'handler', READY, self => isFirstJob(self) && hasTime(self), 'begin-first'),
+  'begin-first': pressing('begin', 'chore', READY, self => isFirstJob(self) && hasTime(self), 'begin-first'),
   begin: pressing('begin', 'judgement', READY, self => !isFirstJob(self) && hasTime(self)),
   finish: pressing('finish', 'chore', ['alarm done'], () => true),
   write: pressing('write', 'judgement', ['alarm done'], self => leftMs(self) > 0),
@@ -128,11 +129,12 @@ export const rules = {
     self.memory.held === null ? self.requests.length > 0 : leftMs(self) > 0,
   ),
   'grant-again': answering('grant-again', 'chore', 'ask'),
-  'take-back': answering('take-back', 'handler', 'free'),
+  'take-back': answering('take-back', 'chore', 'free'),
+  'hand-on': pressing('next', 'chore', ['alarm free'], ({ disk }) => (disk.grant?.backMs ?? null) !== null, 'hand-on'),
   ...granting(self => running(self) === null),
   'answer-again': { ...answering('answer-again', 'chore', 'write'), on: ['message read', 'message write'] },
   show: answering('show', 'handler', 'read', passes),
-  'refuse-read': answering('refuse', 'handler', 'read', (self, token) => !passes(self, token), 'refuse-read'),
+  'refuse-read': answering('refuse', 'judgement', 'read', (self, token) => !passes(self, token), 'refuse-read'),
   ...fencing(passes),
 } as const satisfies { [id in Sentence]: LeaseRule }
 

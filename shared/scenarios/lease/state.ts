@@ -23,7 +23,7 @@ export const state = (
   clockMs: ClockMs,
   { leaseMs = 0, marginMs = 0 }: Timings,
 ): Pick<Lease, 'disk' | 'memory'> => ({
-  disk: { grant: null, leaseMs, count: COUNT_START, writtenUnder: 0, fence: 0, slack: 0, marginMs },
+  disk: { grant: null, leaseMs, count: COUNT_START, writtenUnder: 0, lastOf: {}, fence: 0, slack: 0, marginMs },
   memory: {
     heardAtMs: {},
     ask: null,
@@ -32,6 +32,7 @@ export const state = (
     sentMs: clockMs,
     sinceMs: clockMs,
     ended: null,
+    unsure: null,
     late: null,
     line: [],
     granted: [],

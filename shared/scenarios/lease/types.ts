@@ -11,6 +11,8 @@ export interface Lease {
     /** The file's: what it holds, and under which token that was written. */
     count: number
     writtenUnder: number
+    /** The file's: the last write that it has stored of each worker. */
+    lastOf: { [worker: NodeId]: Written }
     /** The file's: the highest token that it has seen, and how far below it a token still passes. */
     fence: number
     slack: number
@@ -28,6 +30,8 @@ export interface Lease {
     sinceMs: ClockMs
     /** A worker's: what became of its last lease. */
     ended: { token: number; start: Start; refusedBy: number | null } | null
+    /** A worker's: a write that had no answer when it left the lock. It may have been stored. */
+    unsure: (Written & Pick<Job, 'requests'>) | null
     /** A worker's: its last write that left after its lease, and the file's answer. */
     late: { token: number; byMs: number; answer: 'stored' | 'too-old' | null } | null
     /** The lock's: who waits, the first in front. */
@@ -96,6 +100,12 @@ export interface Job {
   isSent: boolean
 }
 
+/** What names a write: under one token counts only rise. */
+export interface Written {
+  token: number
+  count: number
+}
+
 export interface Visit {
   n: number
   from: NodeId
@@ -103,8 +113,9 @@ export interface Visit {
   /** Null for a read. */
   count: number | null
   isServed: boolean
-  /** The highest token before it came. */
+  /** The highest token, and what the file held, before it came. */
   fence: number
+  before: number
 }
 
 export type Message =
@@ -114,7 +125,8 @@ export type Message =
   | ({ kind: 'granted'; token: number; leaseMs: number; fromMs: ClockMs; isRepeated: boolean } & Ask)
   | { kind: 'free'; token: number }
   | { kind: 'read'; token: number }
-  | { kind: 'copy'; token: number; count: number }
+  /** `yours`: the reader's last write that was stored. */
+  | { kind: 'copy'; token: number; count: number; yours: Written | null }
   | { kind: 'write'; token: number; count: number }
   | { kind: 'stored'; token: number; count: number }
   | { kind: 'too-old'; token: number; fence: number }

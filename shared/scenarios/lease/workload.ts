@@ -2,11 +2,17 @@ import type { Workload } from '../../sim/model/scenario.ts'
 import { nodeIn, nodesIn } from './state.ts'
 import type { Lease } from './types.ts'
 
-/** Customers go from worker to worker. They wait for three leases: two others come first, and one may sleep. */
+const CUSTOMERS_A_NODE = 6
+
+/**
+ * Many customers who come seldom, so that as many come to a slow cluster as to a quick one. Each worker has its first
+ * at once. They wait for over four leases: two others come first, one may sleep, and a write may be lost.
+ */
 export const workload: Workload<Lease> = {
-  customers: nodes => 2 * nodes - 2,
-  gapMs: () => [30_000, 50_000],
-  deadlineMs: 120_000,
+  customers: nodes => CUSTOMERS_A_NODE * nodes,
+  gapMs: () => [180_000, 220_000],
+  firstByMs: customer => (customer % CUSTOMERS_A_NODE === 0 ? 5_000 : null),
+  deadlineMs: 180_000,
   seats: roles => nodesIn('worker', roles),
   redirectMs: 500,
   stickyPercent: 0,

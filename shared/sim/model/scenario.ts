@@ -153,6 +153,8 @@ export interface Workload<S extends Shape> {
   customers(nodes: number, level: Level): number
   /** Pause between the end of a request and the next one. */
   gapMs(level: Level): readonly [least: number, most: number]
+  /** By when a customer comes for the first time, 1,000 at least; absent or null: within the longest pause. */
+  firstByMs?(customer: number): number | null
   deadlineMs: number
   /** Whom customers ask, by role; absent: all nodes in turn. */
   seats?(roles: Roles): readonly NodeId[]

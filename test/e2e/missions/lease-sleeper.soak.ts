@@ -11,7 +11,7 @@ describe.skipIf(needs('chromium'))('the holder that sleeps, in a class', () => {
     await runTo(worker, /Work done\./)
     await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 35_000 })
     await runTo(worker, /By your clock the lease is over/)
-    await worker.getByText('You believe: the lock is yours', { exact: true }).waitFor()
+    await worker.getByText('Your memory: the lock is yours', { exact: true }).waitFor()
     await worker.keyboard.press('1')
     await runTo(worker, /C has stored your/)
     await command({ kind: 'end' })

@@ -14,7 +14,8 @@ function tell({ disk }: Self, { from, message }: Call, isServed: boolean, out: O
   const { token } = message
   out.sync()
   if (!isServed) out.send(from, { kind: 'too-old', token, fence: disk.fence })
-  else if (message.kind === 'read') out.send(from, { kind: 'copy', token, count: disk.count })
+  else if (message.kind === 'read')
+    out.send(from, { kind: 'copy', token, count: disk.count, yours: disk.lastOf[from] ?? null })
   else out.send(from, { kind: 'stored', token, count: message.count })
 }
 
@@ -27,9 +28,19 @@ function decide(self: Self, call: Call, isServed: boolean, out: Out<Lease>): voi
     { from, message } = call,
     { token } = message,
     n = (memory.visits.at(-1)?.n ?? 0) + 1
-  memory.visits = withLatest(memory.visits, { n, from, token, count: countIn(message), isServed, fence: disk.fence })
-  if (isServed && message.kind === 'write' && !hasStored(self, message))
+  memory.visits = withLatest(memory.visits, {
+    n,
+    from,
+    token,
+    count: countIn(message),
+    isServed,
+    fence: disk.fence,
+    before: disk.count,
+  })
+  if (isServed && message.kind === 'write' && !hasStored(self, message)) {
     Object.assign(disk, { count: message.count, writtenUnder: token })
+    disk.lastOf = { ...disk.lastOf, [from]: { token, count: message.count } }
+  }
   disk.fence = Math.max(disk.fence, token)
   tell(self, call, isServed, out)
 }
@@ -49,7 +60,7 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['ac
     accept: {
       ...onCard<'write'>('file', ['write'], {
         fits: isNew,
-        consequence: (_self, { message }) => say.fileSays(message.count),
+        consequence: ({ disk }, { message }) => say.changes(disk.count, message.count),
         perform: (self, write, out) => decide(self, write, true, out),
       }),
       key: 1,

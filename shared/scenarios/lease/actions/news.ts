@@ -1,9 +1,9 @@
 import { choice, letter } from '../../../sim/model/fields.ts'
-import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Out, Scenario } from '../../../sim/model/scenario.ts'
 import { nodeIn } from '../state.ts'
 import type { LetterOf } from '../state.ts'
 import { STARTS } from '../types.ts'
-import type { Lease, NewsAction, Self, Start } from '../types.ts'
+import type { Job, Lease, NewsAction, Self, Start, Written } from '../types.ts'
 import type { LeaseWords } from '../words/en.ts'
 import { onCard } from './on-card.ts'
 import { heldBy, jobOf, leave, sendOpen } from './worker.ts'
@@ -16,6 +16,27 @@ const isOwn = ({ memory: { held } }: Self, { message }: { message: { token: numb
 
 function noteAnswer({ memory: { late } }: Self, { message }: LetterOf<'stored' | 'too-old'>): void {
   if (late?.token === message.token) late.answer = message.kind
+}
+
+/** Tells each customer of a stored write, who still waits, the count that its add has made. */
+function sayDone(self: Self, { requests, count }: Pick<Job, 'requests' | 'count'>, out: Out<Lease>): void {
+  for (const [at, n] of requests.entries()) {
+    const request = self.requests.find(one => one.n === n)
+    if (request !== undefined) out.reply(request, { kind: 'added', count: count - requests.length + at + 1 })
+  }
+}
+
+const isUnsureOf = ({ memory: { unsure } }: Self, write: Written | null): boolean =>
+  unsure !== null && unsure.token === write?.token && unsure.count === write.count
+
+/**
+ * Ends the doubt about a write that had no answer; done again, it would add twice. A read under a newer token settles
+ * it for good: what the file has not stored by then, it refuses.
+ */
+function settle(self: Self, stored: Written | null, out: Out<Lease>): void {
+  const { unsure } = self.memory
+  if (unsure !== null && isUnsureOf(self, stored)) sayDone(self, unsure, out)
+  self.memory.unsure = null
 }
 
 /** What a worker does with the words of the lock and of the file. */
@@ -53,7 +74,8 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['ac
       ...onCard('worker', ['copy'], {
         fits: (self, copy) => isOwn(self, copy) && heldBy(self).copy === null,
         consequence: (_self, { message }) => say.fileSays(message.count),
-        perform(self, { message }) {
+        perform(self, { message }, out) {
+          settle(self, message.yours, out)
           heldBy(self).copy = message.count
           self.memory.sinceMs = self.clockMs
         },
@@ -63,17 +85,18 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['ac
     },
     answer: {
       ...onCard('worker', ['stored'], {
-        fits: (self, stored) => isOwn(self, stored) && heldBy(self).job?.count === stored.message.count,
+        fits: (self, stored) =>
+          isOwn(self, stored) ? heldBy(self).job?.count === stored.message.count : isUnsureOf(self, stored.message),
         consequence: () => say.toCustomers,
         perform(self, stored, out) {
-          const { requests, count } = jobOf(self)
-          for (const [at, n] of requests.entries()) {
-            const request = self.requests.find(one => one.n === n)
-            if (request !== undefined) out.reply(request, { kind: 'added', count: count - requests.length + at + 1 })
-          }
-          Object.assign(heldBy(self), { copy: count, hasWritten: true, job: null })
-          self.memory.sinceMs = self.clockMs
           noteAnswer(self, stored)
+          if (!isOwn(self, stored)) {
+            settle(self, stored.message, out)
+            return
+          }
+          sayDone(self, jobOf(self), out)
+          Object.assign(heldBy(self), { copy: stored.message.count, hasWritten: true, job: null })
+          self.memory.sinceMs = self.clockMs
         },
       }),
       key: 5,

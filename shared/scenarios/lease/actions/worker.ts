@@ -27,7 +27,8 @@ export function sendOpen(self: Self, out: Out<Lease>): void {
 
 /** Gives the lock back, and with it what was read and worked under it. `refusedBy`: the file's higher token. */
 export function leave(self: Self, out: Out<Lease>, refusedBy: number | null = null): void {
-  const { token, start } = heldBy(self)
+  const { token, start, job } = heldBy(self)
+  if (job?.isSent === true) self.memory.unsure = { token, count: job.count, requests: job.requests }
   Object.assign(self.memory, { held: null, sinceMs: self.clockMs, ended: { token, start, refusedBy } })
   out.send(nodeIn('lock', self.roles), { kind: 'free', token })
 }
@@ -94,7 +95,7 @@ export function workerActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['
       ...whileSo(mayLeave),
       key: 3,
       label: () => say.release,
-      consequence: self => say.drops(lostWith(self), nodeIn('lock', self.roles)),
+      consequence: self => say.drops(isAt(self, 'writing') ? null : lostWith(self), nodeIn('lock', self.roles)),
       perform: (self, _action, out) => leave(self, out),
     },
     repeat: {

@@ -11,8 +11,8 @@ const oneLease = oneHolder({
     const message = body as Message
     if (message.kind === 'free') return { change: 'left', lock: to, holder: node, grant: message.token }
     if (message.kind !== 'granted' || message.isRepeated) return null
-    const { token, fromMs, leaseMs } = message
-    return { change: 'taken', lock: node, holder: to, grant: token, clockMs: fromMs, untilMs: fromMs + leaseMs }
+    const { token, ask, fromMs, leaseMs } = message
+    return { change: 'taken', lock: node, holder: to, grant: token, ask, clockMs: fromMs, untilMs: fromMs + leaseMs }
   },
 })
 

@@ -21,7 +21,7 @@ const highestOf = ({ token, fence }: Shown): number => Math.max(token, fence)
 const tokensOf = (visits: readonly Shown[], fence: number): number[] =>
   [...new Set([fence, ...visits.flatMap(one => [one.token, highestOf(one)])])].toSorted((a, b) => b - a)
 
-/** The letters that wait come last, the newest at the very end: it is the one with the keys. */
+/** The letters that wait come last, the newest at the very end. */
 function visitsOf(self: Self): Shown[] {
   const waiting = self.inbox.flatMap(letter => {
     const call = letterOf(letter, 'read', 'write')
@@ -79,7 +79,7 @@ export function fileDrawing(self: Self, { width, height, isCompact }: Canvas, sa
               ],
               { ink: 'own' },
             ),
-            text([now, height - 7], say.waits, { ink: 'strong' }),
+            text([(now + xOf(visits.length - 1)) / 2, height - 7], say.waits, { ink: 'strong' }),
           ]),
       ...visits.flatMap((visit, at) => visitMarks(visit, [xOf(at), yOf(visit.token)], say)),
     ],

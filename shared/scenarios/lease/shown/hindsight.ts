@@ -1,14 +1,12 @@
-import { surprising } from '../../from-above.ts'
 import { secondsText } from '../../../i18n/format.ts'
-import type { Hindsight, Review, Surprise } from '../../../sim/model/shown/screen.ts'
-import { isSound } from '../allows.ts'
+import type { Hindsight, Review } from '../../../sim/model/shown/screen.ts'
+import { enoughMsOf, isSound } from '../allows.ts'
 import { leftMs, letterOf, roleOf, running, stageOf } from '../state.ts'
 import type { Action, Lease, Self } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
+import { surpriseOf } from './surprises.ts'
 import { believersIn, holderIn, keeperOf } from './truth.ts'
 import type { Cluster } from './truth.ts'
-
-type Headlines = HindsightWords['headlines']
 
 /** Whether a write or its giving up fitted: by the file's token, which alone decides whether it would have got in. */
 function reviewWorker(
@@ -27,7 +25,7 @@ function reviewWorker(
     isStillOwn = holder === self.id && fence <= held.token
   return {
     did: (kind === 'write' ? did.write : did.drop)(isOver ? did.after(time) : did.before(time)),
-    was: fence > held.token ? was.fence(fence) : isStillOwn ? was.stillYours : was.holder(holder),
+    was: fence > held.token ? was.overtaken(fence) : isStillOwn ? was.stillYours : was.holder(holder),
     fitted: isStillOwn === (kind === 'write'),
     weight: isOver ? 9 : 2,
   }
@@ -56,7 +54,12 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
     case 'release':
       return reviewWorker(self, action.kind, truth, words)
     case 'begin':
-      return { did: did.begin(secondsText(Math.max(0, leftMs(self)), 'whole')), was: holder, fitted, weight: 1 }
+      return {
+        did: did.begin(secondsText(Math.max(0, leftMs(self)), 'whole')),
+        was: holder,
+        fitted: leftMs(self) >= enoughMsOf(self),
+        weight: 1,
+      }
     case 'take':
       return { did: did.counted[action.start], was: was.lockCountedFirst, fitted, weight: 1 }
     case 'grant':
@@ -67,6 +70,7 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
     case 'refuse': {
       const call = letterOf(
         self.inbox.find(({ n }) => n === action.letter),
+        'read',
         'write',
       )
       if (call === undefined) return null
@@ -75,7 +79,7 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
         did: did[action.kind](token, self.disk.fence),
         was: holder,
         fitted,
-        weight: token < self.disk.fence ? 9 : 1,
+        weight: token < self.disk.fence && call.message.kind === 'write' ? 9 : 1,
       }
     }
     case 'set-margin':
@@ -89,45 +93,10 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
   }
 }
 
-/** The gravest first, here and below. */
-function workerSurprise(self: Self, truth: Cluster, say: Headlines): Surprise | null {
-  const { held, late, ended } = self.memory,
-    holder = holderIn(truth)
-  if (late !== null && late.answer !== null)
-    return surprising(98, say.late[late.answer](secondsText(late.byMs, 'whole')))
-  if (held !== null && holder !== null && holder !== self.id) return surprising(90, say.notYours(holder))
-  return ended === null || ended.refusedBy === null || ended.refusedBy === ended.token
-    ? null
-    : surprising(70, say.overtaken(ended.token, ended.refusedBy))
-}
-
-function lockSurprise(self: Self, truth: Cluster, say: Headlines): Surprise | null {
-  const early = self.memory.granted.findLast(({ cut }) => cut !== null),
-    holder = running(self)?.node,
-    believers = believersIn(truth),
-    other = believers.find(one => one.self.id !== holder)
-  if (early !== undefined && early.cut !== null)
-    return surprising(100, say.early(early.node, early.cut.node, secondsText(early.cut.leftMs, 'left')))
-  if (holder !== undefined && other !== undefined) return surprising(75, say.twoBelieve(holder, other.self.id))
-  return holder !== undefined && believers[0]?.state === 'paused' ? surprising(65, say.asleep(holder)) : null
-}
-
-function fileSurprise({ memory }: Self, _truth: Cluster, say: Headlines): Surprise | null {
-  const writes = memory.visits.filter(({ count }) => count !== null),
-    letIn = writes.findLast(({ token, fence, isServed }) => isServed && token < fence),
-    shutOut = memory.visits.findLast(({ token, fence, isServed }) => !isServed && token >= fence),
-    stopped = writes.findLast(({ isServed }) => !isServed)
-  if (letIn !== undefined) return surprising(100, say.letIn(letIn.token, letIn.fence))
-  if (shutOut !== undefined) return surprising(90, say.shutOut(shutOut.from))
-  return stopped === undefined ? null : surprising(65, say.stopped(stopped.from, stopped.token))
-}
-
-const SURPRISES = { worker: workerSurprise, lock: lockSurprise, file: fileSurprise }
-
 /** What a node believed and did, beside what was the case. */
 export const hindsightIn = (words: HindsightWords): Hindsight<Lease> => ({
   review: (self, action, truth) => review(self, action, truth, words),
-  surprise: (self, truth) => SURPRISES[roleOf(self)](self, truth, words.headlines),
+  surprise: (self, truth) => surpriseOf(self, truth, words),
   peer(self, peer) {
     const { was } = words,
       own = self.memory.held?.token ?? Infinity

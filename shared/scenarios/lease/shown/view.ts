@@ -17,13 +17,15 @@ function workerNow(self: Self, say: Say): string | null {
     stage = stageOf(self),
     customers = self.requests.length
   if (held === null) {
-    if (stage === 'asking' || customers === 0) return null
+    if (customers === 0) return null
+    if (stage === 'asking') return say.now.forLock
     return ended === null || ended.refusedBy === null ? say.now.noLock : say.now.refused(ended.token)
   }
   const lease = leftMs(self) > 0 ? say.now.runs : say.now.isOver
   if (stage === 'done') return `${say.now.done} ${lease}`
   if (stage === 'ready') return `${say.now.waiting(customers)} ${lease}`
-  return leftMs(self) > 0 ? null : lease
+  if (leftMs(self) <= 0) return lease
+  return stage === 'working' ? say.now.working : say.now.forFile
 }
 
 function workerView(self: Self, say: Say): OwnView {
@@ -105,7 +107,7 @@ function tellAsk(self: Self, letter: Letter<Message>, { card }: Say): Told {
 function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
   const { from, message } = letter,
     { card } = say,
-    { held, ask } = self.memory,
+    { held, ask, unsure } = self.memory,
     call = letterOf(letter, 'read', 'write'),
     seen = call !== undefined && isUndecided(self, call) ? card.seen(self.disk.fence) : null,
     told = (text: string, stale: boolean, why: string | null = null): Told => ({ text, why, stale })
@@ -127,7 +129,7 @@ function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
     case 'copy':
       return told(card.copy(from, message.count), message.token !== held?.token)
     case 'stored':
-      return told(card.stored(from, message.count), message.token !== held?.token)
+      return told(card.stored(from, message.count), message.token !== held?.token && message.token !== unsure?.token)
     case 'too-old':
       return told(card.tooOld(from, message.token, message.fence), false)
   }

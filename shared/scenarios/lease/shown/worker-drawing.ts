@@ -47,7 +47,8 @@ function withoutLease(self: Self, say: Say): string[] {
         ? []
         : [ended.refusedBy === null ? say.gaveBack(ended.token) : say.stopped(ended.token, ended.refusedBy)]
   if (stageOf(self) === 'idle') return [say.noLock, ...before]
-  return [say.asked(lock), place === null ? say.noAnswer : say.inLine(place), ...before]
+  if (place === null) return [say.asked(lock), say.noAnswer, ...before]
+  return [say.asked(lock), say.inLine(place), say.asksAgain(secondsText(timeOf(self, 'againMs')))]
 }
 
 export function workerDrawing(self: Self, canvas: Canvas, say: Say): Drawing {
@@ -55,7 +56,11 @@ export function workerDrawing(self: Self, canvas: Canvas, say: Say): Drawing {
     lines =
       held === null
         ? withoutLease(self, say)
-        : [say.believed, say.holding(held.token, held.copy), stageWords(self, held, say)],
+        : [
+            leftMs(self) > 0 ? say.believed : say.remembered,
+            say.holding(held.token, held.copy),
+            stageWords(self, held, say),
+          ],
     middle = held === null ? (['', say.noLease] as const) : middleOf(leftMs(self), say)
   return {
     summary: `${[...lines, middle.join(' ').trim()].join('. ')}.`,

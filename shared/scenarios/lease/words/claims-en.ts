@@ -14,7 +14,8 @@ export const english: ClaimsWords = {
   },
   'fencing-monotonic': {
     words: 'The file accepts no token below the highest that it has seen.',
-    prevention: 'Keep the highest token on disk. Compare every write with it, and refuse what is lower.',
+    prevention:
+      'Keep the highest token on disk. Compare every write with it, and refuse what is lower. That needs no clock, and no longer lease can replace it.',
     sentence: v =>
       `${v['store']} accepted a write with token ${v['token']} at ${seconds(v['atMs'])}. It had seen token ${v['highest']} at ${seconds(v['seenMs'])}.`,
   },
@@ -26,7 +27,8 @@ export const english: ClaimsWords = {
   },
   'lease-kept': {
     words: 'No worker writes after the end of its lease.',
-    prevention: 'Count from when you asked, on your own clock. Look at it again just before you write.',
+    prevention:
+      'Count from your ask: the lock begins later, so you stop first. But even a write that leaves in time can arrive late. Only the token stops it.',
     sentence: v =>
       `${v['node']} wrote with token ${v['token']} at ${seconds(v['atMs'])}. That lease had ended at ${seconds(v['endsMs'])}.`,
   },

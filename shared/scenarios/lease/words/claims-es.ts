@@ -13,7 +13,8 @@ export const spanish: ClaimsWords = {
   },
   'fencing-monotonic': {
     words: 'El archivo no acepta un número menor que el más alto que ha visto.',
-    prevention: 'Guarda el número más alto en el disco. Compara con él cada escritura, y rechaza lo que sea menor.',
+    prevention:
+      'Guarda el número más alto en el disco. Compara con él cada escritura, y rechaza lo que sea menor. No hace falta reloj, y un permiso más largo no lo sustituye.',
     sentence: v =>
       `${v['store']} aceptó una escritura con el número ${v['token']} a ${time(v['atMs'])}. Había visto el número ${v['highest']} a ${time(v['seenMs'])}.`,
   },
@@ -25,7 +26,8 @@ export const spanish: ClaimsWords = {
   },
   'lease-kept': {
     words: 'Ningún operario escribe tras el fin de su permiso.',
-    prevention: 'Cuenta desde que pediste, con tu propio reloj. Míralo otra vez justo antes de escribir.',
+    prevention:
+      'Cuenta desde tu petición: el cerrojo empieza después, así que paras antes. Pero hasta una escritura que sale a tiempo puede llegar tarde. Solo la para el número.',
     sentence: v =>
       `${v['node']} escribió con el número ${v['token']} a ${time(v['atMs'])}. Ese permiso había acabado a ${time(v['endsMs'])}.`,
   },

@@ -36,6 +36,7 @@ export const hindsight = {
     holder: (node: string | null): string => (node === null ? 'No lease ran.' : `${node} had the lock.`),
     stillYours: 'The lock was still yours.',
     fence: (token: number): string => `The file had seen token ${token}.`,
+    overtaken: (token: number): string => `Token ${token} had reached the file before you.`,
     latestToken: (token: number): string => `Its last token was ${token}.`,
     lockCountedFirst: 'The lock had begun to count before you heard of it, on another clock.',
     hadLease: (node: string): string => `${node} was using its lease.`,
@@ -56,6 +57,8 @@ export const hindsight = {
       'too-old': (time: string) => [`You wrote ${time} too late.`, 'The token of the file stopped you.'],
       stored: (time: string) => [`You wrote ${time} too late.`, 'Nothing stopped you.'],
     },
+    slow: ['You wrote in time, and it arrived late.', 'Only the token stopped it.'],
+    slowCopy: ['You wrote in time, and a copy arrived late.', 'Only the token stopped it.'],
     notYours: (holder: string) => ['You believed that the lock was yours.', `${holder} had it.`],
     overtaken: (token: number, fence: number) => [`You came with token ${token}.`, `Token ${fence} was there first.`],
     early: (node: string, holder: string, time: string) => [
@@ -67,6 +70,17 @@ export const hindsight = {
     letIn: (token: number, fence: number) => [`You accepted token ${token}.`, `You had seen token ${fence}.`],
     shutOut: (node: string) => [`You refused ${node}.`, 'No token was higher.'],
     stopped: (node: string, token: number) => [`${node} wrote with token ${token}.`, 'Your one number stopped it.'],
+  },
+  /** Under a headline: what an old write did, or would have done. */
+  captions: {
+    wouldErase: (count: number): string =>
+      `Newer work had made the count ${count}. The old write would have erased it.`,
+    wouldBeErased: (token: number): string =>
+      `The holder of token ${token} had read the file already. It would have written over the old write.`,
+    lucky: 'The file had seen no newer token. It has no clock: only a token stops a write.',
+    letIn: 'The file had seen a newer token, and let your write in all the same.',
+    fell: (from: number, to: number): string => `The count fell from ${from} back to ${to}: newer work was erased.`,
+    didNotFall: 'The count did not fall this time. After a newer write, it would have.',
   },
   diary: {
     mine: 'The lock is mine.',

@@ -35,6 +35,7 @@ export const hindsight: HindsightWords = {
     holder: node => (node === null ? 'No corría ningún permiso.' : `${node} tenía el cerrojo.`),
     stillYours: 'El cerrojo aún era tuyo.',
     fence: token => `El archivo había visto el número ${token}.`,
+    overtaken: token => `El número ${token} llegó al archivo antes que tú.`,
     latestToken: token => `Su último número era el ${token}.`,
     lockCountedFirst: 'El cerrojo ya contaba antes de que lo supieras, con otro reloj.',
     hadLease: node => `${node} estaba usando su permiso.`,
@@ -54,6 +55,8 @@ export const hindsight: HindsightWords = {
       'too-old': time => [`Escribiste ${time} tarde.`, 'El número del archivo te paró.'],
       stored: time => [`Escribiste ${time} tarde.`, 'Nada te paró.'],
     },
+    slow: ['Escribiste a tiempo, y llegó tarde.', 'Solo la paró el número.'],
+    slowCopy: ['Escribiste a tiempo, y una copia llegó tarde.', 'Solo la paró el número.'],
     notYours: holder => ['Creías que el cerrojo era tuyo.', `Lo tenía ${holder}.`],
     overtaken: (token, fence) => [`Llegaste con el número ${token}.`, `El ${fence} llegó antes.`],
     early: (node, holder, time) => [`Diste el cerrojo a ${node}.`, `A ${holder} le quedaban ${time}.`],
@@ -62,6 +65,15 @@ export const hindsight: HindsightWords = {
     letIn: (token, fence) => [`Aceptaste el número ${token}.`, `Habías visto el ${fence}.`],
     shutOut: node => [`Rechazaste a ${node}.`, 'No había un número más alto.'],
     stopped: (node, token) => [`${node} escribió con el número ${token}.`, 'Tu único número lo paró.'],
+  },
+  captions: {
+    wouldErase: count => `Un trabajo más nuevo dejó la cuenta en ${count}. La escritura vieja lo habría borrado.`,
+    wouldBeErased: token =>
+      `Quien tenía el número ${token} ya había leído el archivo. Habría pisado la escritura vieja.`,
+    lucky: 'El archivo no había visto un número más nuevo. No tiene reloj: solo un número para una escritura.',
+    letIn: 'El archivo había visto un número más nuevo, y aun así aceptó tu escritura.',
+    fell: (from, to) => `La cuenta bajó de ${from} a ${to}: se borró trabajo más nuevo.`,
+    didNotFall: 'Esta vez la cuenta no bajó. Tras una escritura más nueva, habría bajado.',
   },
   diary: {
     mine: 'El cerrojo es mío.',

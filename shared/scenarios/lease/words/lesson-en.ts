@@ -20,14 +20,14 @@ export const lesson: Lesson = {
       ruleCard: {
         title: 'Rules of the worker',
         rules: [
-          { strong: 'The lock is a lease:', rest: time => `${time('leaseMs')} from when you asked.` },
+          { strong: 'The lock is a lease:', rest: time => `${time('leaseMs')} from your last ask.` },
           { strong: 'Write only while it lasts.', rest: 'If it is over, ask again.' },
           {
             strong: time => `Work takes ${time('workMs')}.`,
             rest: time => `Begin with ${time('marginMs')} left, or ask again.`,
           },
           { strong: 'No customer waits?', rest: 'Give the lock back: others wait.' },
-          { strong: 'The file refuses', rest: 'a token below one that it has seen.' },
+          { strong: 'A write can arrive late.', rest: 'Its token, the number of your lease, stops it.' },
         ],
       },
     },
@@ -50,9 +50,9 @@ export const lesson: Lesson = {
       ruleCard: {
         title: 'Rules of the file',
         rules: [
-          { strong: 'Each holder has a token,', rest: 'higher than the last.' },
-          { strong: 'A read shows a token too.', rest: 'Remember the highest.' },
-          { strong: 'Refuse a lower one.', rest: 'It is an old holder, who may not know.' },
+          { strong: 'Each lease has a token,', rest: 'a number higher than the last.' },
+          { strong: 'A read shows a token too.', rest: 'The reader builds on what it saw.' },
+          { strong: 'Refuse a token below the highest.', rest: 'You need no clock.' },
           { strong: 'Accept all others,', rest: 'and soon: the lease is running.' },
         ],
       },
@@ -70,20 +70,19 @@ export const lesson: Lesson = {
       does: 'latency',
     },
     {
-      atMs: 30_000,
+      atMs: 20_000,
       say: 'Pause the holder while it works. Let the keeper of the lock say what it sees.',
       does: 'pause',
       ask: 'The holder is silent. When may the lock go to the next worker?',
       answers: ['At once', 'When the lease is over', 'Only when the holder gives it back'],
     },
     {
-      atMs: 135_000,
+      atMs: 100_000,
       say: 'Delay all that the holder sends to the file. It writes in time, and its write comes too late.',
       does: 'latency',
       ask: 'The holder looked at its clock, and wrote in time. Who can stop the late write?',
       answers: ['The holder', 'The lock', 'The file'],
     },
-    { atMs: 240_000, say: 'Pause a holder again. Watch what it does when it wakes.', does: 'pause' },
   ],
   questions: [
     {

@@ -23,14 +23,14 @@ export const lesson: Lesson = {
       ruleCard: {
         title: 'Reglas del operario',
         rules: [
-          { strong: 'El cerrojo es un permiso:', rest: time => `${time('leaseMs')} desde que lo pediste.` },
+          { strong: 'El cerrojo es un permiso:', rest: time => `${time('leaseMs')} desde tu última petición.` },
           { strong: 'Escribe solo mientras dure.', rest: 'Si acabó, pide otro.' },
           {
             strong: time => `Trabajar lleva ${time('workMs')}.`,
             rest: time => `Empieza si quedan ${time('marginMs')}, o pide otro.`,
           },
           { strong: '¿No hay clientes?', rest: 'Devuelve el cerrojo: otros esperan.' },
-          { strong: 'El archivo rechaza', rest: 'un número menor que otro que haya visto.' },
+          { strong: 'Una escritura puede llegar tarde.', rest: 'La para el número de tu permiso.' },
         ],
       },
     },
@@ -54,8 +54,8 @@ export const lesson: Lesson = {
         title: 'Reglas del archivo',
         rules: [
           { strong: 'Cada permiso lleva un número,', rest: 'más alto que el anterior.' },
-          { strong: 'Una lectura también lo muestra.', rest: 'Recuerda el más alto.' },
-          { strong: 'Rechaza uno menor.', rest: 'Es de alguien que perdió el cerrojo, quizá sin saberlo.' },
+          { strong: 'Una lectura también lo muestra.', rest: 'Quien lee parte de lo que vio.' },
+          { strong: 'Rechaza uno menor que el más alto.', rest: 'No necesitas reloj.' },
           { strong: 'Acepta los demás,', rest: 'y pronto: el permiso corre.' },
         ],
       },
@@ -73,20 +73,19 @@ export const lesson: Lesson = {
       does: 'latency',
     },
     {
-      atMs: 30_000,
+      atMs: 20_000,
       say: 'Pausa a quien tiene el cerrojo mientras trabaja. Que quien guarda el cerrojo cuente qué ve.',
       does: 'pause',
       ask: 'Quien tiene el cerrojo calla. ¿Cuándo puede pasar al siguiente operario?',
       answers: ['Enseguida', 'Cuando acabe el permiso', 'Solo cuando lo devuelva'],
     },
     {
-      atMs: 135_000,
+      atMs: 100_000,
       say: 'Retrasa todo lo que envía al archivo quien tiene el cerrojo. Escribe a tiempo, y su escritura llega tarde.',
       does: 'latency',
       ask: 'Miró su reloj y escribió a tiempo. ¿Quién puede parar la escritura tardía?',
       answers: ['Quien la envió', 'El cerrojo', 'El archivo'],
     },
-    { atMs: 240_000, say: 'Pausa otra vez a quien tenga el cerrojo. Mira qué hace al despertar.', does: 'pause' },
   ],
   questions: [
     {

@@ -15,7 +15,7 @@ const NODES = 5,
   LOOK_MS = 1_000
 const none = { letter: null, request: null, taken: null, last: null }
 
-/** Every node, once a second: A's student lets everything wait, the others play well, and one of them is cut off. */
+/** Every node, once a second: A's student lets everything wait, the others play well, and two are cut off in turn. */
 function eachSecond(mission: Scenario, look: (self: Self, boots: string) => void): void {
   const playedBy = ['student', 'bot', 'bot', 'bot', 'bot'] as const
   const sim = start(
@@ -26,6 +26,8 @@ function eachSecond(mission: Scenario, look: (self: Self, boots: string) => void
   for (let atMs = LOOK_MS; atMs < ROUND_MS; atMs += LOOK_MS) {
     if (atMs === 60_000)
       sim.submit({ kind: 'fault', atMs, id: 'cut', type: 'partition', params: { side: ['C'] }, durationMs: 100_000 })
+    if (atMs === 190_000)
+      sim.submit({ kind: 'fault', atMs, id: 'cut 2', type: 'partition', params: { side: ['B'] }, durationMs: 40_000 })
     sim.runUntil(atMs)
     for (const [seat, node] of sim.world.nodes.entries()) if (node.up) look(sim.self(seat), `${seat} ${node.boots}`)
   }

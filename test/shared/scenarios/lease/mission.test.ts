@@ -25,7 +25,10 @@ const IDS = nodeIds(4)
 /** A is the lock, C the file, B and D work. Every message takes 1 s, and no clock shows what another does. */
 function office(students: readonly string[]) {
   const facts: Fact[] = [],
-    scenario: Scenario = { ...mission, workload: { ...mission.workload, gapMs: () => [1_000, 1_000] } },
+    scenario: Scenario = {
+      ...mission,
+      workload: { ...mission.workload, customers: () => 6, gapMs: () => [1_000, 1_000], firstByMs: () => null },
+    },
     playedBy = IDS.map(id => (students.includes(id) ? ('student' as const) : ('bot' as const))),
     settings = {
       ...settingsFor(scenario, 1, 4, 300_000, 'L2', playedBy),
@@ -67,6 +70,7 @@ function office(students: readonly string[]) {
     fault: (type: string, params: Json, durationMs: number) =>
       sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `${type} ${sim.world.nowMs}`, type, params, durationMs }),
     heard: (id: string, kind: Message['kind']) => self(id).inbox.some(({ message }) => message.kind === kind),
+    served: () => facts.filter(({ kind }) => kind === 'replied').length,
     broken: () => [...new Set(facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))],
     headline: (id: string) => mission.hindsight!.surprise(self(id), truthOf(sim))?.headline.join(' '),
     wrongAt: (id: string) => earned.result(sim.world.nowMs).seats[IDS.indexOf(id)]! < 0,
@@ -144,7 +148,55 @@ describe('the holder that sleeps', () => {
   })
 })
 
+describe('a write without an answer', () => {
+  test.each([
+    ['its answer', { from: ['C'], to: ['B'] }],
+    ['the write', { from: ['B'], to: ['C'] }],
+  ])('[LEASE-33] adds once for each customer where %s is lost', (_what, way) => {
+    const at = office(['B', 'D'])
+    at.press('B', 'ask')
+    at.until(() => (at.self('B').memory.held?.job ?? null) !== null)
+    at.fault('one-way', way, 38_000)
+    at.press('B', 'write')
+    at.press('B', 'ask')
+    at.until(() => at.served() > 0 || at.labels('B').some(label => label.startsWith('Write')))
+    if (at.served() === 0) at.press('B', 'write')
+    at.until(() => at.served() > 0)
+    expect([at.self('C').disk.count - COUNT_START, at.broken()]).toEqual([at.served(), []])
+  })
+
+  test('[LEASE-34] that left in time and arrives late is stopped by the token, and its worker is told so', () => {
+    const at = office(['B', 'D'])
+    at.press('B', 'ask')
+    at.until(() => (at.self('B').memory.held?.job ?? null) !== null)
+    const slow = { shape: 'constant', extraMs: 40_000, spreadMs: 0, share: 100, correlation: 0 }
+    at.fault('latency', { from: ['B'], to: ['C'], ...slow }, 40_000)
+    at.press('B', 'write')
+    overtaken(at)
+    at.until(() => at.heard('B', 'too-old'))
+    expect([at.headline('B'), at.broken()]).toEqual([expect.stringContaining('in time, and it arrived late'), []])
+  })
+})
+
 describe('the lock', () => {
+  test('[LEASE-35] a second grant on a stale ask of the holder, handed back, does not end its first lease', () => {
+    const at = office(['A', 'B', 'D'])
+    const slow = { shape: 'constant', extraMs: 30_000, spreadMs: 0, share: 100, correlation: 0 }
+    at.fault('latency', { from: ['B'], to: ['A'], ...slow }, 3_000)
+    at.press('B', 'ask')
+    at.press('A', 'grant')
+    at.until(() => at.labels('B').includes('Ask A again'))
+    at.press('B', 'ask')
+    at.press('A', 'grant')
+    at.press('A', 'grant')
+    at.until(() => at.self('A').disk.grant?.backMs !== null)
+    expect([at.self('A').disk.grant?.token, at.self('B').memory.held?.token]).toEqual([3, 2])
+    at.press('D', 'ask')
+    at.press('A', 'grant')
+    at.wait(500)
+    expect([at.broken(), at.wrongAt('A')]).toEqual([['one-holder'], true])
+  })
+
   test('[LEASE-6] a worker counts from its ask, so it stops before the lock does, whose clock is 10 s ahead', () => {
     const at = withSleeper(),
       { fromMs, leaseMs } = at.self('A').disk.grant!,

@@ -1,0 +1,78 @@
+import { surprising } from '../../from-above.ts'
+import { secondsText } from '../../../i18n/format.ts'
+import type { Surprise } from '../../../sim/model/shown/screen.ts'
+import { roleOf, running } from '../state.ts'
+import type { Self, Visit } from '../types.ts'
+import type { HindsightWords } from '../words/hindsight-en.ts'
+import { believersIn, holderIn, keeperOf } from './truth.ts'
+import type { Cluster } from './truth.ts'
+
+/** A surprise whose picture is of the moment of the write, not of the end of the round. */
+const staged = (weight: number, headline: readonly string[], caption: string): Surprise => ({
+  ...surprising(weight, headline),
+  scene: { caption, peers: {} },
+})
+
+const isStopped = ({ count, token, fence, isServed }: Visit): boolean => count !== null && !isServed && token < fence
+
+/** What a write under an old token would have done to the file. */
+const harmOf = ({ disk }: Self, token: number, { captions }: HindsightWords): string =>
+  disk.writtenUnder > token ? captions.wouldErase(disk.count) : captions.wouldBeErased(disk.fence)
+
+function workerSurprise(self: Self, truth: Cluster, words: HindsightWords): Surprise | null {
+  const { headlines: say, captions } = words,
+    { held, late, ended } = self.memory,
+    holder = holderIn(truth),
+    file = keeperOf(truth, 'file'),
+    // A crashed file has no memory.
+    { visits = [] }: Partial<Self['memory']> = file.memory,
+    slow = visits.findLast(one => one.from === self.id && one.token !== late?.token && isStopped(one))
+  if (late !== null && late.answer !== null) {
+    const isOld = late.token < file.disk.fence,
+      headline = say.late[late.answer](secondsText(late.byMs, 'whole'))
+    if (late.answer === 'stored') return staged(98, headline, isOld ? captions.letIn : captions.lucky)
+    return isOld ? staged(98, headline, harmOf(file, late.token, words)) : surprising(98, headline)
+  }
+  if (slow !== undefined && (file.disk.lastOf[self.id]?.token ?? 0) < slow.token)
+    return staged(92, say.slow, harmOf(file, slow.token, words))
+  if (held !== null && holder !== null && holder !== self.id) return surprising(90, say.notYours(holder))
+  if (slow !== undefined) return staged(82, say.slowCopy, harmOf(file, slow.token, words))
+  return ended === null || ended.refusedBy === null || ended.refusedBy === ended.token
+    ? null
+    : surprising(70, say.overtaken(ended.token, ended.refusedBy))
+}
+
+function lockSurprise(self: Self, truth: Cluster, { headlines: say }: HindsightWords): Surprise | null {
+  const early = self.memory.granted.findLast(({ cut }) => cut !== null),
+    holder = running(self)?.node,
+    believers = believersIn(truth),
+    other = believers.find(one => one.self.id !== holder)
+  if (early !== undefined && early.cut !== null)
+    return surprising(100, say.early(early.node, early.cut.node, secondsText(early.cut.leftMs, 'left')))
+  if (holder !== undefined && other !== undefined) return surprising(75, say.twoBelieve(holder, other.self.id))
+  return holder !== undefined && believers[0]?.state === 'paused' ? surprising(65, say.asleep(holder)) : null
+}
+
+function fileSurprise(self: Self, _truth: Cluster, words: HindsightWords): Surprise | null {
+  const { headlines: say, captions } = words,
+    { visits } = self.memory,
+    letIn = visits.findLast(({ count, token, fence, isServed }) => count !== null && isServed && token < fence),
+    shutOut = visits.findLast(({ token, fence, isServed }) => !isServed && token >= fence),
+    stopped = visits.findLast(isStopped)
+  if (letIn !== undefined) {
+    const { token, fence, before, count } = letIn
+    return count !== null && count < before
+      ? staged(100, say.letIn(token, fence), captions.fell(before, count))
+      : staged(99, say.letIn(token, fence), captions.didNotFall)
+  }
+  if (shutOut !== undefined) return surprising(90, say.shutOut(shutOut.from))
+  return stopped === undefined
+    ? null
+    : staged(65, say.stopped(stopped.from, stopped.token), harmOf(self, stopped.token, words))
+}
+
+const SURPRISES = { worker: workerSurprise, lock: lockSurprise, file: fileSurprise }
+
+/** Where a node's picture was wrong, or what it did: the gravest that holds now; null for none. */
+export const surpriseOf = (self: Self, truth: Cluster, words: HindsightWords): Surprise | null =>
+  SURPRISES[roleOf(self)](self, truth, words)
