@@ -102,7 +102,7 @@ async function figure8InClass({ url, visit, look }: Walk, lang: string): Promise
   await wall.locator('.wall-closing').waitFor({ state: 'detached' })
   await wall.getByText('FLP').first().waitFor()
   await look(`${name}-wall-card`, wall, true)
-  const replay = await visit(`/replay/${(await host.first('recordings')).recordings[0]?.id}?lang=${lang}#t=50000`)
+  const replay = await visit(`/replay/${(await host.first('recordings')).recordings[0]?.id}?lang=${lang}#above`)
   await replay.locator('.held .is-final').first().waitFor()
   await look(`${name}-replay`, replay, true)
   await done(host.command({ kind: 'close' }))

@@ -200,13 +200,16 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
 function WatchThis({ session, replayOf, pars }: Kept) {
   const seen = session.cockpit.value,
     nowMs = (one: ClusterSeen): number => one.clock.at(performance.now()),
+    isAtPosition = session.recordings.value?.position !== undefined,
     found = worthShowing(
       (seen?.clusters ?? []).map(one => {
-        const par = pars.get(replayOf(one.cluster) ?? '')
+        const par = pars.get(replayOf(one.cluster) ?? ''),
+          leaderless = one.leaderless(nowMs(one))
         return {
           cluster: one.cluster,
           breaches: one.above.breaches,
-          leaderless: one.leaderless(nowMs(one)),
+          // Who leads as a start position begins is given, and no fact tells it.
+          leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
           overPar: par === undefined ? null : one.earned(nowMs(one)).total - par.total,
         }
       }),

@@ -17,11 +17,11 @@ const table: CardTable = {
       rows: [
         {
           cells: [
-            'Linearizable if R + W > N and reads write back. No compare-and-set',
+            'Linearizable if R+W>N and reads write back. No compare-and-set',
             'One value, chosen for ever: consensus',
             'One order of all commands: enough for compare-and-set',
             'At most one leader a term. It serves under a lease',
-            'One valid lease at a time. A token stops who still believes',
+            'One valid lease at a time. Its token stops old holders',
           ],
         },
       ],

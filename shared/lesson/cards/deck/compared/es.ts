@@ -17,7 +17,7 @@ const table: CardTable = {
       rows: [
         {
           cells: [
-            'Linealizable si R + W > N y leer reescribe. Sin compare-and-set',
+            'Linealizable si R+W>N y leer reescribe. Sin compare-and-set',
             'Un valor, elegido para siempre: consenso',
             'Un solo orden de comandos: basta para compare-and-set',
             'A lo sumo un líder por mandato. Atiende con un permiso',
