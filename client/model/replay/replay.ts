@@ -15,6 +15,7 @@ import { bandWord } from './replay-words.ts'
 import { above } from '../cluster/observer.ts'
 import type { Above } from '../cluster/observer.ts'
 import { scenarios as missions } from '../../localized/all-missions.ts'
+import { texts as cockpitTexts } from '../../texts/cockpit.ts'
 
 /** A breach with all that its walk shows. */
 export interface BreachWalk {
@@ -126,7 +127,11 @@ function bandsOf(seen: Above, endMs: SimMs): TimeBand[] {
 /** Whom a fault touches, by its parameters, e.g. `A B`. */
 export function targetOf(fault: { params: { readonly [name: string]: unknown } }): string {
   const lists = Object.values(fault.params).filter((value): value is string[] => Array.isArray(value))
-  return lists.map(list => list.join(' ')).join(' to ')
+  const named = lists.map(list => list.join(' ')),
+    { to, eachToEach } = cockpitTexts.faults
+  return named[0] === named[1] && named[0]?.includes(' ') === true
+    ? `${named[0]}, ${eachToEach}`
+    : named.join(` ${to} `)
 }
 
 /** Marks of whole minutes; of ten minutes in a long round. */

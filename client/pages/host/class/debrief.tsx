@@ -217,10 +217,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
     cluster = seen?.clusters.find(one => one.cluster === found?.cluster),
     id = found === null ? null : replayOf(found.cluster)
   if (found === null || cluster === undefined || id === null) return null
-  const cause =
-      session.recordings.value?.position === undefined
-        ? null
-        : firstCause(cluster.above.breaches, n => cluster.fact(n)),
+  const cause = isAtPosition ? firstCause(cluster.above.breaches, n => cluster.fact(n)) : null,
     { atMs } = cause ?? found,
     breach =
       cause?.breach ?? (found.why === 'breach' ? cluster.above.breaches.find(({ n }) => n === found.n) : undefined),
