@@ -2,7 +2,7 @@ import type { Workload } from '../../sim/model/scenario.ts'
 import { nodeIn, nodesIn } from './state.ts'
 import type { Lease } from './types.ts'
 
-const CUSTOMERS_A_NODE = 6
+const CUSTOMERS_A_NODE = 9
 
 /**
  * Many customers who come seldom, so that as many come to a slow cluster as to a quick one. Each worker has its first
@@ -10,7 +10,7 @@ const CUSTOMERS_A_NODE = 6
  */
 export const workload: Workload<Lease> = {
   customers: nodes => CUSTOMERS_A_NODE * nodes,
-  gapMs: () => [180_000, 220_000],
+  gapMs: () => [280_000, 320_000],
   firstByMs: customer => (customer % CUSTOMERS_A_NODE === 0 ? 5_000 : null),
   deadlineMs: 180_000,
   seats: roles => nodesIn('worker', roles),

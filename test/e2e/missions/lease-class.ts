@@ -3,21 +3,30 @@ import { STEADY_MS } from '../../../client/model/student/selection.ts'
 import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
 import type { site } from '../browser.ts'
 
+/** Presses a key once it has stood long enough to be taken. */
+export async function press(page: Page, key: string): Promise<void> {
+  await page.waitForTimeout(STEADY_MS)
+  await page.keyboard.press(key)
+}
+
 /**
- * A class of two in `lease`, up to where Ada, the lock, has granted it to Bo. The file is a bot. So is D, the other
+ * A class of two in `lease`, up to where A, the lock, has granted it to B. The file is a bot. So is D, the other
  * worker, who is cut off.
  */
 export async function grantedInClass(at: ReturnType<typeof site>) {
   const { code, secret } = await openAt(at.served.url),
     host = await joinAt(at.served.url, code, { role: 'host', secret }),
     command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
-  const lock = await at.visit(`/play?code=${code}#name=Ada`)
-  await until('Ada', () => host.lobby.here === 1)
-  const worker = await at.visit(`/play?code=${code}#name=Bo`)
-  await until('Bo', () => host.lobby.here === 2)
+  const [one, other] = await Promise.all([
+    at.visit(`/play?code=${code}#name=Ada`),
+    at.visit(`/play?code=${code}#name=Bo`),
+  ])
+  await until('both', () => host.lobby.here === 2)
   await command({ kind: 'set-up', scenario: 'lease', level: 'L2', clusterSize: 4, minutes: 20 })
   await command({ kind: 'stand-in', afterS: 0 })
   await command({ kind: 'brief' })
+  await one.getByRole('heading', { name: /Rules of the (lock|worker)/ }).waitFor()
+  const [lock, worker] = (await one.getByText('You keep the lock: one lease').count()) > 0 ? [one, other] : [other, one]
   await lock.getByText('You keep the lock: one lease at a time').waitFor()
   await worker.getByRole('heading', { name: 'Rules of the worker' }).waitFor()
   await command({ kind: 'start', chaos: false })
@@ -30,12 +39,11 @@ export async function grantedInClass(at: ReturnType<typeof site>) {
     await command({ kind: 'speed', speed: 4 })
     await page.getByText(shown).first().waitFor()
     await command({ kind: 'speed', speed: 0.25 })
-    await page.waitForTimeout(STEADY_MS)
   }
   await command({ kind: 'resume' })
   await runTo(worker, /you do not have the lock\./)
-  await worker.keyboard.press('2')
+  await press(worker, '2')
   await runTo(lock, /B asks for the lock/)
-  await lock.keyboard.press('1')
+  await press(lock, '1')
   return { lock, worker, command, runTo }
 }

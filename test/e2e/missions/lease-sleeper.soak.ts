@@ -1,7 +1,7 @@
 import { describe, test } from 'vitest'
 import { needs } from '../../needs.ts'
 import { site } from '../browser.ts'
-import { grantedInClass } from './lease-class.ts'
+import { grantedInClass, press } from './lease-class.ts'
 
 describe.skipIf(needs('chromium'))('the holder that sleeps, in a class', () => {
   const at = site('lease-sleeper', () => ({ newSeed: () => 1 }))
@@ -12,7 +12,7 @@ describe.skipIf(needs('chromium'))('the holder that sleeps, in a class', () => {
     await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 35_000 })
     await runTo(worker, /By your clock the lease is over/)
     await worker.getByText('Your memory: the lock is yours', { exact: true }).waitFor()
-    await worker.keyboard.press('1')
+    await press(worker, '1')
     await runTo(worker, /C has stored your/)
     await command({ kind: 'end' })
     await worker.getByRole('heading', { name: /too late\. Nothing stopped you\./ }).waitFor()

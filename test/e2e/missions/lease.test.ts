@@ -1,21 +1,20 @@
 import { describe, test } from 'vitest'
 import { needs } from '../../needs.ts'
 import { site } from '../browser.ts'
-import { grantedInClass } from './lease-class.ts'
+import { grantedInClass, press } from './lease-class.ts'
 
 describe.skipIf(needs('chromium'))('lease in a class', () => {
-  // With this seed both workers have a customer within four seconds.
   const at = site('lease', () => ({ newSeed: () => 22 }))
 
   test('[LEASE-CLASS-1] the lock grants twice, and the file stops the holder who is still sure of it', async () => {
     const { lock, worker, command, runTo } = await grantedInClass(at)
     await command({ kind: 'halt', cluster: 0 })
     await runTo(lock, /D asks for the lock/)
-    await lock.keyboard.press('1')
-    // After 6 s the grant has reached D, and its read the file.
-    await runTo(lock, /lease of D ends in (3[0-3]|[12]?\d) s|D gives back token 2/)
+    await press(lock, '1')
+    // After 4 s the grant has reached D, and its read the file.
+    await runTo(lock, /lease of D ends in (3[0-5]|[12]?\d) s|D gives back token 2/)
     await worker.getByText('You believe: the lock is yours', { exact: true }).waitFor()
-    await worker.keyboard.press('1')
+    await press(worker, '1')
     await runTo(worker, /C refuses token 1: it has seen 2/)
     await command({ kind: 'end' })
     await lock.getByRole('heading', { name: /You gave D the lock\. B had it for \d+ s more\./ }).waitFor()

@@ -19,14 +19,21 @@ const isStopped = ({ count, token, fence, isServed }: Visit): boolean => count !
 const harmOf = ({ disk }: Self, token: number, { captions }: HindsightWords): string =>
   disk.writtenUnder > token ? captions.wouldErase(disk.count) : captions.wouldBeErased(disk.fence)
 
+/** A worker's last write that left in time and was stopped, though the lock had not cut its lease short. */
+function slowWriteOf({ id, memory: { late } }: Self, truth: Cluster): Visit | undefined {
+  // A crashed node has no memory.
+  const { visits = [] }: Partial<Self['memory']> = keeperOf(truth, 'file').memory,
+    { granted = [] }: Partial<Self['memory']> = keeperOf(truth, 'lock').memory,
+    wasCut = (token: number): boolean => granted.some(next => next.token === token + 1 && next.cut !== null)
+  return visits.findLast(one => one.from === id && isStopped(one) && one.token !== late?.token && !wasCut(one.token))
+}
+
 function workerSurprise(self: Self, truth: Cluster, words: HindsightWords): Surprise | null {
   const { headlines: say, captions } = words,
     { held, late, ended } = self.memory,
     holder = holderIn(truth),
     file = keeperOf(truth, 'file'),
-    // A crashed file has no memory.
-    { visits = [] }: Partial<Self['memory']> = file.memory,
-    slow = visits.findLast(one => one.from === self.id && one.token !== late?.token && isStopped(one))
+    slow = slowWriteOf(self, truth)
   if (late !== null && late.answer !== null) {
     const isOld = late.token < file.disk.fence,
       headline = say.late[late.answer](secondsText(late.byMs, 'whole'))
