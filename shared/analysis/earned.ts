@@ -68,6 +68,12 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
     if (seat !== undefined) seat[what] += by
     if (what === 'right') for (const [, partner] of partners) partner.right += by
   }
+  let paidUntilMs = -Infinity
+  const charge = (atMs: SimMs, node: NodeId | undefined): void => {
+    if (atMs < paidUntilMs) return
+    paidUntilMs = atMs + (mission.pay.cascadeMs ?? 0)
+    count('wrong', 1, node)
+  }
   return {
     take(fact) {
       own?.figure.fold(own.state, fact)
@@ -86,11 +92,11 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
       if (fact.kind !== 'breached' || fact.severity !== 'severe') return
       // Of the answers that a breach names the last one broke it. One stale read may break three claims: it costs once.
       const answer = answers.findLast(({ fact: n }) => fact.before.includes(n) || fact.because.includes(n))
-      if (answer === undefined) count('wrong', 1, mission.pay.payer?.(fact))
+      if (answer === undefined) charge(fact.atMs, mission.pay.payer?.(fact))
       else if (!answer.isWrong) {
         answer.isWrong = true
         count('right', -1, answer.node)
-        count('wrong', 1, mission.pay.payer?.(fact) ?? answer.node)
+        charge(fact.atMs, mission.pay.payer?.(fact) ?? answer.node)
       }
     },
     result(nowMs) {

@@ -49,6 +49,8 @@ type Decided = Extract<Moment, { kind: 'decision' }>
 const FOLLOWS_MS = 200
 /** A key that came later than this before a customer left could not be pressed in time. In ms. */
 const REACTION_MS = 6_000
+/** To leave a wrong key alone for so long is a decision. In ms. */
+const TEMPTS_MS = 10_000
 
 const verdictOf = (isSound: boolean, { fitted }: Review): Verdict =>
   isSound ? (fitted ? 'good' : 'unknowable') : fitted ? 'luck' : 'mistake'
@@ -110,6 +112,32 @@ function watchLeft(
   }
 }
 
+/** Watches for a wrong key that tempted for long. `result`: the first such moment, unless the key was pressed later. */
+function watchRestraint({ hindsight }: Scenario, seat: number) {
+  let sinceMs: SimMs | null = null,
+    resisted: Decided | null = null
+  return {
+    atAlarm(atMs: SimMs, sim: Simulation): void {
+      const tempting = hindsight?.temptation?.(sim.self(seat), truthOf(sim)) ?? null
+      sinceMs = tempting === null ? null : (sinceMs ?? atMs)
+      if (tempting !== null && sinceMs !== null && atMs - sinceMs >= TEMPTS_MS)
+        resisted ??= {
+          kind: 'decision',
+          atMs: sinceMs,
+          verdict: 'good',
+          cost: 0,
+          broke: null,
+          isByRule: false,
+          ...tempting,
+        }
+    },
+    result: (doubtful: readonly Decision[]): Decided[] =>
+      resisted === null || doubtful.some(({ choice, atMs }) => choice === resisted?.action && atMs >= resisted.atMs)
+        ? []
+        : [resisted],
+  }
+}
+
 /** Watches a seat for all its moments. `result` is asked once, at the end; it has them in the order of time. */
 export function watchMoments(scenario: Scenario, round: RoundStart, seat: number): Onlooker & { result(): Moment[] } {
   let running: Simulation,
@@ -117,6 +145,7 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
   const quality = watchQuality(scenario, () => running),
     earned = watchEarned(scenario, round),
     left = watchLeft(scenario, seat, moment => others.push(moment)),
+    restraint = watchRestraint(scenario, seat),
     decided = new Map<FactNo, Decided>(),
     /** Of the node's own facts: when each was, and what those said that asked for something. */
     timesMs = new Map<FactNo, SimMs>(),
@@ -146,6 +175,7 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
     }
     if (playedBy !== 'student') return
     const self = sim.self(seat)
+    if (fact.kind === 'timer' && level !== 'L3') restraint.atAlarm(fact.atMs, sim)
     // At L3 the rules play with the student's numbers.
     if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
       const review = scenario.hindsight?.review(self, fact.action, truthOf(sim)) ?? null
@@ -191,7 +221,7 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
         else if (choice === 'nothing' && asked !== undefined && !isTold(others, asked.what, atMs))
           others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...asked })
       }
-      return [...decided.values(), ...others].toSorted((a, b) => a.atMs - b.atMs)
+      return [...decided.values(), ...restraint.result(doubtful()), ...others].toSorted((a, b) => a.atMs - b.atMs)
     },
   }
 }

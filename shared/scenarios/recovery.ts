@@ -11,6 +11,38 @@ interface State {
 /** A calm in which nobody is served has no value until it has lasted so long, in ms. */
 const PATIENCE_MS = 120_000
 
+interface Waited extends State {
+  /** The customers who wait, and how long anybody did in this calm, counted until `countedMs`. */
+  waiting: number[]
+  waitedMs: number
+  countedMs: SimMs
+}
+
+/** A `recovery` that leaves out the time in which nobody asks: for missions with few customers, who rest long. */
+export function whileAsked(figure: Figure): Figure {
+  const waitedAt = ({ waiting, waitedMs, countedMs, answeredMs }: Waited, nowMs: SimMs): number =>
+    waitedMs + (waiting.length > 0 && answeredMs === null ? nowMs - countedMs : 0)
+  return {
+    ...figure,
+    init: cluster => ({ ...figure.init(cluster), waiting: [], waitedMs: 0, countedMs: 0 }),
+    fold(state: Waited, fact) {
+      state.waitedMs = fact.kind === 'fault-ended' ? 0 : waitedAt(state, fact.atMs)
+      state.countedMs = fact.atMs
+      if (
+        fact.kind === 'requested' ||
+        fact.kind === 'replied' ||
+        fact.kind === 'expired' ||
+        fact.kind === 'unreached'
+      ) {
+        state.waiting = state.waiting.filter(customer => customer !== fact.customer)
+        if (fact.kind === 'requested') state.waiting.push(fact.customer)
+      }
+      figure.fold(state, fact)
+    },
+    value: (state: Waited, nowMs) => (figure.value(state, nowMs) === null ? null : waitedAt(state, nowMs)),
+  }
+}
+
 /** Liveness as a figure: from the last heal until a customer is served. Nothing to say while something is broken. */
 export const recovery = (
   title: string,

@@ -98,10 +98,11 @@ function choicesOf(
       : { word, at, ...(spec.option?.(self, word) ?? { label: few?.names?.[word] ?? word, consequence }) },
   )
   // What the question is about is part of what each answer means: when the words change, these are other keys.
+  // A number means the same whichever others stand beside it.
   const about = row.map(({ label }) => label).join(' ')
   return row.map(({ word, at, label, consequence: does }) =>
     choice({
-      id: `${id} ${word} of ${about}`,
+      id: `${id} ${word} of ${field?.type === 'integer' ? label : about}`,
       number: spec.key === undefined ? null : spec.key + at,
       label,
       consequence: does,

@@ -69,7 +69,10 @@ export function dialsOf(scenario: Scenario, self: Self, target: NodeId | null): 
         group,
         name,
         label: numbers.length === 1 ? spec.label(self) : field.label,
-        note: peer === null ? (spec.price ?? null) : (spec.consequence?.(self, null, picked) ?? null),
+        note:
+          peer === null
+            ? ((typeof spec.price === 'object' ? spec.price[name] : spec.price) ?? null)
+            : (spec.consequence?.(self, null, picked) ?? null),
         least: field.least,
         most: mostOf(spec, self, action, name, field),
         step: field.step,

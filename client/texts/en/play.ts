@@ -114,7 +114,7 @@ export const texts = {
   byOwnClock: 'by your clock',
   aRequest: 'a request',
   redirectedTo: (node: string) => `sent on to ${node}`,
-  ranOut: 'ran out',
+  ranOut: 'left unanswered',
   ago: (seconds: string) => `${seconds} ago`,
   yourClock: 'your own clock,',
   clockFast: (times: number) => `${times} times as fast`,

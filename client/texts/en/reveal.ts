@@ -43,7 +43,8 @@ export const texts = {
   moment: {
     byRule: 'Your rules did this for you.',
     slump: (until: string, points: number): string => `From here to ${until} your cluster lost ${points} against par.`,
-    unserved: (count: number, here: number): string => `Customers who left: ${count}. At your node: ${here}.`,
+    unserved: (count: number, here: number): string =>
+      `Customers who left in that time: ${count}. At your node: ${here}.`,
     title: 'The moments that counted most',
     none: 'You made no decision in this round.',
     passed: (what: string): string => `You let this wait for 10 s: “${what}”`,

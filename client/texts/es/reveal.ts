@@ -44,7 +44,7 @@ export const texts: Words<typeof english> = {
   moment: {
     byRule: 'Lo hicieron tus reglas por ti.',
     slump: (until, points) => `De aquí a ${until} tu grupo perdió ${points} frente al par.`,
-    unserved: (count, here) => `Clientes que se fueron: ${count}. En tu nodo: ${here}.`,
+    unserved: (count, here) => `Clientes que se fueron en ese rato: ${count}. En tu nodo: ${here}.`,
     title: 'Los momentos que más contaron',
     none: 'No tomaste ninguna decisión en esta ronda.',
     passed: what => `Esto te esperó 10 s: «${what}»`,

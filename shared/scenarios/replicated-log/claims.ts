@@ -57,7 +57,7 @@ export const claims = {
   'no-lost-commit': noLostCommit(disks, commits) as unknown as Claim,
   'state-machine-safety': stateMachineSafety(applies) as unknown as Claim,
   linearizable: linearizable(history, {
-    prevention: 'Put reads into the log too, and answer only when the entry is committed and applied.',
+    prevention: 'Answer only by an entry that is safely committed: for reads as for writes.',
   }) as unknown as Claim,
 } as const satisfies { readonly [id: string]: Claim }
 export type ClaimId = keyof typeof claims

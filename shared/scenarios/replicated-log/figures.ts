@@ -3,7 +3,7 @@ import type { Leading } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { addTime, newSteps, percentileMs } from '../percentiles.ts'
 import type { Steps } from '../percentiles.ts'
-import { recovery } from '../recovery.ts'
+import { recovery, whileAsked } from '../recovery.ts'
 import { summed } from '../summed.ts'
 import type { Acted, Disk, Message } from './types.ts'
 import { english } from './words/en.ts'
@@ -107,8 +107,10 @@ export const figures = {
   elections,
   'cut-off': cutOff,
   behind,
-  recovery: recovery(english.figures.recovery, () => true, [
-    { percent: 90, atMost: 60_000 },
-    { percent: 100, atMost: 240_000 },
-  ]),
+  recovery: whileAsked(
+    recovery(english.figures.recovery, () => true, [
+      { percent: 90, atMost: 60_000 },
+      { percent: 100, atMost: 240_000 },
+    ]),
+  ),
 } as const satisfies { [id: string]: Figure }

@@ -14,7 +14,7 @@ import { claims, history } from './claims.ts'
 import { figures, leading } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { figure7In } from './positions/figure-7.ts'
-import { figure8In } from './positions/figure-8.ts'
+import { figure8eIn, figure8In } from './positions/figure-8.ts'
 import { levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
 import { diaryIn } from './shown/diary.ts'
@@ -61,7 +61,8 @@ const base: Omit<
   misconceptions,
   workload,
   // To answer reads without the log serves five more customers a night, and is wrong in about one night of two.
-  pay: { wrongCosts: 15 },
+  // One entry that was committed wrongly breaks claims for as long as the nodes take to meet again.
+  pay: { wrongCosts: 20, cascadeMs: 90_000 },
   history,
   claims,
   figures,
@@ -86,7 +87,11 @@ export function replicatedLogIn(words: LogWords): Scenario<ReplicatedLog> {
       ...voterActionsIn(keys),
       ...serviceActionsIn(keys),
     },
-    positions: { 'figure-7': figure7In(words.positions), 'figure-8': figure8In(words.positions) },
+    positions: {
+      'figure-7': figure7In(words.positions),
+      'figure-8': figure8In(words.positions),
+      'figure-8e': figure8eIn(words.positions),
+    },
     refusals: words.refusals,
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.log.length },
@@ -94,7 +99,7 @@ export function replicatedLogIn(words: LogWords): Scenario<ReplicatedLog> {
     hindsight: hindsightIn(words.hindsight),
     diary: diaryIn(words.hindsight),
     tellFact: factsIn(words.facts),
-    drawing: (self, canvas) => drawing(self, canvas, words.picture),
+    drawing: (self, canvas, _request, letter) => drawing(self, canvas, letter, words.picture),
     ...tellingIn(words.screen),
   }
 }

@@ -19,6 +19,14 @@ export const isOvertaken = (self: Self, { n, message }: AppendLetter): boolean =
   (message.commands.length === 0 ||
     self.inbox.some(one => one.n > n && one.handled && isLetter(one, 'append') && endOf(one.message) >= endOf(message)))
 
+/** Whether a letter does not fit, and the node has said no to its leader since it last took entries. */
+export const isRefusedAgain = (self: Self, { message }: AppendLetter): boolean =>
+  self.memory.refused?.term === message.term && answerTo(self, message) === 'refuse'
+
+/** Whether a letter that does not fit lay there when the node said no to another: that no speaks for both. */
+export const isCovered = (self: Self, letter: AppendLetter): boolean =>
+  isRefusedAgain(self, letter) && letter.n <= (self.memory.refused?.letter ?? 0)
+
 /** The leader's letter to decide on: the oldest that waits, since later ones build on it. Of copies the last counts. */
 export function appendInHand(self: Self): AppendLetter | null {
   const letters = self.inbox.filter(one => isLetter(one, 'append')),
@@ -27,7 +35,7 @@ export function appendInHand(self: Self): AppendLetter | null {
   for (const first of letters) {
     const letter = latestOf(first)
     if (first.handled || letter.handled || letter.message.term < self.disk.term) continue
-    if (self.clockMs - letter.atMs < WAITS_MS && !isOvertaken(self, letter)) return letter
+    if (self.clockMs - letter.atMs < WAITS_MS && !isOvertaken(self, letter) && !isCovered(self, letter)) return letter
   }
   return null
 }

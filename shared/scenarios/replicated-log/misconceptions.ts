@@ -22,6 +22,7 @@ export const misconceptions: { readonly [id: string]: Misconception<ReplicatedLo
   'takes-all': {
     idea: english.ideas['takes-all'],
     replaces: {
+      'refuse-again': null,
       refuse: onAppend('take', rules.refuse, (self, append) => !isFit(self, append)),
     },
     breaks: ['log-matching'],

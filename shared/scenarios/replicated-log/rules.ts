@@ -2,7 +2,7 @@ import type { Rule } from '../../sim/model/scenario.ts'
 import type { Letter, NodeEvent, OpenRequest } from '../../sim/model/types.ts'
 import { isLetter } from '../usual/in-hand.ts'
 import { callsForMore } from './actions/leader.ts'
-import { isEarly, isOvertaken } from './letters.ts'
+import { isCovered, isEarly, isOvertaken, isRefusedAgain } from './letters.ts'
 import { endOf, indexOf } from './log.ts'
 import { answerFor, answerTo, copiedUpTo, hasWon, isLeader, isVoteGiven, mayCommit, mayGrant } from './state.ts'
 import type { Append, AppendLetter, Ask, Operation, ReplicatedLog, Self } from './types.ts'
@@ -77,6 +77,11 @@ export const rules = {
   },
   'take-plain': onAppend('take', named('take-plain', 'chore'), isRoutine),
   'refuse-plain': onAppend('refuse', named('refuse-plain', 'chore'), (self, { term }) => term < self.disk.term),
+  'refuse-again': onAppend(
+    'refuse',
+    named('refuse-again', 'chore'),
+    (self, _append, letter) => isRefusedAgain(self, letter) && !isCovered(self, letter) && !isEarly(self, letter),
+  ),
   take: onAppend(
     'take',
     named('take', 'judgement'),
@@ -86,7 +91,8 @@ export const rules = {
   refuse: onAppend(
     'refuse',
     named('refuse', 'judgement'),
-    (self, append, letter) => answerTo(self, append) === 'refuse' && !isEarly(self, letter),
+    (self, append, letter) =>
+      answerTo(self, append) === 'refuse' && !isRefusedAgain(self, letter) && !isEarly(self, letter),
   ),
   'catch-up': {
     ...named('catch-up', 'chore'),

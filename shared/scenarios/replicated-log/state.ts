@@ -42,6 +42,9 @@ export function state(
       values: {},
       answers: {},
       lost: null,
+      gone: null,
+      told: [],
+      refused: null,
     },
   }
 }
@@ -83,6 +86,10 @@ export const mayCommit = (self: Self, index: number): boolean =>
   index <= copiedUpTo(self) &&
   termAt(self.disk.log, copiedUpTo(self)) === self.disk.term
 
+/** Whether a majority has entries that wait, but none of the own term: the trap of the paper's figure 8. */
+export const isTempted = (self: Self): boolean =>
+  isLeader(self) && copiedUpTo(self) > self.memory.commit && !mayCommit(self, copiedUpTo(self))
+
 /** Whether a request for a vote is of the own term, in which nobody else has the vote. */
 export const isVoteFree = (self: Self, letter: Letter<Ask>): boolean =>
   letter.message.term === self.disk.term && otherVote(self, letter) === null
@@ -105,6 +112,12 @@ export function answerFor({ memory }: Self, { operation }: OpenRequest<Operation
   const answer = memory.answers[operation.customer]
   return answer?.operation.number === operation.number ? answer : null
 }
+
+/** For so long a screen tells of committed entries that were cut off, in ms. */
+const GONE_MS = 30_000
+
+export const justGone = ({ memory: { gone }, clockMs }: Self): Self['memory']['gone'] =>
+  gone !== null && clockMs - gone.atMs <= GONE_MS ? gone : null
 
 function becomeFollower(self: Self): void {
   const { memory } = self

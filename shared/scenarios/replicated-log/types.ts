@@ -106,6 +106,12 @@ export interface ReplicatedLog {
     answers: { [customer: string]: Reply }
     /** The entries that it last cut off its log: the first index, how many, and when. */
     lost: { index: number; count: number; atMs: ClockMs } | null
+    /** The entries that it last cut off though it held them for committed. With good play there never are any. */
+    gone: { index: number; commands: Command[]; atMs: ClockMs } | null
+    /** Its latest answers, and whether the entry behind each was cut off since. */
+    told: { reply: Reply; isGone: boolean }[]
+    /** Its last no to a letter that did not fit, unless it took entries since: the term, and the latest letter then. */
+    refused: { term: number; letter: number } | null
   }
   message: Message
   action: Action

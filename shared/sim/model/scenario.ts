@@ -79,8 +79,8 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
   ): { readonly [field: string]: Json }
   /** The values that its number fields have now, for a form or a slider. Absent: the usual ones, and no slider. */
   now?(self: Self<S>, to: NodeId | null): { readonly [field: string]: number }
-  /** Below its slider: what it costs to move it, e.g. `sooner: more asks`. */
-  price?: string
+  /** Below its slider: what it costs to move it, e.g. `sooner: more asks`. Of several sliders: by field. */
+  price?: string | { readonly [field: string]: string }
   /**
    * For numbers that a rule sets as well: what hands them back to it, nothing while it has them. What was set by hand
    * stays until then. Absent: no rule sets them.
@@ -340,10 +340,12 @@ export interface Scenario<S extends Shape = Shape> {
    * measuring (`npm run bench -- par`). `figure`: what is paid instead where nobody asks for anything.
    * `payer`: the node that pays for a breach; absent: the one that gave the wrong answer, or else the cluster alone.
    * `partners`: roles that customers never ask, and that have a part in every answer: they earn each of them too.
+   * `cascadeMs`: breaches so soon after one that was paid for are taken for its consequences, and are not paid again.
    * `priceOf`: what it costs to give a customer less than it came for, or (null) to let it leave; absent: nothing.
    */
   pay: {
     wrongCosts: number
+    cascadeMs?: number
     figure?: string
     payer?(breach: FactOf<'breached'>): NodeId | undefined
     partners?: readonly string[]

@@ -26,7 +26,7 @@ describe.skipIf(needs('chromium'))('a class plays a start position', () => {
     const commit = ada.getByRole('button', { name: /Commit up to 2/ })
     await commit.waitFor()
     const isCommitted = async (): Promise<boolean> => {
-      if ((await commit.count()) > 0) await ada.keyboard.press('4')
+      if ((await commit.count()) > 0) await ada.keyboard.press('6')
       return (await commit.count()) === 0
     }
     await expect.poll(isCommitted, { timeout: 30_000, interval: STEADY_MS }).toBe(true)

@@ -35,9 +35,8 @@ describe.skipIf(needs('chromium'))('replicated-log in a class', () => {
     }
     await command({ kind: 'resume' })
     await leader.getByRole('button', { name: /Start an election/ }).click()
-    await pressAt(follower, /Its log: empty\. Yours: empty\./, '1')
+    await pressAt(follower, /Log of A: empty\. Yours: empty\./, '1')
     await pressAt(follower, /From the start of the log\./, '1')
-    // Each new customer changes the row of keys, and a number that has just changed is not taken. A click is.
     await command({ kind: 'speed', speed: 4 })
     await leader.getByRole('button', { name: /Commit up to 1.*on 2 of 3/ }).click()
     await leader.getByText(/^committed up to \d/).waitFor()

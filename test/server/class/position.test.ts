@@ -18,7 +18,9 @@ test('[POSITION-9] a class begins at a position of its size, with students at it
   const first = await programs.serve(),
     { opened, host } = await classOf(first.url, 7),
     wish = { kind: 'set-up', scenario: 'replicated-log', level: 'L3', clusterSize: 5, position: 'figure-8' } as const
-  expect(await host.command({ ...wish, position: 'figure-9' })).toEqual(refused('It has figure-7, figure-8.'))
+  expect(await host.command({ ...wish, position: 'figure-9' })).toEqual(
+    refused('It has figure-7, figure-8, figure-8e.'),
+  )
   expect(await host.command({ ...wish, clusterSize: 7 })).toEqual(refused('figure-8 has 5 nodes, not 7.'))
   await done(host.command(wish))
   await done(host.command({ kind: 'brief' }))

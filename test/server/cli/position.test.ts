@@ -22,7 +22,7 @@ test('[POSITION-10] a failure from a position is shrunk there, and its file repl
 })
 
 test.each([
-  [[...LOG, '--position', 'nine'], 'replicated-log has no start position nine. It has figure-7, figure-8.'],
+  [[...LOG, '--position', 'nine'], 'replicated-log has no start position nine. It has figure-7, figure-8, figure-8e.'],
   [[...LOG, '--position', 'figure-7', '--nodes', '5'], 'The start position figure-7 has 7 nodes, not 5.'],
   [['--position', 'figure-8'], 'election has no start position figure-8, nor any other.'],
 ])('%j is refused', async (args, said) => {

@@ -44,6 +44,21 @@ test('[PAR-3] a customer who was served counts, unless the answer was wrong, whi
   expect(watch.result(1_000)).toEqual({ right: 1, wrong: 1, wrongCosts: 7, forfeited: 0, total: -6, seats: [-6, 0, 0] })
 })
 
+test('breaches that follow a paid one closely are not paid again; a later one is, and a wrong answer never earns', () => {
+  const log = scenarios['replicated-log'] as Scenario,
+    watch = watchEarned(log, { seed: 1, settings: { nodes: 3, level: 'L2' } }),
+    { cascadeMs = 0 } = log.pay,
+    breach = { kind: 'breached', severity: 'severe' }
+  const facts = [
+    { ...breach, atMs: 0 },
+    { kind: 'replied', node: 'A', reply: { kind: 'done' }, atMs: 1 },
+    { ...breach, atMs: cascadeMs - 1, before: [1] },
+    { ...breach, atMs: cascadeMs },
+  ]
+  facts.forEach((fact, n) => watch.take({ before: [], because: [], ...fact, n } as unknown as Fact))
+  expect(watch.result(cascadeMs)).toMatchObject({ right: 0, wrong: 2 })
+})
+
 test('[PAR-4] par is the median of rounds that bots play under the same faults; the same each time, and near what bots got', () => {
   const election = scenarios['election'] as Scenario,
     recording = recordRound(election, { seed: 3, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),

@@ -19,6 +19,7 @@ async function alone({ visit, look }: Walk): Promise<void> {
   for (const [name, { recording }, atMs] of [
     ['8-start', eight, 1_000],
     ['8-cut', eight, eight.cutAtMs + 500],
+    ['8-gone', eight, eight.cutAtMs + 4_000],
     ['7-start', seven, 8_000],
   ] as const) {
     await takeUp(page, mission, recording, atMs)
@@ -28,6 +29,7 @@ async function alone({ visit, look }: Walk): Promise<void> {
   }
   for (const [name, { recording }] of [
     ['8-end', eight],
+    ['8-waited', sit(mission, { seed: 1, seats: [0], position: 'figure-8', durationMs: 70_000 })],
     ['7-end', seven],
   ] as const) {
     await takeUp(page, mission, recording, recording.header.settings.durationMs)

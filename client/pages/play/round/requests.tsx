@@ -41,7 +41,7 @@ export function Requests({
   children: ComponentChildren
 }) {
   const outcomes = game.student.outcomes.value.slice(0, logged),
-    { panels = [] } = desk.view
+    { panels = [], untrue = [] } = desk.view
   if (!asked)
     return (
       <section class="side side-right" aria-label={texts.youKnow}>
@@ -103,7 +103,11 @@ export function Requests({
                 <Icon name={marks[one.how]} sizePx={15} />
                 <span>
                   {one.how === 'replied' ? (
-                    one.text
+                    untrue.includes(one.text) ? (
+                      <del>{one.text}</del>
+                    ) : (
+                      one.text
+                    )
                   ) : (
                     <>
                       <span class="mono">{one.command}</span> {one.text}

@@ -14,9 +14,13 @@ const isOpen = (on: On<ReplicatedLog>): on is AppendLetter => isLetter(on, 'appe
 function cutOff(self: Self, append: Append): void {
   const { disk, memory } = self,
     kept = keptBy(disk.log, append),
-    count = disk.log.splice(kept).length
-  if (count === 0) return
-  memory.lost = { index: kept + 1, count, atMs: self.clockMs }
+    dropped = disk.log.splice(kept),
+    cut = { index: kept + 1, atMs: self.clockMs }
+  if (dropped.length === 0) return
+  memory.lost = { ...cut, count: dropped.length }
+  if (memory.commit > kept)
+    memory.gone = { ...cut, commands: dropped.slice(0, memory.commit - kept).map(({ command }) => command) }
+  for (const told of memory.told) told.isGone ||= (told.reply.index ?? 0) > kept
   memory.commit = Math.min(memory.commit, kept)
   for (const [peer, match] of Object.entries(memory.match)) memory.match[peer] = Math.min(match, kept)
 }
@@ -25,6 +29,7 @@ function accept(self: Self, { from, message }: AppendLetter, isDurable: boolean,
   const { disk, memory } = self,
     known = Math.max(0, disk.log.length - message.prev.index)
   for (const command of message.commands.slice(known)) write(disk, message.of, command)
+  if (message.commands.length > 0) memory.refused = null
   // What lies beyond the letter may be left over from another leader: the commit index says nothing of it.
   const same = Math.min(endOf(message), disk.log.length)
   commitUpTo(self, Math.min(message.commit, same))
@@ -58,6 +63,8 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       perform(self, action, out) {
         const { from, message } = letterOf(self, action.letter, 'append'),
           { term, log } = self.disk
+        if (message.term === term && !fits(log, message))
+          self.memory.refused = { term, letter: self.inbox.at(-1)?.n ?? action.letter }
         out.sync()
         out.send(from, { kind: 'no', term, prev: message.prev.index, back: backFrom(log, message) })
       },

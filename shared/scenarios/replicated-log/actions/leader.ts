@@ -58,11 +58,18 @@ export function callsForMore(self: Self, on: On<ReplicatedLog>): boolean {
   return message.match === sent && termAt(self.disk.log, sent + 1) !== termAt(self.disk.log, sent)
 }
 
-/** The entries that have a key: all that wait, or of many those around the last one that a majority has. */
-function toCommit(self: Self): number[] {
+/**
+ * The entries that have a key: all that wait, or of many those around the last one that a majority has.
+ * The keys go round, so that an entry keeps its own for as long as it has one.
+ */
+function toCommit(self: Self): (string | null)[] {
   const last = self.disk.log.length,
     first = Math.max(self.memory.commit + 1, Math.min(copiedUpTo(self) - 1, last - COMMIT_KEYS + 1))
-  return Array.from({ length: Math.min(COMMIT_KEYS, last - first + 1) }, (_, n) => first + n)
+  const shown = Array.from({ length: Math.min(COMMIT_KEYS, last - first + 1) }, (_, n) => first + n)
+  return Array.from(
+    { length: COMMIT_KEYS },
+    (_, place) => shown.find(index => (index - 1) % COMMIT_KEYS === place)?.toString() ?? null,
+  )
 }
 
 /** The verbs of a leader. */
@@ -71,10 +78,10 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
     noted = ({ disk }: Self): { term: number } => ({ term: disk.term })
   return {
     commit: {
-      key: 4,
+      key: 5,
       fields: { index: integer(say.entry, '', 1, INDEX_MAX, 1) },
       label: () => say.commit,
-      row: self => toCommit(self).map(String),
+      row: toCommit,
       option: (self, word) => ({
         label: say.commitUpTo(Number(word)),
         consequence: say.standing(
@@ -90,7 +97,7 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
       },
       // An entry of an older term that a majority has gets no warning: it is the trap of the paper's figure 8.
       warning: (self, { index }) =>
-        index > copiedUpTo(self) ? say.fewCopies(index, copiesOf(self, index), self.peers.length + 1) : null,
+        index > copiedUpTo(self) ? say.fewCopies(copiesOf(self, index), self.peers.length + 1) : null,
       noted: ({ disk }, { index }) => ({ term: termAt(disk.log, index) }),
       perform: (self, { index }) => commitUpTo(self, index),
     },
@@ -116,7 +123,7 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
       },
     },
     append: {
-      key: 7,
+      key: 4,
       fields: { request: request() },
       label: () => say.append,
       consequence: self => say.asEntry(self.disk.log.length + 1),

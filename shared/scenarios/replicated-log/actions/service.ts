@@ -6,6 +6,9 @@ import type { Command, Operation, Reply, Self } from '../types.ts'
 import type { LogWords } from '../words/en.ts'
 import type { Specs } from './specs.ts'
 
+/** Answers that a node remembers: no fewer than its screen lists. */
+const TOLD_KEPT = 6
+
 const toApply = ({ disk, memory }: Self): Command[] =>
   disk.log.slice(memory.applied, memory.commit).map(({ command }) => command)
 
@@ -46,8 +49,10 @@ export const serviceActionsIn = (say: LogWords['keys']): Specs<'apply' | 'answer
       (answerFor(self, on) !== null || (isLeader(self) && indexOf(self.disk.log, on.operation) === null)),
     warning: (self, action) => (answerFor(self, requestOf(self, action.request)) === null ? say.notApplied : null),
     perform(self, action, out) {
-      const waiting = requestOf(self, action.request)
-      out.reply(waiting, answerFor(self, waiting) ?? replyTo(self, waiting.operation, null))
+      const waiting = requestOf(self, action.request),
+        reply = answerFor(self, waiting) ?? replyTo(self, waiting.operation, null)
+      self.memory.told = [...self.memory.told, { reply, isGone: false }].slice(-TOLD_KEPT)
+      out.reply(waiting, reply)
     },
   },
   redirect: {

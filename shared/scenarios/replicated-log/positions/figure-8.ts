@@ -12,13 +12,15 @@ import type { PositionWords } from './words-en.ts'
 /**
  * Figure 8 of the Raft paper (Ongaro and Ousterhout, 2014, section 5.4.2), at its moment (c), with A to E for S1 to S5.
  * A leads term 4 and has copied entry 2, of term 2, to a majority. The plan leads on to (d), where E overwrites it;
- * without the plan A gets to (e), and commits it with entry 3.
+ * that of `figure-8e` leads to (e), where A commits it with entry 3.
  */
 const LOGS: Drawn = { A: [1, 2, 4], B: [1, 2], C: [1, 2], D: [1], E: [1, 3] }
 const TERM = 4,
   MAJORITY = 3
-/** For so long E is away, and A can decide in peace. In ms. */
-const AWAY_MS = 30_000
+/** For so long E is away, in ms. A can decide until it hears of E's election, some 15 s later. */
+const AWAY_MS = 12_000
+/** The least timeout of E, in ms; that of B, C and D is twice as long. */
+const PATIENCE_MS = 30_000
 /** The entry in question. */
 const OLD = { index: 2, term: 2 }
 
@@ -42,6 +44,21 @@ const chaos: readonly PlanStep[] = [
   { do: 'halt', atMs: AWAY_MS, when: { kind: 'reached', milestone: 'new-term-on-majority' } },
 ]
 
+/** On the way to (e) it is A who comes back first. E does when a majority has entry 3, and gets no votes. */
+const chaosOfE: readonly PlanStep[] = [
+  { do: 'fault', id: 'a-is-away', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: AWAY_MS },
+  { do: 'fault', id: 'e-is-gone', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: null },
+  { do: 'halt', atMs: 5 * AWAY_MS, when: { kind: 'reached', milestone: 'own-term-on-majority' } },
+]
+
+/** Customers come when there is a leader who can serve them: nobody is lost by waiting at the start. */
+const customersOf = (node: NodeId): NonNullable<Position<ReplicatedLog>['firstRequests']> =>
+  [1, 2, 3].map(customer => ({
+    atMs: AWAY_MS + customer * 5_000,
+    node,
+    operation: { kind: 'write', customer, number: 1, key: 'x', value: 10 * customer },
+  }))
+
 /**
  * E stands as it comes back, and then waits a minute for votes. B, C and D wait two minutes: with the usual timeouts,
  * voters who take 20 s for a key would stand themselves before E has won, again and again.
@@ -52,7 +69,11 @@ const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs, timings 
     patient = (timeoutMs: number): Disk => ({ ...disk, timing: { timeoutMs, beatMs: (timings as Timing).beatMs } }),
     ok = { atMs: clockMs, term: TERM, says: 'ok' } as const,
     match = { B: 2, C: 2, D: 1 }
-  if (id === 'E') return { disk: patient(AWAY_MS), memory: withWaits(known, TERM, [0, 100]) }
+  if (id === 'E')
+    return {
+      disk: patient(PATIENCE_MS),
+      memory: withWaits({ ...known, waitsSinceMs: clockMs + AWAY_MS - PATIENCE_MS }, TERM, [0, 100]),
+    }
   if (id === 'A')
     return {
       disk,
@@ -68,7 +89,7 @@ const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs, timings 
       },
     }
   return {
-    disk: patient(2 * AWAY_MS),
+    disk: patient(2 * PATIENCE_MS),
     memory: withWaits({ ...known, leader: 'A', heard: { A: { ...ok, says: 'append' } } }, TERM, [100, 100]),
   }
 }
@@ -126,6 +147,7 @@ export const figure8In = ({ figure8: say, picture }: PositionWords): Position<Re
   minutes: 5,
   seats: ['A', 'E', 'B', 'C'],
   state,
+  firstRequests: customersOf('E'),
   chaos,
   milestones: {
     'new-term-on-majority': {
@@ -134,3 +156,23 @@ export const figure8In = ({ figure8: say, picture }: PositionWords): Position<Re
   },
   closing: { ...say.closing, picture: { ...picture, rows: LOGS }, watch: () => watch(say) },
 })
+
+/** The same position with the paper's other ending. */
+export function figure8eIn(words: PositionWords): Position<ReplicatedLog> {
+  const position = figure8In(words),
+    { answer, ...told } = words.figure8e
+  return {
+    ...position,
+    ...told,
+    minutes: 3,
+    seats: ['A', 'B', 'C', 'D'],
+    firstRequests: customersOf('A'),
+    chaos: chaosOfE,
+    milestones: {
+      'own-term-on-majority': {
+        isReached: disks => disks.filter(({ log }) => lastOf(log).term >= TERM).length >= MAJORITY,
+      },
+    },
+    closing: { ...position.closing, answer },
+  }
+}

@@ -17,7 +17,7 @@ export const english = {
       runbook: [
         {
           atMs: 0,
-          say: 'Seven logs, no leader. G stands first, with eleven entries, then F. Ask who will vote for them.',
+          say: 'Seven logs, no leader. G asks for votes first, with eleven entries, then F. Ask who will vote for them.',
         },
         {
           atMs: 40_000,
@@ -34,7 +34,7 @@ export const english = {
     nobody: 'Nobody was elected.',
     won: (node: string): string => `${node} was elected first.`,
     wonWrongly: (node: string): string => `${node} was elected first, against the rules.`,
-    inVain: (nodes: readonly string[]): string => `${and(nodes)} stood, and did not win.`,
+    inVain: (nodes: readonly string[]): string => `${and(nodes)} asked for votes, and did not win.`,
     later: (nodes: readonly string[]): string => `Later leaders: ${nodes.join(', ')}.`,
     cut: (cuts: readonly Cut[]): string =>
       cuts.length === 0
@@ -51,14 +51,14 @@ export const english = {
       runbook: [
         {
           atMs: 0,
-          say: 'A knows that three of five have entry 2. It has half a minute. Do not help: both choices teach.',
+          say: 'A knows that three of five have entry 2. It has about 25 s. Do not help: both choices teach.',
         },
         {
-          atMs: 30_000,
+          atMs: 12_000,
           say: 'A is cut off, and E is back with another entry 2, of term 3. Only E can get a majority.',
         },
         {
-          atMs: 60_000,
+          atMs: 30_000,
           say: 'When a majority follows E, the network heals. Look at the log of A, then end the round.',
         },
       ] as Line[],
@@ -66,12 +66,12 @@ export const english = {
     closing: {
       question: 'Entry 2, of an old term, is on three of five disks. Is it committed?',
       answer:
-        'No. The log of E ends in term 3, which is newer than 2. So B, C and D may elect E, and E replaces entry 2. A must first get entry 3, of its own term, onto a majority. Then E cannot win, and entry 2 is committed with entry 3.',
+        'No. The log of E ends in term 3, which is newer than 2. So B, C and D may elect E, and E replaces entry 2. A must first get entry 3, of its own term, onto a majority. Then E cannot win, and entry 2 is committed with entry 3: play “the other ending” to see it.',
     },
     verdicts: {
       lost: 'Entry 2 was committed too early, and was overwritten.',
       lucky: 'Entry 2 was committed too early. This time it stayed.',
-      waited: 'Entry 2 was never committed, so it was safe to overwrite.',
+      waited: 'A was right to wait: entry 2 was overwritten, and nobody relied on it.',
       kept: 'Entry 2 was committed with a newer entry, as it must be.',
       open: 'Entry 2 was neither committed nor overwritten.',
     },
@@ -79,6 +79,18 @@ export const english = {
     elected: (node: string, term: number, time: string): string => `${node} won term ${term} at ${time}.`,
     cut: (time: string): string => `At ${time} the entry lost its majority.`,
     atEnd: (disks: number): string => `In the end ${disks} of 5 disks had it.`,
+  },
+  figure8e: {
+    title: 'Raft’s Figure 8: the other ending',
+    brief:
+      'The same logs as in Figure 8, but another night. A leads term 4. Its entry 2, from term 2, was never committed. Entry 3 is of its own term. If you are A: decide what you commit, and when. Everybody else: take entries and vote by the rules. Can E still win when it comes back?',
+    runbook: [
+      { atMs: 0, say: 'As before, three of five have entry 2. This time A comes back first, and E stays away.' },
+      { atMs: 12_000, say: 'A sends entry 3. Once a majority has it, one commit covers entries 2 and 3.' },
+      { atMs: 60_000, say: 'E is back, and asks for votes. Ask why it cannot win now.' },
+    ] as Line[],
+    answer:
+      'Not by itself. But once entry 3, of term 4, is on a majority, those logs end in a newer term than the log of E. They deny E their votes, so every later leader has entries 2 and 3. To commit entry 3 commits entry 2 with it.',
   },
 }
 

@@ -54,14 +54,14 @@ export const spanish: PositionWords = {
       runbook: [
         {
           atMs: 0,
-          say: 'A sabe que tres de cinco tienen la entrada 2. Tiene medio minuto. No ayudes: las dos opciones enseñan.',
+          say: 'A sabe que tres de cinco tienen la entrada 2. Tiene unos 25 s. No ayudes: las dos opciones enseñan.',
         },
         {
-          atMs: 30_000,
+          atMs: 12_000,
           say: 'A está aislado, y E vuelve con otra entrada 2, del mandato 3. Solo E puede reunir una mayoría.',
         },
         {
-          atMs: 60_000,
+          atMs: 30_000,
           say: 'Cuando una mayoría sigue a E, la red se cura. Mirad el registro de A, y luego termina la ronda.',
         },
       ],
@@ -69,12 +69,12 @@ export const spanish: PositionWords = {
     closing: {
       question: 'La entrada 2, de un mandato antiguo, está en tres de cinco discos. ¿Está confirmada?',
       answer:
-        'No. El registro de E acaba en el mandato 3, más reciente que el 2. Así que B, C y D pueden elegir a E, y E sustituye la entrada 2. Antes, A debe llevar a una mayoría la entrada 3, de su propio mandato. Entonces E ya no puede ganar, y la 2 se confirma con la 3.',
+        'No. El registro de E acaba en el mandato 3, más reciente que el 2. Así que B, C y D pueden elegir a E, y E sustituye la entrada 2. Antes, A debe llevar a una mayoría la entrada 3, de su propio mandato. Entonces E ya no puede ganar, y la 2 se confirma con la 3: juega «el otro final» para verlo.',
     },
     verdicts: {
       lost: 'La entrada 2 se confirmó antes de tiempo, y fue sustituida.',
       lucky: 'La entrada 2 se confirmó antes de tiempo. Esta vez se quedó.',
-      waited: 'La entrada 2 nunca se confirmó, así que se podía sustituir.',
+      waited: 'A hizo bien en esperar: la entrada 2 fue sustituida, y nadie contaba con ella.',
       kept: 'La entrada 2 se confirmó con otra más reciente, como debe ser.',
       open: 'La entrada 2 ni se confirmó ni fue sustituida.',
     },
@@ -82,5 +82,17 @@ export const spanish: PositionWords = {
     elected: (node, term, time) => `${node} ganó el mandato ${term} en ${time}.`,
     cut: time => `En ${time} la entrada perdió su mayoría.`,
     atEnd: disks => `Al final la tenían ${disks} de 5 discos.`,
+  },
+  figure8e: {
+    title: 'Figura 8 de Raft: el otro final',
+    brief:
+      'Los registros de la figura 8, pero otra noche. A manda en el mandato 4. Su entrada 2, del mandato 2, nunca se confirmó. La 3 es de su propio mandato. Si eres A, decide qué confirmas y cuándo. Los demás: aceptad entradas y votad según las reglas. ¿Podrá ganar E cuando vuelva?',
+    runbook: [
+      { atMs: 0, say: 'Como antes, tres de cinco tienen la entrada 2. Esta vez vuelve primero A, y E sigue fuera.' },
+      { atMs: 12_000, say: 'A envía la entrada 3. Cuando la tiene una mayoría, se confirman a la vez la 2 y la 3.' },
+      { atMs: 60_000, say: 'E vuelve y pide votos. Pregunta por qué ya no puede ganar.' },
+    ],
+    answer:
+      'Por sí sola, no. Pero cuando la entrada 3, del mandato 4, está en una mayoría, esos registros acaban en un mandato más reciente que el de E. Le niegan el voto, así que todo líder posterior tiene las entradas 2 y 3. Confirmar la 3 confirma también la 2.',
   },
 }

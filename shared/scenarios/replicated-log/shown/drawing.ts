@@ -1,8 +1,9 @@
 import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
+import type { Letter } from '../../../sim/model/types.ts'
 import { box, inkOn, labelled, line, text } from '../../marks.ts'
 import { lastOf } from '../log.ts'
-import { copiedUpTo, isLeader } from '../state.ts'
-import type { Command, Self } from '../types.ts'
+import { copiedUpTo, isLeader, justGone } from '../state.ts'
+import type { Command, Message, Self } from '../types.ts'
 import type { LogWords } from '../words/en.ts'
 import { focusOf, rowsOf } from './rows.ts'
 import type { Focus, Row } from './rows.ts'
@@ -15,13 +16,15 @@ const COLUMNS = { least: 9, most: 12 }
 const GAP = 4
 /** The mean width of a letter of the smallest type. */
 const LETTER = 6.8
+/** A cell so wide has room for a word in the place of a sign. */
+const WORD_CELL = 44
 /** The room for each note, whatever the language. */
 const ROOM = { committed: 136, cut: 184 }
 /** For so long the picture tells of entries that were cut off, in ms. */
 const LOST_MS = 12_000
 
 /** A command in the few letters that fit an entry: `x=8` writes, `x?` reads, and a dash does nothing. */
-export const shortText = (command: Command): string =>
+const shortText = (command: Command): string =>
   command === null ? '–' : command.kind === 'write' ? `${command.key}=${command.value}` : `${command.key}?`
 
 interface Grid {
@@ -35,13 +38,17 @@ interface Grid {
   noteY: number
   peers: { y: number; pitch: number }
   termText(term: number): string
+  commandText(command: Command): string
 }
 
 /** The end of the log, unless what the student is asked about lies further back. */
 function indexesOf(self: Self, focus: Focus | null): number[] {
   const end = Math.max(self.disk.log.length, focus?.to ?? 0),
     count = Math.min(COLUMNS.most, Math.max(COLUMNS.least, end)),
-    needed = focus?.from ?? (isLeader(self) ? Math.max(self.memory.commit, copiedUpTo(self) - 1) : end),
+    needed =
+      focus?.from ??
+      justGone(self)?.index ??
+      (isLeader(self) ? Math.max(self.memory.commit, copiedUpTo(self) - 1) : end),
     first = Math.max(1, Math.min(end - count + 1, needed))
   return Array.from({ length: count }, (_, n) => first + n)
 }
@@ -60,6 +67,8 @@ function gridOf(self: Self, { width, height, isCompact }: Canvas, indexes: numbe
     noteY: (own.y + own.height + y) / 2,
     peers: { y, pitch: Math.min(38, (height - y) / self.peers.length) },
     termText: isWide ? say.term : say.shortTerm,
+    commandText: command =>
+      pitch - GAP < WORD_CELL || command?.kind === 'write' ? shortText(command) : say.command(command),
   }
 }
 
@@ -71,14 +80,15 @@ function ownRow({ disk, memory }: Self, grid: Grid, differsFrom: number): Mark[]
       head = text([middle, y / 2 - 1], String(index))
     if (entry === undefined) return [head]
     const tone = index <= memory.commit ? 'own' : index >= differsFrom ? 'leaving' : 'empty',
-      ink = tone === 'own' ? inkOn(tone) : inkOn('empty')
+      ink = tone === 'own' ? inkOn(tone) : inkOn('empty'),
+      words = grid.commandText(entry.command)
     return [
       head,
       box([grid.x(index), y], grid.cell, height, tone),
-      text([middle, y + height * 0.28], shortText(entry.command), {
+      text([middle, y + height * 0.28], words, {
         ...ink,
         mono: true,
-        sizePx: grid.cell > 44 ? 15 : 13,
+        sizePx: grid.cell > Math.max(WORD_CELL, words.length * 10) ? 15 : 13,
       }),
       text([middle, y + height * 0.73], grid.termText(entry.term), ink),
     ]
@@ -156,9 +166,46 @@ function notes(self: Self, grid: Grid, canvas: Canvas, cut: ReturnType<typeof cu
   return marks
 }
 
+/** In the place of the notes: committed entries that were cut off, each struck through below its successor. */
+function goneNotes(
+  { index, commands }: NonNullable<Self['memory']['gone']>,
+  grid: Grid,
+  canvas: Canvas,
+  say: Say,
+): Mark[] {
+  const { noteY: y } = grid,
+    [first = 1] = grid.indexes,
+    from = grid.x(Math.max(first, index)),
+    to = grid.x(index + commands.length),
+    label =
+      to + ROOM.cut <= canvas.width
+        ? [text([Math.max(from, to), y], say.gone, { anchor: 'start', ink: 'strong' })]
+        : from >= ROOM.cut
+          ? [text([Math.min(from, canvas.width) - GAP, y], say.gone, { anchor: 'end', ink: 'strong' })]
+          : []
+  return [
+    ...label,
+    ...commands.flatMap((command, n) => {
+      const x = grid.x(index + n)
+      if (!grid.indexes.includes(index + n)) return []
+      return [
+        text([x + grid.cell / 2, y], grid.commandText(command), { mono: true, ink: 'strong' }),
+        line(
+          [
+            [x + GAP, y + 4],
+            [x + grid.cell - GAP, y - 4],
+          ],
+          { ink: 'own' },
+        ),
+      ]
+    }),
+  ]
+}
+
 /** The own row is whole, and filled as far as it is committed. Of the others there is only what they have told. */
-export function drawing(self: Self, canvas: Canvas, say: Say): Drawing {
-  const focus = focusOf(self),
+export function drawing(self: Self, canvas: Canvas, inHand: Letter<Message> | undefined, say: Say): Drawing {
+  const focus = focusOf(self, inHand),
+    gone = justGone(self),
     grid = gridOf(self, canvas, indexesOf(self, focus), say),
     cut = cutOf(self, focus, say),
     left = grid.x(grid.indexes[0] ?? 1) - 8,
@@ -169,7 +216,7 @@ export function drawing(self: Self, canvas: Canvas, say: Say): Drawing {
       ...(canvas.isCompact ? [] : [text([left, y / 2 - 1], say.entry, { anchor: 'end' })]),
       text([left, y + height / 2], canvas.isCompact ? self.id : say.you, { anchor: 'end', ink: 'strong', sizePx: 15 }),
       ...ownRow(self, grid, focus?.differsFrom ?? Infinity),
-      ...notes(self, grid, canvas, cut, say),
+      ...(gone === null ? notes(self, grid, canvas, cut, say) : goneNotes(gone, grid, canvas, say)),
       ...rowsOf(self, focus?.peer ?? self.memory.leader).flatMap((row, place) => peerRow(row, place, grid, say)),
     ],
   }

@@ -6,7 +6,7 @@ import { letterOf, requestOf } from '../../usual/in-hand.ts'
 import { majority, otherVote } from '../../voting/ballots.ts'
 import { isSound } from '../allows.ts'
 import { conflictIn, endOf, fits, isUpToDate, keptBy, lastOf } from '../log.ts'
-import { isLeader, mayCommit } from '../state.ts'
+import { copiedUpTo, isLeader, isTempted, mayCommit } from '../state.ts'
 import type { Action, ReplicatedLog, Self } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
 import { awake, committedIn, copiesIn, has, lackedBy, leaderIn, spotIn } from './truth.ts'
@@ -140,6 +140,12 @@ function surprise(self: Self, truth: Cluster, say: HindsightWords['headlines']):
 /** What a node believed and did, beside what was the case. */
 export const hindsightIn = (words: HindsightWords): Hindsight<ReplicatedLog> => ({
   review: (self, action, truth) => review(self, action, truth, words),
+  temptation(self, truth) {
+    if (!isTempted(self)) return null
+    const index = copiedUpTo(self),
+      { was } = reviewCommit(self, { kind: 'commit', index }, truth, words)
+    return { action: 'commit', review: { did: words.did.waited(spotIn(self, index)), was, fitted: true, weight: 9 } }
+  },
   surprise: (self, truth) => surprise(self, truth, words.headlines),
   peer: (self, peer) => ({
     was: words.was.log(lastOf(peer.disk.log), isLeader(peer)),

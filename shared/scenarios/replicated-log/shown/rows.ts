@@ -1,6 +1,7 @@
-import type { NodeId } from '../../../sim/model/types.ts'
+import type { Letter, NodeId } from '../../../sim/model/types.ts'
+import { isLetter } from '../../usual/in-hand.ts'
 import { conflictIn, endOf, fits, termAt } from '../log.ts'
-import type { Self, Spot } from '../types.ts'
+import type { Append, Message, Self, Spot } from '../types.ts'
 import { appendInHand, asksOf } from '../letters.ts'
 
 /** What a node knows of the logs of its peers, for the drawing. */
@@ -29,39 +30,48 @@ function differsFrom({ disk: { log } }: Self, last: Spot): number | null {
   return own !== last.term ? last.index : last.index < log.length ? last.index + 1 : null
 }
 
-export function focusOf(self: Self): Focus | null {
-  const letter = appendInHand(self),
+/** `inHand`: the letter whose card has the keys; absent: the one that the desk would hold out. */
+export function focusOf(self: Self, inHand?: Letter<Message>): Focus | null {
+  const letter =
+      (inHand?.handled === false ? inHand : null) ??
+      appendInHand(self) ??
+      asksOf(self).findLast(({ handled }) => !handled) ??
+      null,
     { log } = self.disk
-  if (letter !== null) {
+  if (isLetter(letter, 'append')) {
     const { from: peer, message } = letter,
       { index } = message.prev,
-      differs = fits(log, message) ? conflictIn(log, message) : index <= log.length ? index : null
+      // A letter that does not fit cuts nothing.
+      differs = fits(log, message) ? conflictIn(log, message) : null
     return { peer, from: index, to: endOf(message), differsFrom: differs }
   }
-  const ask = asksOf(self).findLast(({ handled }) => !handled)
-  if (ask === undefined) return null
-  const { last } = ask.message
-  return { peer: ask.from, from: last.index, to: last.index, differsFrom: differsFrom(self, last) }
+  if (!isLetter(letter, 'ask-vote')) return null
+  const { last } = letter.message
+  return { peer: letter.from, from: last.index, to: last.index, differsFrom: differsFrom(self, last) }
+}
+
+/** The term of an entry as a leader's letters tell it; null where none does. Within its term a leader's log only grows. */
+function toldIn(appends: readonly Append[], index: number): number | null {
+  const append = appends.findLast(one => index >= one.prev.index && index <= endOf(one))
+  return append === undefined ? null : index === append.prev.index ? append.prev.term : append.of
 }
 
 /** A row for each peer; `first` stands right below the own log. */
 export function rowsOf(self: Self, first: NodeId | null): Row[] {
-  const letter = appendInHand(self),
+  const letters = self.inbox.filter(one => isLetter(one, 'append')).filter(one => one.message.term === self.disk.term),
     asks = asksOf(self)
   return self.peers
     .toSorted((a, b) => Number(b === first) - Number(a === first))
     .map(peer => {
       const last = asks.findLast(({ from }) => from === peer)?.message.last,
-        append = letter?.from === peer ? letter.message : null,
+        appends = letters.flatMap(({ from, message }) => (from === peer ? message : [])),
         match = self.memory.match[peer] ?? 0
       return {
         peer,
         endsAt: last?.index ?? null,
         termAt(index) {
           if (last !== undefined) return index === last.index ? last.term : null
-          if (append !== null && index >= append.prev.index && index <= endOf(append))
-            return index === append.prev.index ? append.prev.term : append.of
-          return index <= match ? termAt(self.disk.log, index) : null
+          return toldIn(appends, index) ?? (index <= match ? termAt(self.disk.log, index) : null)
         },
       }
     })

@@ -3,10 +3,20 @@ import type { PeerView, StudentView, Told, ToldRequest } from '../../../sim/mode
 import type { Letter, NodeId, OpenRequest } from '../../../sim/model/types.ts'
 import { FILL, majority, otherVote } from '../../voting/ballots.ts'
 import { endOf, indexOf, lastOf, termAt } from '../log.ts'
-import { answerFor, copiedUpTo, copiesOf, isLeader, standAtMs, timingOf, votesOf } from '../state.ts'
+import {
+  answerFor,
+  copiedUpTo,
+  copiesOf,
+  isLeader,
+  isTempted,
+  justGone,
+  standAtMs,
+  timingOf,
+  votesOf,
+} from '../state.ts'
 import type { AppendLetter, Message, Operation, ReplicatedLog, Self } from '../types.ts'
 import type { LogWords } from '../words/en.ts'
-import { appendInHand, isOvertaken } from '../letters.ts'
+import { appendInHand, isCovered, isOvertaken } from '../letters.ts'
 
 type Say = LogWords['screen']
 
@@ -29,17 +39,32 @@ function peerView(self: Self, peer: NodeId, say: Say): PeerView {
   }
 }
 
-function nowOf(self: Self, say: Say): Pick<StudentView, 'now' | 'nowAbout' | 'nowBetween'> {
-  const { disk, memory } = self
+/** What it means that committed entries were cut off from an index on: worst of all, a write that was told done. */
+function goneText({ memory }: Self, from: number, say: Say): string {
+  const write = memory.told.findLast(
+    ({ reply, isGone }) => isGone && reply.operation.kind === 'write' && (reply.index ?? 0) >= from,
+  )
+  return write === undefined ? say.commitGone(from) : say.answerGone(write.reply.operation)
+}
+
+function nowOf(self: Self, say: Say): Pick<StudentView, 'now' | 'nowAbout' | 'hint'> {
+  const { disk, memory } = self,
+    gone = justGone(self)
   if (isLeader(self)) {
     if (memory.commit >= disk.log.length) return { now: null }
     const index = Math.max(memory.commit + 1, copiedUpTo(self))
     return {
-      now: say.waitsForCommit(index, termAt(disk.log, index) ?? 0, copiesOf(self, index), self.peers.length + 1),
+      now: say.waitsForCommit(
+        disk.log[index - 1]?.command === null,
+        { index, term: termAt(disk.log, index) ?? 0 },
+        copiesOf(self, index),
+        self.peers.length + 1,
+      ),
+      ...(isTempted(self) ? { hint: say.oldTerm(index, disk.term) } : {}),
     }
   }
   if (self.clockMs >= standAtMs(self)) return { now: say.nobodyLeads, nowAbout: 'stand' }
-  if (memory.role !== 'candidate') return { now: null }
+  if (memory.role !== 'candidate') return { now: gone === null ? null : goneText(self, gone.index, say) }
   const now = say.votesOf(votesOf(self), majority(self))
   return votesOf(self) >= majority(self) ? { now, nowAbout: 'lead' } : { now }
 }
@@ -60,6 +85,7 @@ function view(self: Self, say: Say): StudentView {
       ? null
       : { label: say.election(disk.term), fromMs: memory.waitsSinceMs, dueMs: standAtMs(self) },
     aim: isLeader(self) ? null : memory.leader,
+    untrue: memory.told.flatMap(({ reply, isGone }) => (isGone ? say.replied(reply) : [])),
     ...nowOf(self, say),
   }
 }
@@ -71,6 +97,7 @@ function tellAppend(self: Self, letter: AppendLetter, say: Say): Told {
     { prev } = message,
     text = message.commands.length === 0 ? say.beats(from) : say.sends(from, prev.index + 1, endOf(message), message.of)
   if (!letter.handled && isOvertaken(self, letter)) return { text, why: say.hasThem, stale: true }
+  if (!letter.handled && isCovered(self, letter)) return { text, why: say.saidNo, stale: true }
   const own = (index: number): string => {
       const term = termAt(log, index)
       return term === null ? say.endsAt(log.length) : say.yours(index, term)
@@ -87,7 +114,7 @@ function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
   switch (message.kind) {
     case 'ask-vote': {
       const other = otherVote(self, letter),
-        logs = say.logs(message.last, lastOf(self.disk.log))
+        logs = say.logs(from, message.last, lastOf(self.disk.log))
       return {
         text: say.asksVote(from, message.term),
         why: other === null ? logs : `${say.voted(other === self.id ? null : other)} ${logs}`,
@@ -101,7 +128,11 @@ function tellLetter(self: Self, letter: Letter<Message>, say: Say): Told {
     case 'ok':
       return { text: say.has(from, message.match), why: null, stale: false }
     case 'no':
-      return { text: say.saysNo(from, message.prev), why: null, stale: false }
+      return {
+        text: isLeader(self) ? say.wants(from, message.back + 1) : say.saysNo(from, message.term),
+        why: null,
+        stale: false,
+      }
   }
 }
 

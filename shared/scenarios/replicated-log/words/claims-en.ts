@@ -21,6 +21,11 @@ export const english: { readonly [C in ClaimId]: ClaimWords } = {
         ? `Entry ${v['index']} of term ${v['term']} was ${told(v['firstCommand'])} at ${v['first']}, and ${told(v['secondCommand'])} at ${v['second']}.`
         : claims['log-matching'].sentence(v),
   },
+  'no-lost-commit': {
+    ...claims['no-lost-commit'],
+    // “A committed entry 7” would read as if A were an article.
+    sentence: v => `Node ${claims['no-lost-commit'].sentence(v)}`,
+  },
   'state-machine-safety': {
     ...claims['state-machine-safety'],
     sentence: v =>

@@ -51,7 +51,6 @@ export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
   },
   linearizable: {
     ...linearizableInSpanish,
-    prevention:
-      'Pon también las lecturas en el registro, y responde solo cuando la entrada esté confirmada y aplicada.',
+    prevention: 'Responde solo con una entrada bien confirmada: tanto a lecturas como a escrituras.',
   },
 }

@@ -6,7 +6,7 @@ import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { Role } from '../../voting/ballots.ts'
 import type { ClaimId } from '../claims.ts'
 import { english as positions } from '../positions/words-en.ts'
-import type { ReplicatedLog, Reply, Spot } from '../types.ts'
+import type { ReplicatedLog, Command, Operation, Reply, Spot } from '../types.ts'
 import { english as claims } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
@@ -25,14 +25,19 @@ const screen = {
   },
   badge: (role: Role, length: number): string => `${role}, ${count(length)}`,
   plate: { term: 'Term', entries: 'Entries', committed: 'Committed' },
-  election: (term: number): string => `term ${term}, next election`,
+  election: (term: number): string => `term ${term} ends`,
   nobodyLeads: 'You have heard no leader for your whole timeout.',
   votesOf: (votes: number, majority: number): string => `You have ${ofNeeded(votes, majority)} votes.`,
-  waitsForCommit: (index: number, term: number, copies: number, nodes: number): string =>
-    `Entry ${index} of term ${term} is on ${copies} of ${nodes} disks.`,
+  waitsForCommit: (isEmpty: boolean, { index, term }: Spot, copies: number, nodes: number): string =>
+    `${isEmpty ? 'The empty entry' : 'Entry'} ${index} of term ${term} is known to be on ${copies} of ${nodes} disks.`,
+  oldTerm: (index: number, term: number): string =>
+    `Entry ${index} is of an older term: its copies prove nothing. Wait until a majority has an entry of term ${term}.`,
+  commitGone: (index: number): string => `For you entry ${index} was committed. It is gone.`,
+  answerGone: (operation: Operation): string =>
+    `You told a customer that “${command(operation)}” was done. It is gone.`,
   over: (term: number): string => `Term ${term} is over.`,
   asksVote: (node: string, term: number): string => `${node} asks for your vote in term ${term}`,
-  logs: (theirs: Spot, own: Spot): string => `Its log: ${end(theirs)}. Yours: ${end(own)}.`,
+  logs: (node: string, theirs: Spot, own: Spot): string => `Log of ${node}: ${end(theirs)}. Yours: ${end(own)}.`,
   voted: (node: string | null): string => `You voted for ${node ?? 'yourself'} in this term.`,
   votesForYou: (node: string): string => `${node} votes for you`,
   denies: (node: string): string => `${node} denies you its vote`,
@@ -43,9 +48,11 @@ const screen = {
   follows: ({ index, term }: Spot): string => `It comes after entry ${index} of term ${term}.`,
   yours: (index: number, term: number): string => `Your entry ${index} is of term ${term}.`,
   endsAt: (length: number): string => (length === 0 ? 'Your log is empty.' : `Your log ends at ${length}.`),
+  saidNo: 'Your no covers this one too.',
   hasThem: 'You have all of it by now.',
   has: (node: string, match: number): string => `${node} has your log up to entry ${match}`,
-  saysNo: (node: string, prev: number): string => `${node} says no to what follows entry ${prev}`,
+  wants: (node: string, index: number): string => `${node} says no: send again from entry ${index}`,
+  saysNo: (node: string, term: number): string => `${node} says no: it is in term ${term}`,
   command,
   notInLog: 'It is not in your log.',
   noLeader: 'You know of no leader.',
@@ -61,6 +68,8 @@ const picture = {
   you: 'you',
   term: (term: number): string => `term ${term}`,
   shortTerm: (term: number): string => `T${term}`,
+  command: (one: Command): string => (one === null ? 'empty' : command(one)),
+  gone: 'was committed, is gone',
   ends: 'ends',
   committed: (index: number): string => (index === 0 ? 'no commit known' : `committed up to ${index}`),
   differs: (node: string): string => `not in the log of ${node}`,
@@ -83,7 +92,7 @@ const keys = {
   setTiming: 'Set the times',
   timeout: 'Least wait for a leader',
   beatEvery: 'Heartbeat every',
-  timingPrice: 'shorter: more elections, or more letters',
+  timingPrice: { timeoutMs: 'shorter: more elections', beatMs: 'shorter: more letters' },
   take: 'Take',
   refuse: 'Say no',
   cut: 'Cut and take',
@@ -103,8 +112,8 @@ const keys = {
   commit: 'Commit',
   commitUpTo: (index: number): string => `Commit up to ${index}`,
   standing: (term: number, copies: number, nodes: number): string => `term ${term}, on ${copies} of ${nodes}`,
-  fewCopies: (index: number, copies: number, nodes: number): string =>
-    `Entry ${index} is on only ${copies} of ${nodes} disks. Press again to commit anyway.`,
+  fewCopies: (copies: number, nodes: number): string =>
+    `Only ${copies} of ${nodes} known. Press again to commit anyway.`,
   apply: 'Apply',
   upTo: (index: number): string => `up to entry ${index}`,
   answer: 'Answer',
@@ -142,11 +151,12 @@ export const english = {
     'grant-again': 'If the candidate that has your vote asks again, say yes again.',
     'deny-plain': 'Deny your vote for a term that is over, and in a term in which you are a candidate yourself.',
     grant: 'Vote once a term, for a log whose last term is higher than yours, or the same with no fewer entries.',
-    deny: 'Deny if your vote is given, or if your log is further: a higher last term, or the same and more entries.',
+    deny: 'Deny if your vote is given, or if your log is more up to date: a higher last term, or the same and more entries.',
     lead: 'Lead when a majority has voted for you, and begin with an empty entry of your term.',
     'take-plain': 'Say ok to a heartbeat that fits your log, and to entries that you have just taken.',
     'refuse-plain': 'Say no to the leader of a term that is over.',
-    take: 'If you have the entry before them, with the same term, take the entries. Keep all that does not differ.',
+    'refuse-again': 'Once you have said no, say no again until a letter fits.',
+    take: 'If you have the entry before them, with the same term, take the entries. Cut nothing: the leader counts on each ok.',
     cut: 'If the entry before fits, but one of yours has another term than the leader’s: cut there, and take.',
     refuse: 'If you lack the entry before them, or yours has another term, say no. The leader will go back.',
     'catch-up': 'Send a follower what it lacks, one term at a time. After a no, begin further back.',

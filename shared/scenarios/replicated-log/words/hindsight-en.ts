@@ -21,6 +21,7 @@ export const hindsight = {
     refuse: (node: string, first: number, last: number): string => `You said no to ${letter(node, first, last)}.`,
     cut: (first: number, last: number): string => `You cut off your ${entries(first, last)}.`,
     commit: ({ index, term }: Spot): string => `You committed entry ${index} of term ${term}.`,
+    waited: ({ index, term }: Spot): string => `You did not commit entry ${index} of term ${term}.`,
     stand: (term: number): string => `You started an election for term ${term}.`,
     lead: (term: number): string => `You took the lead of term ${term}.`,
     answer: (operation: Operation): string => `You answered “${command(operation)}”.`,
@@ -29,13 +30,13 @@ export const hindsight = {
   was: {
     termOver: (term: number): string => `Term ${term} was over.`,
     votedFor: (node: string): string => `${node} had your vote already.`,
-    further: (own: Spot): string => `Your log was further: ${end(own)}.`,
+    further: (own: Spot): string => `Your log was more up to date: ${end(own)}.`,
     lacked: (node: string, index: number): string => `${node} lacked the committed entry ${index}.`,
     hadAll: (node: string): string => `${node} had all that was committed.`,
     noPrev: ({ index, term }: Spot): string => `You did not have the entry before: ${index} of term ${term}.`,
     differed: (index: number, node: string, copies: number, nodes: number): string =>
       `${node} had another entry ${index}. Yours was on ${copies} of ${nodes} disks.`,
-    late: (node: string): string => `Nothing in the letter of ${node} differed from your log.`,
+    late: (node: string): string => `The letter was late, and nothing differed. ${node} may count on what follows it.`,
     fitted: 'It fitted your log.',
     copies: (copies: number, nodes: number): string => `It was on ${copies} of ${nodes} disks.`,
     oldTerm: (term: number): string => `But you led term ${term}: copies of an older entry prove nothing.`,

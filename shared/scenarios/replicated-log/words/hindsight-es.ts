@@ -19,6 +19,7 @@ export const hindsight: HindsightWords = {
     refuse: (node, first, last) => `Rechazaste ${letter(node, first, last)}.`,
     cut: (first, last) => `Cortaste ${entries(first, last)}.`,
     commit: ({ index, term }) => `Confirmaste la entrada ${index} del mandato ${term}.`,
+    waited: ({ index, term }) => `No confirmaste la entrada ${index} del mandato ${term}.`,
     stand: term => `Te presentaste para el mandato ${term}.`,
     lead: term => `Tomaste el mando en el mandato ${term}.`,
     answer: operation => `Respondiste a «${command(operation)}».`,
@@ -33,7 +34,7 @@ export const hindsight: HindsightWords = {
     noPrev: ({ index, term }) => `No tenías la entrada anterior: la ${index} del mandato ${term}.`,
     differed: (index, node, copies, nodes) =>
       `${node} tenía otra entrada ${index}. La tuya estaba en ${copies} de ${nodes} discos.`,
-    late: node => `Nada en la carta de ${node} difería de tu registro.`,
+    late: node => `La carta llegó tarde, y nada difería. ${node} puede contar con lo que la sigue.`,
     fitted: 'Encajaba en tu registro.',
     copies: (copies, nodes) => `Estaba en ${copies} de ${nodes} discos.`,
     oldTerm: term => `Pero tu mandato era el ${term}: las copias de una entrada anterior no prueban nada.`,

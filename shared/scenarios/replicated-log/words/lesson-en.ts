@@ -8,7 +8,7 @@ export const lesson: Lesson = {
     rules: [
       { strong: 'Take entries', rest: 'if you have the one before them, with the same term. If not, say no.' },
       { strong: 'Cut only what differs:', rest: 'same index, another term.' },
-      { strong: 'Vote for a log that is not behind:', rest: 'a higher last term, or the same and no shorter.' },
+      { strong: 'Vote once a term,', rest: 'for a log with a higher last term, or the same and no shorter.' },
       { strong: 'Commit', rest: 'an entry of your own term that a majority has.' },
     ],
   },
@@ -29,7 +29,11 @@ export const lesson: Lesson = {
       answers: ['They are merged in', 'They are cut off', 'They are committed later', 'They move to the end'],
     },
     { atMs: 118_000, say: 'The cut has healed. Look at the logs of the minority: who loses entries?' },
-    { atMs: 140_000, say: 'Let letters overtake each other. A late letter must not shorten a log.', does: 'reorder' },
+    {
+      atMs: 140_000,
+      say: 'Let letters overtake each other. A late letter must not shorten a log: the leader has counted the rest.',
+      does: 'reorder',
+    },
     {
       atMs: 175_000,
       say: 'Cut one follower off. It will come back with a high term and a short log.',
@@ -52,7 +56,7 @@ export const lesson: Lesson = {
       answers: ['That it was done', 'That it had failed', 'Nothing yet'],
     },
     {
-      ask: 'One log has 9 entries and last term 3. Another has 8 entries and last term 4. Which is further?',
+      ask: 'One log has 9 entries and last term 3. Another has 8 entries and last term 4. Which is more up to date?',
       facts: 'leader-completeness',
       answers: ['The one with 9 entries', 'The one with last term 4', 'Neither'],
     },

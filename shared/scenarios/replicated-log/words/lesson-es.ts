@@ -8,7 +8,7 @@ export const lesson: Lesson = {
     rules: [
       { strong: 'Acepta entradas', rest: 'si tienes la anterior, con el mismo mandato. Si no, rechaza.' },
       { strong: 'Corta solo lo que difiere:', rest: 'mismo índice, otro mandato.' },
-      { strong: 'Vota por un registro al día:', rest: 'último mandato mayor, o igual y no más corto.' },
+      { strong: 'Un voto por mandato:', rest: 'a un último mandato mayor, o igual y sin menos entradas.' },
       { strong: 'Confirma', rest: 'una entrada de tu mandato que tenga una mayoría.' },
     ],
   },

@@ -102,6 +102,8 @@ export interface StudentView {
   nowBetween?: readonly string[]
   /** A hint that takes the place of the rules' sentences, where those would say nothing or mislead. */
   hint?: string
+  /** Answers of this node, as `tellReply` tells them, that it knows to be untrue by now: they are struck through. */
+  untrue?: readonly string[]
   /** The peer that an action would go to if the student picks none; absent: the one last heard to lead. */
   aim?: NodeId | null
   /** Beside the stage, below the customers; where nobody asks for anything, in their place. */
@@ -232,6 +234,8 @@ export interface Surprise {
 export interface Hindsight<S extends Shape = Shape> {
   /** Asked just before the action is performed; null for one that is not worth a word. */
   review(self: Self<S>, action: S['action'], truth: Truth<S>): Review | null
+  /** A wrong key that tempts now, and what to say of a student who leaves it alone; null for none. Asked at alarms. */
+  temptation?(self: Self<S>, truth: Truth<S>): { action: S['action']['kind']; review: Review } | null
   /** Beside cuts and crashes, which every mission has; null where the node was right. `breaches`: those so far. */
   surprise(self: Self<S>, truth: Truth<S>, breaches?: readonly FactOf<'breached'>[]): Surprise | null
   /** What a peer held that had not crashed, and whether `self` had another idea of it. */

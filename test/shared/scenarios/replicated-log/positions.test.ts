@@ -16,6 +16,8 @@ import { counting, mission } from './counting.ts'
 import { futuresOf } from '../../../../shared/fork/futures.ts'
 import { originOf } from '../../../../shared/fork/run.ts'
 import { replay } from '../../../../shared/recording/replay.ts'
+import { chiefMoments } from '../../../../shared/reveal/chief-moments.ts'
+import { revealOf } from '../../../../shared/reveal/reveal.ts'
 import { parRounds } from '../../../../shared/report/par.ts'
 
 const positions = mission.positions!,
@@ -120,8 +122,40 @@ describe('figure 8', () => {
     expect(parRounds(originOf(mission, played, 0))(1).total).toBeGreaterThan(0)
   })
 
+  test('[FIGURE-8-7] with the other ending entry 3 saves entry 2, and E is never elected', () => {
+    for (const seed of SEEDS)
+      for (const seats of [[0], [0, 1, 2, 3, 4]]) {
+        const ended = seen('figure-8e', onFact =>
+          sit(mission, { seed, seats, keyS: [2, 20], position: 'figure-8e', onFact }),
+        )
+        expect(ended, `seed ${seed}`).toMatchObject({ verdict: verdicts.kept, broken: [] })
+        expect(ended.lostFrom, `seed ${seed}`).toEqual({ E: 1 })
+      }
+  })
+
+  test('[FIGURE-8-8] who waits is praised for it and loses no customer; who commits, however late, is not praised', () => {
+    const momentsOf = (who: Scenario) => {
+        const { recording } = sit(who, {
+          seed: 1,
+          seats: [0],
+          keyS: [14, 14],
+          position: 'figure-8',
+          durationMs: 90_000,
+        })
+        return revealOf(mission, recording, 0).moments
+      },
+      praise = expect.objectContaining({
+        verdict: 'good',
+        review: expect.objectContaining({ did: 'You did not commit entry 2 of term 2.' }),
+      }),
+      waited = momentsOf(mission)
+    expect(chiefMoments(waited)).toContainEqual(praise)
+    expect(waited.filter(({ kind }) => kind === 'left')).toEqual([])
+    expect(momentsOf(counting)).not.toContainEqual(praise)
+  })
+
   test('that is cut short says that nothing was settled', () => {
-    expect(byBots('figure-8', { durationMs: 20_000 })).toMatchObject({
+    expect(byBots('figure-8', { durationMs: 10_000 })).toMatchObject({
       verdict: verdicts.open,
       story: 'In the end 3 of 5 disks had it.',
     })

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { waitsFor } from '../../../../shared/analysis/decisions/waiting.ts'
 import { replicatedLog } from '../../../../shared/scenarios/replicated-log/index.ts'
 import type { ReplicatedLog, Self } from '../../../../shared/scenarios/replicated-log/types.ts'
 import { CANVASES } from '../../../../shared/sim/model/shown/drawing.ts'
@@ -41,6 +42,7 @@ describe('the desk', () => {
     a.leads()
     a.self.memory.commit = 1
     for (const peer of ['B', 'C']) a.hears(peer, { kind: 'ok', term: 4, match: 2 })
+    expect(a.desk().view.hint).toContain('Wait until a majority has an entry of term 4')
     expect(a.desk().dock.map(({ action, consequence, warning }) => [action, consequence, warning !== null])).toEqual([
       [{ kind: 'commit', index: 2 }, 'term 2, on 3 of 5', false],
       [{ kind: 'commit', index: 3 }, 'term 4, on 1 of 5', true],
@@ -54,6 +56,50 @@ describe('the desk', () => {
     const keys = a.desk().dock.map(({ action }) => action)
     expect(keys).toHaveLength(3)
     expect(keys).toContainEqual({ kind: 'commit', index: match })
+  })
+
+  test('[LOG-DESK-5] an entry keeps its key while others come and go', () => {
+    const a = node([1, 1]),
+      keyOf = (index: number) => a.desk().dock.find(({ action }) => action['index'] === index)
+    a.leads()
+    const { id, number } = keyOf(3)!
+    a.does({ kind: 'commit', index: 1 })
+    a.self.disk.log.push({ written: 4, term: 2, command: null })
+    expect(keyOf(3)).toMatchObject({ id, number })
+    expect(a.desk().dock.map(key => key.number)).toEqual([5, 6, 7])
+  })
+
+  test('[LOG-DESK-6] one no speaks for all letters that do not fit, until entries are taken', () => {
+    const a = node([1, 1, 1]),
+      asked = (level: 'L0' | 'L2') => waitsFor(mission, level, a.self).rule,
+      first = a.hears('B', append(2, [4, 2]))
+    a.hears('B', append(2, [3, 2], 1))
+    a.does({ kind: 'refuse', letter: first })
+    expect(a.desk().cards.filter(({ state }) => state === 'hot' || state === 'new')).toEqual([])
+    expect(asked('L0')).toBeNull()
+    const again = a.hears('B', append(2, [5, 2]))
+    expect([asked('L0'), asked('L2')]).toEqual(['refuse-again', null])
+    a.does({ kind: 'refuse', letter: again })
+    a.does({ kind: 'cut', letter: a.hears('B', append(2, [1, 1], 4)), durable: true })
+    a.hears('B', append(2, [7, 2]))
+    expect(asked('L2')).toBe('refuse')
+  })
+
+  test.each([2, 3])('[LOG-DESK-7] tells of an answer whose entry is cut off, and of no other: cut at %i', cutAt => {
+    const a = node([1, 1, 1]),
+      operation = { kind: 'write', customer: 1, number: 1, key: 'x', value: 59 } as const
+    a.self.disk.log[1]!.command = operation
+    a.self.requests.push({ n: 1, operation, atMs: 0, deadlineAtMs: 9 })
+    a.self.memory.commit = 2
+    a.does({ kind: 'apply' })
+    a.does({ kind: 'answer', request: 1 })
+    a.does({ kind: 'cut', letter: a.hears('B', append(2, [cutAt - 1, 1], 1)), durable: true })
+    expect(a.desk().view).toMatchObject(
+      cutAt === 2
+        ? { now: 'You told a customer that “put x=59” was done. It is gone.', untrue: ['put x=59: ok, entry 2'] }
+        : { now: null, untrue: [] },
+    )
+    expect(wordsOf(a.self).includes('was committed, is gone')).toBe(cutAt === 2)
   })
 })
 
@@ -72,6 +118,21 @@ describe('the drawing', () => {
     expect(wordsOf(a.self)).toContain('you cut off 2 entries here')
     a.self.clockMs += 13_000
     expect(wordsOf(a.self).join()).not.toContain('cut off')
+  })
+
+  test('[LOG-DRAWING-4] draws the candidate whose card has the keys', () => {
+    const a = node([1, 1, 1])
+    for (const from of ['E', 'B']) a.hears(from, { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
+    expect(replicatedLog.drawing!(a.self, CANVASES[0], null, a.self.inbox[0]).marks).toContainEqual(
+      expect.objectContaining({ text: 'not in the log of E' }),
+    )
+  })
+
+  test('[LOG-DRAWING-5] keeps what earlier letters told, and draws no cut for a letter that does not fit', () => {
+    const a = node([1, 1, 1, 1])
+    a.does({ kind: 'refuse', letter: a.hears('B', append(2, [3, 2], 1)) })
+    a.hears('B', append(2, [4, 2]))
+    expect(['told', 'leaving'].map(tone => boxesOf(a.self, tone))).toEqual([2, 0])
   })
 
   test('[LOG-DRAWING-3] has room for seven logs of twelve entries, wherever the cut is', () => {
@@ -98,7 +159,7 @@ describe('the reveal', () => {
       letter = a.hears('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
     a.self.memory.commit = 2
     expect(review(a.self, { kind: 'grant', letter }, truthOf(a.self, node([1]).self))).toMatchObject({
-      was: 'Your log was further: 3 entries, last term 1. B lacked the committed entry 2.',
+      was: 'Your log was more up to date: 3 entries, last term 1. B lacked the committed entry 2.',
       fitted: false,
     })
   })

@@ -5,6 +5,7 @@ import { playSeeds } from '../../../../../server/cli/swarm/play-seeds.ts'
 import { table } from '../../../../../server/cli/print.ts'
 import type { Totals } from '../../../../../server/cli/swarm/tally.ts'
 import type { Failure } from '../../../../../shared/shrink/failure.ts'
+import { whereItShows } from '../../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../../shared/recording/play-headless.ts'
 import type { Seed } from '../../../../../shared/sim/model/types.ts'
 import { SHRINK_RUNS_MAX } from '../../../../../shared/shrink/shrink.ts'
@@ -20,14 +21,15 @@ const DURATION_MS = 300_000
 /** Seeds within which a monkey must find a misconception. */
 const SEEDS_MAX = 1_000
 
-const planOf = (id: string, rules: string): RoundPlan => ({
-  seed: 1,
-  rules,
-  nodes: scenarioOf(id).nodes.usual,
-  durationMs: DURATION_MS,
-  chaos: 'monkey',
-  level: 'L2',
-})
+const planOf = (id: string, rules: string): RoundPlan =>
+  whereItShows(scenarioOf(id), {
+    seed: 1,
+    rules,
+    nodes: scenarioOf(id).nodes.usual,
+    durationMs: DURATION_MS,
+    chaos: 'monkey',
+    level: 'L2',
+  })
 
 /** A crew for as long as `use` takes. */
 async function withCrew<T>(use: (crew: Crew) => Promise<T>): Promise<T> {
