@@ -7,7 +7,7 @@ const READ_PERCENT = 40
 /** Every operation is an entry, and every entry a decision of every node: so there are as many at any size. */
 export const workload: Workload<ReplicatedLog> = {
   customers: (_nodes, level) => (isByHand(level) ? 2 : 3),
-  gapMs: level => (isByHand(level) ? [16_000, 28_000] : [14_000, 26_000]),
+  gapMs: () => [22_000, 34_000],
   deadlineMs: 40_000,
   redirectMs: 500,
   stickyPercent: 0,

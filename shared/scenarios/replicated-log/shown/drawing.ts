@@ -58,7 +58,7 @@ function gridOf(self: Self, { width, height, isCompact }: Canvas, indexes: numbe
     pitch = (width - left) / indexes.length,
     own = isCompact ? { y: 15, height: 32 } : { y: 20, height: 48 },
     y = own.y + own.height + (isCompact ? 19 : 28),
-    isWide = say.term(self.disk.term).length * LETTER <= pitch - GAP
+    isWide = say.term(self.disk.term).length * LETTER <= pitch - 2 * GAP
   return {
     indexes,
     x: index => left + (index - (indexes[0] ?? 1)) * pitch,
@@ -88,7 +88,7 @@ function ownRow({ disk, memory }: Self, grid: Grid, differsFrom: number): Mark[]
       text([middle, y + height * 0.28], words, {
         ...ink,
         mono: true,
-        sizePx: grid.cell > Math.max(WORD_CELL, words.length * 10) ? 15 : 13,
+        sizePx: grid.cell > Math.max(WORD_CELL, words.length * 12) ? 15 : 13,
       }),
       text([middle, y + height * 0.73], grid.termText(entry.term), ink),
     ]
@@ -190,13 +190,10 @@ function goneNotes(
       if (!grid.indexes.includes(index + n)) return []
       return [
         text([x + grid.cell / 2, y], grid.commandText(command), { mono: true, ink: 'strong' }),
-        line(
-          [
-            [x + GAP, y + 4],
-            [x + grid.cell - GAP, y - 4],
-          ],
-          { ink: 'own' },
-        ),
+        line([
+          [x + 2 * GAP, y],
+          [x + grid.cell - 2 * GAP, y],
+        ]),
       ]
     }),
   ]
