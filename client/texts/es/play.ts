@@ -145,7 +145,7 @@ export const texts: Words<typeof english> = {
   notHeard: 'aún sin oír',
   nothingSince: 'nada desde el inicio',
   suspected: 'sospechoso',
-  silentFor: time => `callado desde hace ${time}`,
+  silentFor: time => `lleva ${time} callado`,
   threeCauses: '¿muerto, lento o aislado?',
   ringIn: (label, time) => `${label} en ${time}`,
   ringNow: label => `${label} ya`,
