@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Button, Icon, Stage } from '../../../components/index.ts'
+import { HeldTable } from '../../../components/stage/held-table.tsx'
 import { PacketLegend } from '../../../components/stage/packet-legend.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { Look } from '../../../model/cluster/observer.ts'
@@ -74,7 +75,7 @@ export function StageBox(props: StageBoxProps) {
           node => seats.find(one => one.node === node)?.playedBy !== 'student',
         )
       : {
-          ...cluster.above.sceneAt(nowMs, cluster.badges, look.current.look),
+          ...uncrowded(cluster.above.sceneAt(nowMs, cluster.badges, look.current.look)),
           aim: caught === null ? aim.peek() : { nodes: [], links: [[caught.fact.node, caught.fact.to]] },
         }
   }
@@ -90,6 +91,7 @@ export function StageBox(props: StageBoxProps) {
         if (event.target instanceof Element && event.target.closest('.node-menu') === null) setMenu(null)
       }}
     >
+      {eyes === null && <HeldTable mission={lobby.scenario} nodes={cluster.nodes} badges={cluster.badges} />}
       <Stage
         theme={theme.value}
         label={eyes === null ? texts.stage.truth(cluster.name) : texts.eyes.seen(eyes.node)}
@@ -167,6 +169,14 @@ export function StageBox(props: StageBoxProps) {
     </div>
   )
 }
+
+/** Words at more cuts than this would cover the nodes. The list of faults has them all. */
+const CUTS_WORDED_MAX = 2
+
+const uncrowded = (scene: StageScene): StageScene =>
+  scene.cuts.filter(({ label }) => label !== '').length > CUTS_WORDED_MAX
+    ? { ...scene, cuts: scene.cuts.map(cut => ({ ...cut, label: '', sublabel: '' })) }
+    : scene
 
 /** The side that counts as cut off. */
 const smaller = ([one, other]: readonly [readonly string[], readonly string[]]): readonly string[] =>
