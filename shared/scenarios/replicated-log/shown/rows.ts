@@ -50,7 +50,7 @@ export function focusOf(self: Self, inHand?: Letter<Message>): Focus | null {
   return { peer: letter.from, from: last.index, to: last.index, differsFrom: differsFrom(self, last) }
 }
 
-/** The term of an entry as a leader's letters tell it; null where none does. Within its term a leader's log only grows. */
+/** The term of an entry as a leader's letters tell it; null where none does. A leader's log only grows. */
 function toldIn(appends: readonly Append[], index: number): number | null {
   const append = appends.findLast(one => index >= one.prev.index && index <= endOf(one))
   return append === undefined ? null : index === append.prev.index ? append.prev.term : append.of
