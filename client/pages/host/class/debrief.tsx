@@ -200,13 +200,16 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
 function WatchThis({ session, replayOf, pars }: Kept) {
   const seen = session.cockpit.value,
     nowMs = (one: ClusterSeen): number => one.clock.at(performance.now()),
+    isAtPosition = session.recordings.value?.position !== undefined,
     found = worthShowing(
       (seen?.clusters ?? []).map(one => {
-        const par = pars.get(replayOf(one.cluster) ?? '')
+        const par = pars.get(replayOf(one.cluster) ?? ''),
+          leaderless = one.leaderless(nowMs(one))
         return {
           cluster: one.cluster,
           breaches: one.above.breaches,
-          leaderless: one.leaderless(nowMs(one)),
+          // Who leads as a start position begins is given, and no fact tells it.
+          leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
           overPar: par === undefined ? null : one.earned(nowMs(one)).total - par.total,
         }
       }),
@@ -214,10 +217,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
     cluster = seen?.clusters.find(one => one.cluster === found?.cluster),
     id = found === null ? null : replayOf(found.cluster)
   if (found === null || cluster === undefined || id === null) return null
-  const cause =
-      session.recordings.value?.position === undefined
-        ? null
-        : firstCause(cluster.above.breaches, n => cluster.fact(n)),
+  const cause = isAtPosition ? firstCause(cluster.above.breaches, n => cluster.fact(n)) : null,
     { atMs } = cause ?? found,
     breach =
       cause?.breach ?? (found.why === 'breach' ? cluster.above.breaches.find(({ n }) => n === found.n) : undefined),
