@@ -62,7 +62,7 @@ const base: Omit<
   needs: ({ needs }) => ({ nodes: needs }),
   // To grant early or to write late serves a few more customers, and must not pay.
   pay: {
-    wrongCosts: 4,
+    wrongCosts: 6,
     payer: ({ values }) => String(values['store'] ?? values['lock'] ?? values['node']),
     partners: ['lock', 'file'],
   },

@@ -15,7 +15,7 @@ const NODE_STEP_PX = 42
 function stretchesOf({ clockMs }: Self, { node, fromMs, leaseMs, heardMs }: Grant, say: Say): Stretch[] {
   const nowMs = clockMs - fromMs
   return [
-    { track: 'own', fromMs: 0, toMs: nowMs, tone: 'told', name: say.sinceGranted },
+    { track: 'own', fromMs: 0, toMs: nowMs, tone: 'quiet', name: say.sinceGranted },
     { track: 'own', fromMs: nowMs, toMs: leaseMs, tone: 'own', name: say.leftByYours },
     { track: 'outside', fromMs: 0, toMs: nowMs - leaseMs, tone: 'leaving', name: say.pastEnd },
     // The holder counts from its ask, which left before it came here.

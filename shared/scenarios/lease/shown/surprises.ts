@@ -19,11 +19,13 @@ const isStopped = ({ count, token, fence, isServed }: Visit): boolean => count !
 const harmOf = ({ disk }: Self, token: number, { captions }: HindsightWords): string =>
   disk.writtenUnder > token ? captions.wouldErase(disk.count) : captions.wouldBeErased(disk.fence)
 
+/** A crashed node has no memory. */
+const memoryOf = (truth: Cluster, role: 'lock' | 'file'): Partial<Self['memory']> => keeperOf(truth, role).memory
+
 /** A worker's last write that left in time and was stopped, though the lock had not cut its lease short. */
 function slowWriteOf({ id, memory: { late } }: Self, truth: Cluster): Visit | undefined {
-  // A crashed node has no memory.
-  const { visits = [] }: Partial<Self['memory']> = keeperOf(truth, 'file').memory,
-    { granted = [] }: Partial<Self['memory']> = keeperOf(truth, 'lock').memory,
+  const visits = memoryOf(truth, 'file').visits ?? [],
+    granted = memoryOf(truth, 'lock').granted ?? [],
     wasCut = (token: number): boolean => granted.some(next => next.token === token + 1 && next.cut !== null)
   return visits.findLast(one => one.from === id && isStopped(one) && one.token !== late?.token && !wasCut(one.token))
 }

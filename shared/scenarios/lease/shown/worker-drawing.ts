@@ -22,9 +22,9 @@ function stretchesOf(self: Self, { endsMs, leaseMs, cameMs, job }: Held, say: Sa
     // The lock began to count between the ask and the arrival of the grant. Nobody can say when.
     atLockMs = self.clockMs - cameMs
   return [
-    { track: 'own', fromMs: 0, toMs: sleptMs, tone: 'told', name: say.sinceAsked },
+    { track: 'own', fromMs: 0, toMs: sleptMs, tone: 'quiet', name: say.sinceAsked },
     { track: 'own', fromMs: sleptMs, toMs: wokeMs, tone: 'unknown', name: say.notThere },
-    { track: 'own', fromMs: wokeMs, toMs: nowMs, tone: 'told' },
+    { track: 'own', fromMs: wokeMs, toMs: nowMs, tone: 'quiet' },
     { track: 'own', fromMs: nowMs, toMs: leaseMs, tone: 'own', name: say.leftByYours },
     { track: 'outside', fromMs: 0, toMs: nowMs - leaseMs, tone: 'leaving', name: say.pastEnd },
     { track: 'other', fromMs: atLockMs, toMs: nowMs, tone: 'unknown', name: say.lockCountsLater(lock) },
