@@ -91,7 +91,6 @@ export const texts = {
     /** By the milestones of start positions: who has to do what. */
     milestones: {
       'new-term-on-majority': 'Until E is elected, and two more take its entry.',
-      'own-term-on-majority': 'Until two more take entry 3 of A.',
       'own-term-on-majority': 'Until two more take entry 3 from A.',
       'logs-mended': 'Until somebody is elected, and all take its entry.',
       'a-has-promised': 'Until A gives a promise.',

@@ -87,7 +87,6 @@ export const texts: Words<typeof english> = {
     milestones: {
       'new-term-on-majority': 'Hasta que E gane y otros dos tomen su entrada.',
       'own-term-on-majority': 'Hasta que otros dos tomen la entrada 3 de A.',
-      'own-term-on-majority': 'Hasta que otros dos tomen la entrada 3 de A.',
       'logs-mended': 'Hasta que alguien gane y todos tomen su entrada.',
       'a-has-promised': 'Hasta que A dé una promesa.',
       'e-has-proposed': 'Hasta que E tenga las promesas de A y B, y proponga.',
