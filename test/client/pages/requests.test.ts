@@ -15,7 +15,9 @@ const within = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =
 test.each([true, false])('the keys of a ticket are yellow unless it is early: %s', early => {
   const ticket = { request: { n: 1, atMs: 0, deadlineAtMs: 9 }, hold: '', hot: true, early, choices: [] },
     given = { game: { student: { outcomes: { value: [] } } }, desk: { view: {}, tickets: [ticket] }, asked: true },
-    keys = within(Requests(given as unknown as ComponentProps<typeof Requests>)).find(({ type }) => Object.is(type, Keys))
+    keys = within(Requests(given as unknown as ComponentProps<typeof Requests>)).find(({ type }) =>
+      Object.is(type, Keys),
+    )
   expect(keys?.props.hot?.()).toBe(!early)
 })
 

@@ -55,7 +55,7 @@ export const english = {
         },
         {
           atMs: 12_000,
-          say: 'A is cut off, and E is back with another entry 2, of term 3. Only E can get a majority.',
+          say: 'A is still cut off. E is back with another entry 2, of term 3. Only E can get a majority.',
         },
         {
           atMs: 30_000,

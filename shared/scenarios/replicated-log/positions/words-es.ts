@@ -58,7 +58,7 @@ export const spanish: PositionWords = {
         },
         {
           atMs: 12_000,
-          say: 'A está aislado, y E vuelve con otra entrada 2, del mandato 3. Solo E puede reunir una mayoría.',
+          say: 'A sigue aislado. E vuelve con otra entrada 2, del mandato 3. Solo E puede reunir una mayoría.',
         },
         {
           atMs: 30_000,

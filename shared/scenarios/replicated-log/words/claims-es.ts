@@ -10,7 +10,7 @@ function told(value: Json | undefined, rival: Json | undefined): string {
   const one = value as Command
   if (one === null) return command(one)
   const whose =
-    command(one) === command(rival as Command) ? ` (petición ${one.number} del cliente ${one.customer + 1})` : ''
+    command(one) === command(rival as Command) ? ` (petición ${one.number} del cliente ${one.customer})` : ''
   return `«${command(one)}»${whose}`
 }
 

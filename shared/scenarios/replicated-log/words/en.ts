@@ -112,8 +112,7 @@ const keys = {
   commit: 'Commit',
   commitUpTo: (index: number): string => `Commit up to ${index}`,
   standing: (term: number, copies: number, nodes: number): string => `term ${term}, on ${copies} of ${nodes}`,
-  fewCopies: (copies: number, nodes: number): string =>
-    `Only ${copies} of ${nodes} known. Press again to commit.`,
+  fewCopies: (copies: number, nodes: number): string => `Only ${copies} of ${nodes} known. Press again to commit.`,
   apply: 'Apply',
   upTo: (index: number): string => `up to entry ${index}`,
   answer: 'Answer',

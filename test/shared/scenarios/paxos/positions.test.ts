@@ -33,7 +33,10 @@ describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
 test('[PAXOS-21] in two-gates a student chooses between two reported gates, and the more frequent one is a second gate', () => {
   for (const seed of SEEDS) {
     const good = playedFrom(mission, 'two-gates', seed)
-    expect(good.ending, `seed ${seed}`).toMatchObject({ verdict: verdicts.kept, story: expect.stringMatching(/^A proposed west/) })
+    expect(good.ending, `seed ${seed}`).toMatchObject({
+      verdict: verdicts.kept,
+      story: expect.stringMatching(/^A proposed west/),
+    })
     expect(good.ending.lostFrom).toEqual({ A: 1, B: 1 })
     expect(playedFrom(erring, 'two-gates', seed).ending.verdict, `seed ${seed}`).toBe(verdicts.two)
   }
