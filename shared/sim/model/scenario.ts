@@ -160,10 +160,7 @@ export interface Workload<S extends Shape> {
   seats?(roles: Roles): readonly NodeId[]
   /** From a redirection to the arrival at the other node. */
   redirectMs: number
-  /**
-   * How often a customer that has asked each node once goes back to the one it knows; otherwise it asks the next in
-   * turn.
-   */
+  /** How often a customer that has asked each node once goes back to the one it knows, and not on to the next. */
   stickyPercent: number
   /**
    * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
