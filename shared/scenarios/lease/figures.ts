@@ -1,5 +1,5 @@
 import { medianWait } from '../usual/median-wait.ts'
-import { recovery } from '../recovery.ts'
+import { recovery, whileAsked } from '../recovery.ts'
 import { summed } from '../summed.ts'
 import type { Figure } from '../../sim/model/figure.ts'
 import type { Message } from './types.ts'
@@ -51,8 +51,10 @@ export const figures = {
   'add-time': medianWait(english.figures['add-time'], 'added', 60_000),
   unused,
   'let-in': letIn,
-  recovery: recovery(english.figures.recovery, () => true, [
-    { percent: 90, atMost: 60_000 },
-    { percent: 100, atMost: 150_000 },
-  ]),
+  recovery: whileAsked(
+    recovery(english.figures.recovery, () => true, [
+      { percent: 90, atMost: 60_000 },
+      { percent: 100, atMost: 150_000 },
+    ]),
+  ),
 } as const satisfies { [id: string]: Figure }
