@@ -1,5 +1,5 @@
 import type { Figure } from '../sim/model/figure.ts'
-import type { Shape, SimMs } from '../sim/model/types.ts'
+import type { NodeId, Shape, SimMs } from '../sim/model/types.ts'
 
 interface State {
   faults: string[]
@@ -13,13 +13,16 @@ const PATIENCE_MS = 120_000
 
 interface Waited extends State {
   /** The customers who wait, and how long anybody did in this calm, counted until `countedMs`. */
-  waiting: number[]
+  waiting: { customer: number; node: NodeId }[]
   waitedMs: number
   countedMs: SimMs
 }
 
-/** A `recovery` that leaves out the time in which nobody asks: for missions with few customers, who rest long. */
-export function whileAsked(figure: Figure): Figure {
+/**
+ * A `recovery` that leaves out the time in which nobody asks: for missions with few customers, who rest long.
+ * `onlyKnown`: nor does a customer count whom its node has forgotten in a crash, and who waits for its deadline.
+ */
+export function whileAsked(figure: Figure, { onlyKnown = false } = {}): Figure {
   const waitedAt = ({ waiting, waitedMs, countedMs, answeredMs }: Waited, nowMs: SimMs): number =>
     waitedMs + (waiting.length > 0 && answeredMs === null ? nowMs - countedMs : 0)
   return {
@@ -34,9 +37,10 @@ export function whileAsked(figure: Figure): Figure {
         fact.kind === 'expired' ||
         fact.kind === 'unreached'
       ) {
-        state.waiting = state.waiting.filter(customer => customer !== fact.customer)
-        if (fact.kind === 'requested') state.waiting.push(fact.customer)
+        state.waiting = state.waiting.filter(({ customer }) => customer !== fact.customer)
+        if (fact.kind === 'requested') state.waiting.push({ customer: fact.customer, node: fact.node })
       }
+      if (onlyKnown && fact.kind === 'crashed') state.waiting = state.waiting.filter(({ node }) => node !== fact.node)
       figure.fold(state, fact)
     },
     value: (state: Waited, nowMs) => (figure.value(state, nowMs) === null ? null : waitedAt(state, nowMs)),

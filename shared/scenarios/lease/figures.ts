@@ -56,5 +56,6 @@ export const figures = {
       { percent: 90, atMost: 60_000 },
       { percent: 100, atMost: 150_000 },
     ]),
+    { onlyKnown: true },
   ),
 } as const satisfies { [id: string]: Figure }
