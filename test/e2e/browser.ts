@@ -32,7 +32,7 @@ const FLAGS = [
 ]
 /**
  * A page under test lives for seconds, so what a browser invests in a page never pays: code is not optimized, garbage
- * has more room, and a new address keeps the frame of the old one. That spares a quarter of the processor's time.
+ * has more room, and a new address keeps the frame of the old one. That spares 10 to 30% of the processor's time.
  */
 const SHORT_LIVED_FLAGS = [
   '--js-flags=--no-opt --no-maglev --max-lazy --min-semi-space-size=16 --single-threaded-gc --no-memory-reducer',

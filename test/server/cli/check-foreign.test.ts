@@ -284,7 +284,7 @@ describe('forms', () => {
         `$&${front}`,
       )
     expect(await told(readAt(15))).toMatch(/fine.*as in Porcupine/)
-    expect(await told(readAt(16))).toContain(`read the empty value ${front}16 ${front}16`)
+    expect(await told(readAt(16))).toContain(`read null ${front}16 ${front}16`)
   })
 
   const events = [
