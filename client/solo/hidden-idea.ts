@@ -29,7 +29,9 @@ const IDEAS_LEAST = 2
 /** The wrong ideas that a single peer of this mission may hold. */
 export function ideasOf(mission: Scenario): string[] {
   const all = Object.keys(mission.misconceptions),
-    own = all.filter(id => mission.misconceptions[id]?.heldBy === 'one')
+    own = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, showsInOne }]) =>
+      heldBy === 'one' || showsInOne === true ? id : [],
+    )
   return own.length < IDEAS_LEAST ? all : own
 }
 

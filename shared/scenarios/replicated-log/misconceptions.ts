@@ -18,6 +18,7 @@ export const misconceptions: { readonly [id: string]: Misconception<ReplicatedLo
     replaces: { 'take-plain': null, take: onAppend('cut', rules.take, isFit) },
     breaks: ['no-lost-commit'],
     heldBy: 'all',
+    showsInOne: true,
   },
   'takes-all': {
     idea: english.ideas['takes-all'],
@@ -36,6 +37,7 @@ export const misconceptions: { readonly [id: string]: Misconception<ReplicatedLo
     },
     breaks: ['no-lost-commit'],
     heldBy: 'all',
+    showsInOne: true,
   },
   'commits-alone': {
     idea: english.ideas['commits-alone'],

@@ -131,6 +131,8 @@ export interface Misconception<S extends Shape> {
   breaks: readonly string[]
   misses?: string
   heldBy: 'one' | 'all'
+  /** One peer that holds it leaves clues in its diary, though it takes all of them to break a claim. */
+  showsInOne?: true
   /** The start position from which it shows, where a night that begins at the beginning hardly ever gets there. */
   position?: string
 }
@@ -214,10 +216,7 @@ export interface HistorySpec<S extends Shape> {
   answer(operation: S['operation'], reply: S['reply']): { status: 'ok' | 'fail' | 'info'; result: Json | undefined }
 }
 
-/**
- * What a request needs to be served: a majority that the node asked can reach, that node alone, or certain others that
- * it can reach.
- */
+/** What a request needs to be served: that the node asked reaches a majority, nobody else, or certain others. */
 export type Need = 'majority' | 'itself' | { nodes: readonly NodeId[] }
 
 /**
