@@ -36,16 +36,16 @@ const applies: Shows<Applied[]> = {
   },
 }
 
-/** To its customers the cluster is one register for each key. */
+/** To its customers the cluster is one register for each key, which holds 0 until it is written. */
 export const history: HistorySpec<ReplicatedLog> = {
   model: 'register',
-  init: null,
+  init: 0,
   call: operation => ({
     f: operation.kind,
     key: operation.key,
     arg: operation.kind === 'write' ? operation.value : null,
   }),
-  answer: ({ kind }, { value }) => ({ status: 'ok', result: kind === 'write' ? undefined : value }),
+  answer: ({ kind }, { value }) => ({ status: 'ok', result: kind === 'write' ? undefined : (value ?? 0) }),
 }
 
 /** All claims of the mission, each resting on those before it. The cockpit shows them in this order. */

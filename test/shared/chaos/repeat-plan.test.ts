@@ -12,6 +12,9 @@ const isFault = (step: PlanStep): step is PlannedFault => step.do === 'fault'
 const inLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
   steps.filter(({ atMs }) => Math.floor(atMs / LAP_MS) === lap)
 
+/** For so long a step of a mission's plan may have to wait for its condition, where bots play. */
+const WAIT_MS_MAX = 60_000
+
 describe.each(Object.entries(scenarios))('the plan of %s', (_id, mission: Scenario) => {
   test('[LAPS-1] is in a round of the usual length as it is written, and in a longer one begins again until that is over', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
@@ -36,13 +39,14 @@ describe.each(Object.entries(scenarios))('the plan of %s', (_id, mission: Scenar
       if (fact.kind === 'fault-started') started.push(fact)
     })
     const laps = Array.from({ length: 8 }, (_, lap) => started.filter(({ atMs }) => Math.floor(atMs / LAP_MS) === lap))
-    // A step that waits for a leader comes some seconds later now and then.
-    const waits = mission.chaos.some(step => step.do === 'fault' && step.when !== undefined),
-      when = (atMs: number): number => (waits ? Math.floor(atMs / 60_000) : atMs),
-      drawn = missionSteps(mission, 3, 8 * LAP_MS).toSorted((a, b) => a.atMs - b.atMs)
-    expect(started.map(({ type, atMs }) => [type, when(atMs)])).toEqual(
-      drawn.map(step => [step.do === 'fault' && step.type, when(step.atMs)]),
-    )
+    const drawn = missionSteps(mission, 3, 8 * LAP_MS).toSorted((a, b) => a.atMs - b.atMs)
+    expect(started.map(({ type }) => type)).toEqual(drawn.map(step => step.do === 'fault' && step.type))
+    for (const [at, { atMs, when }] of drawn.entries()) {
+      // A step that waits for a leader or a holder comes later now and then.
+      const lateMs = started[at]!.atMs - atMs
+      expect(lateMs).toBeGreaterThanOrEqual(0)
+      expect(lateMs).toBeLessThanOrEqual(when === undefined ? 0 : WAIT_MS_MAX)
+    }
     for (const faults of laps) expect(faults.map(({ type }) => type)).toEqual(laps[0]?.map(({ type }) => type))
     expect(
       new Set(laps.map(faults => JSON.stringify(faults.map(({ nodes, links }) => [nodes, links])))).size,

@@ -15,7 +15,6 @@ const SHOWN_MAX = 40
 
 /** A value as a reader sees it. Of a long text only its end, for what was added last tells most. */
 export function valueWords(value: Json | undefined): string {
-  if (value === null) return 'the empty value'
   if (typeof value === 'string' && value.length > SHOWN_MAX)
     return `"…${JSON.stringify(value.slice(-SHOWN_MAX)).slice(1)}`
   const text = valueText(value)

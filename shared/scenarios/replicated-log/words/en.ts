@@ -60,7 +60,7 @@ const screen = {
   isWaiting: (index: number): string => `Your entry ${index}. It waits to be committed.`,
   isCommitted: (index: number): string => `Your entry ${index}. It is committed.`,
   replied: ({ operation, value, index }: Reply): string =>
-    `${command(operation)}: ${operation.kind === 'write' ? 'ok' : (value ?? 'nothing')}, ${index === null ? 'no entry' : `entry ${index}`}`,
+    `${command(operation)}: ${operation.kind === 'write' ? 'ok' : (value ?? 0)}, ${index === null ? 'no entry' : `entry ${index}`}`,
 }
 
 const picture = {

@@ -51,7 +51,7 @@ const screen: LogWords['screen'] = {
   isWaiting: index => `Tu entrada ${index}. Aún sin confirmar.`,
   isCommitted: index => `Tu entrada ${index}. Está confirmada.`,
   replied: ({ operation, value, index }) =>
-    `${command(operation)}: ${operation.kind === 'write' ? 'hecho' : (value ?? 'nada')}, ${index === null ? 'sin entrada' : `entrada ${index}`}`,
+    `${command(operation)}: ${operation.kind === 'write' ? 'hecho' : (value ?? 0)}, ${index === null ? 'sin entrada' : `entrada ${index}`}`,
 }
 
 const keys: LogWords['keys'] = {

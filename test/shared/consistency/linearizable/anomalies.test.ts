@@ -170,7 +170,7 @@ const told: [
     'stale-read',
     [null],
     [write(2, 2, [2, 3]), read(3, null, [4, 5])],
-    "Client 3 read the empty value, but client 2's write of 2 was over by then, and nobody can have written the empty value after it.",
+    "Client 3 read null, but client 2's write of 2 was over by then, and nobody can have written null after it.",
     [write(2, 2, [2, null]), read(3, null, [4, 5])],
   ],
   [

@@ -127,8 +127,9 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
     expect(changed).toEqual([])
     expect(compared).toBeGreaterThan(COMPARED_LEAST)
     // A sequential stream of draws would keep next to none of what comes later. Where all wait in the same lines, one
-    // message more moves the times of many, and about a third is kept.
-    expect(keptShare).toBeGreaterThan(scenario.id === 'latency-budget' ? 0.25 : 0.4)
+    // message more moves the times of many, and about a third is kept. So it is in a log, where one entry more
+    // gives all later letters other indexes.
+    expect(keptShare).toBeGreaterThan(['latency-budget', 'replicated-log'].includes(scenario.id) ? 0.25 : 0.4)
   })
 
   test('a fault that touches nobody who speaks changes nothing at all', () => {
