@@ -20,9 +20,10 @@ export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 1_000,
+    lateMs: 10_000,
     type: 'latency',
     params: { from: ['all'], to: ['file'], ...slow, extraMs: 34_000, spreadMs: 6_000, share: 30 },
-    durationMs: 279_000,
+    durationMs: 269_000,
   },
   {
     do: 'fault',
