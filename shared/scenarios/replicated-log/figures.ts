@@ -1,10 +1,9 @@
 import type { Figure } from '../../sim/model/figure.ts'
 import type { Leading } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import { addTime, newSteps, percentileMs } from '../percentiles.ts'
-import type { Steps } from '../percentiles.ts'
 import { recovery, whileAsked } from '../recovery.ts'
 import { summed } from '../summed.ts'
+import { medianWait } from '../usual/median-wait.ts'
 import type { Acted, Disk, Message } from './types.ts'
 import { english } from './words/en.ts'
 
@@ -32,21 +31,6 @@ export const leading: Leading = {
     Object.entries(reigns)
       .toSorted(([a, one], [b, other]) => other - one || (a < b ? -1 : 1))
       .map(([node]) => node),
-}
-
-/** The median, from a customer's asking to the answer. */
-const answerTime: Figure = {
-  title: english.figures['answer-time'],
-  unit: 'ms',
-  init: newSteps,
-  fold(took: Steps, fact) {
-    if (fact.kind === 'replied') addTime(took, fact.tookMs)
-  },
-  ...summed(
-    ({ count, of }: Steps) => ({ ...of, count }),
-    ({ count, ...of }) => percentileMs({ count, of }, 50),
-  ),
-  objective: { atMost: 20_000 },
 }
 
 type Lengths = { of: { [node: NodeId]: number }; commit: number; most: number }
@@ -103,7 +87,7 @@ const elections: Figure = {
 }
 
 export const figures = {
-  'answer-time': answerTime,
+  'answer-time': medianWait(english.figures['answer-time'], 'done', 20_000),
   elections,
   'cut-off': cutOff,
   behind,
