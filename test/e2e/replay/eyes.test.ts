@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { needs } from '../../needs.ts'
 import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
-import { beginMission, endMission } from '../student/mission-class.ts'
+import { beginMission, endMission } from '../missions/stories/mission-class.ts'
 
 /** A node's own screen in the replay, beside the truth. */
 describe.skipIf(needs('chromium'))("a node's screen", () => {

@@ -13,7 +13,7 @@ import { readCsv } from '../../shared/export/csv-reader.ts'
 import { needs } from '../../needs.ts'
 import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
-import { beginMission } from '../student/mission-class.ts'
+import { beginMission } from '../missions/stories/mission-class.ts'
 import { answerFor, classTexts, NAMES } from './report-class.ts'
 
 const texts = classTexts()

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { needs } from '../../needs.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
-import { beginMission } from './mission-class.ts'
+import { beginMission } from '../missions/stories/mission-class.ts'
 
 /** Rounds at L3 by pages alone: sliders that are always open, and the figures of the cluster beside them. */
 describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {

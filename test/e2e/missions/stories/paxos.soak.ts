@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core'
 import { describe, test } from 'vitest'
-import { STEADY_MS } from '../../../client/model/student/selection.ts'
-import { needs } from '../../needs.ts'
-import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
-import { site } from '../browser.ts'
+import { STEADY_MS } from '../../../../client/model/student/selection.ts'
+import { needs } from '../../../needs.ts'
+import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
+import { site } from '../../browser.ts'
 
 describe.skipIf(needs('chromium'))('paxos in a class', () => {
   const at = site('paxos', () => ({ newSeed: () => 6 }))

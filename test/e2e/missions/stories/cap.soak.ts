@@ -1,13 +1,13 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS } from '../../../client/model/student/selection.ts'
-import type { Reply } from '../../../shared/scenarios/cap/types.ts'
-import type { FactOf } from '../../../shared/sim/model/facts.ts'
-import { needs } from '../../needs.ts'
-import { done, factsOf, joinAt, openAt, until } from '../../server/harness/classroom.ts'
-import type { TestPage } from '../../server/harness/classroom.ts'
-import { barriers } from '../../shots/axe.ts'
-import { fitsAt, laptop, low, site } from '../browser.ts'
+import { STEADY_MS } from '../../../../client/model/student/selection.ts'
+import type { Reply } from '../../../../shared/scenarios/cap/types.ts'
+import type { FactOf } from '../../../../shared/sim/model/facts.ts'
+import { needs } from '../../../needs.ts'
+import { done, factsOf, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
+import type { TestPage } from '../../../server/harness/classroom.ts'
+import { barriers } from '../../../shots/axe.ts'
+import { fitsAt, laptop, low, site } from '../../browser.ts'
 
 /** The first customer of A wants more than A holds, and that of B asks for the balance. */
 const SEED = 39

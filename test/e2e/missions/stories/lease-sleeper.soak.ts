@@ -1,6 +1,6 @@
 import { describe, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { site } from '../browser.ts'
+import { needs } from '../../../needs.ts'
+import { site } from '../../browser.ts'
 import { grantedInClass, press } from './lease-class.ts'
 
 describe.skipIf(needs('chromium'))('the holder that sleeps, in a class', () => {

@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS, WARNED_MS_LEAST } from '../../../client/model/student/selection.ts'
-import type { Level } from '../../../shared/sim/model/types.ts'
-import { needs } from '../../needs.ts'
-import { site } from '../browser.ts'
+import { STEADY_MS, WARNED_MS_LEAST } from '../../../../client/model/student/selection.ts'
+import type { Level } from '../../../../shared/sim/model/types.ts'
+import { needs } from '../../../needs.ts'
+import { site } from '../../browser.ts'
 import { beginMission, endMission } from './mission-class.ts'
 
 /** A round of each mission beside the election, by pages alone, with an instructor and two students. */

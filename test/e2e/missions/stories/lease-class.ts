@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
-import { STEADY_MS } from '../../../client/model/student/selection.ts'
-import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
-import type { site } from '../browser.ts'
+import { STEADY_MS } from '../../../../client/model/student/selection.ts'
+import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
+import type { site } from '../../browser.ts'
 
 /** Presses a key once it has stood long enough to be taken. */
 export async function press(page: Page, key: string): Promise<void> {

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
-import type { Level } from '../../../shared/sim/model/types.ts'
-import type { Site } from '../browser.ts'
+import type { Level } from '../../../../shared/sim/model/types.ts'
+import type { Site } from '../../browser.ts'
 
 /**
  * Opens a class by pages alone, with two students, and starts a round of a mission that nobody breaks. `nodes` and

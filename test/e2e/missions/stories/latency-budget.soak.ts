@@ -1,12 +1,12 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS } from '../../../client/model/student/selection.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { Level } from '../../../shared/sim/model/types.ts'
-import { needs } from '../../needs.ts'
-import { classOf, done, factsOf, until } from '../../server/harness/classroom.ts'
-import type { TestPage } from '../../server/harness/classroom.ts'
-import { site } from '../browser.ts'
+import { STEADY_MS } from '../../../../client/model/student/selection.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { Level } from '../../../../shared/sim/model/types.ts'
+import { needs } from '../../../needs.ts'
+import { classOf, done, factsOf, until } from '../../../server/harness/classroom.ts'
+import type { TestPage } from '../../../server/harness/classroom.ts'
+import { site } from '../../browser.ts'
 
 describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
   const at = site('latency-budget', () => ({ newSeed: () => 1 }))
