@@ -5,6 +5,10 @@
 export const draws = (count: { test: number; soak: number }): number =>
   import.meta.env.MODE === 'soak' ? count.soak : count.test
 
+/** Cases of one kind, the hardest first: `npm test` takes the first `count` of them, `npm run soak` all. */
+export const firstOf = <T>(cases: readonly T[], count: number): T[] =>
+  cases.slice(0, draws({ test: count, soak: cases.length }))
+
 /** Seeds 1 to `count`. Before them come those of `hard`, which showed a fault when few others did. */
 export const seedsTo = (count: number, hard: readonly number[] = []): number[] => [
   ...hard,

@@ -5,6 +5,7 @@ import { keepRound, resumeRound } from '../../../client/solo/kept-round.ts'
 import { startSolo } from '../../../client/solo/solo-game.ts'
 import type { Solo, SoloChoice } from '../../../client/solo/solo-game.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
+import { firstOf } from '../../draws.ts'
 
 let kept: string
 beforeEach(() => {
@@ -16,6 +17,11 @@ beforeEach(() => {
 afterEach(() => {
   vi.useRealTimers()
 })
+
+/** Missions whose round hides a wrong idea, for which each reload searches anew. */
+const HIDING = firstOf(Object.keys(scenarios), 2)
+/** Turns of ten. */
+const RELOADED_AFTER = firstOf([2, 8, 0, 1, 3, 4, 5, 6, 7, 9], 2)
 
 const choiceOf = (id: string, seed: number): SoloChoice => ({
   mission: scenarios[id]!,
@@ -46,13 +52,13 @@ function press({ game: { student, hands }, choice }: Solo): void {
   if (key !== undefined) hands.press({ ...key, warning: null })
 }
 
-test.each(Object.keys(scenarios))('[KEPT-1] %s: a round with ten reloads is the round without them', async id => {
+test.each(Object.keys(scenarios))('[KEPT-1] %s: a round with reloads is the round without them', async id => {
   const play = async (between: (solo: Solo) => Promise<Solo>) => {
-    let solo = startSolo(choiceOf(id, 3))
+    let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDING.includes(id) })
     for (let turn = 0; turn < 10; turn++) {
       await vi.advanceTimersByTimeAsync(31_000)
       press(solo)
-      solo = await between(solo)
+      if (RELOADED_AFTER.includes(turn)) solo = await between(solo)
     }
     expect(solo.over.value).toBe(true)
     expect(solo.link.inputs.some(({ kind }) => kind === 'act')).toBe(true)

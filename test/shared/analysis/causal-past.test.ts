@@ -26,27 +26,23 @@ function factsOf(id: string, seed: number): Fact[] {
   return facts
 }
 
-/** All that is in the past of a fact, itself included: by walking every edge, no clocks. */
-function pastOf(facts: readonly Fact[], from: FactNo): Set<FactNo> {
-  const past = new Set([from]),
-    open = [from]
-  for (let at = open.pop(); at !== undefined; at = open.pop()) {
-    for (const cause of facts[at]!.before)
-      if (!past.has(cause)) {
-        past.add(cause)
-        open.push(cause)
-      }
-  }
+/** All that is in the past of some facts, themselves included: by walking every edge, no clocks. */
+function pastOf(facts: readonly Fact[], ...from: FactNo[]): Set<FactNo> {
+  const past = new Set(from)
+  for (const n of past) for (const cause of facts[n]!.before) past.add(cause)
   return past
 }
 
-/** The past of a node at a time: of all that it lived through until then. */
-function knownTo(facts: readonly Fact[], node: NodeId, untilMs: number): Set<FactNo> {
-  const known = new Set<FactNo>()
-  for (const fact of facts)
-    if (fact.node === node && fact.atMs <= untilMs) for (const one of pastOf(facts, fact.n)) known.add(one)
-  return known
+/** All that has a fact in its past, itself included: by the same edges, the other way. */
+function futureOf(facts: readonly Fact[], from: FactNo): Set<FactNo> {
+  const future = new Set([from])
+  for (const { n, before } of facts) if (before.some(cause => future.has(cause))) future.add(n)
+  return future
 }
+
+/** The past of a node at a time: of all that it lived through until then. */
+const knownTo = (facts: readonly Fact[], node: NodeId, untilMs: number): Set<FactNo> =>
+  pastOf(facts, ...facts.filter(fact => fact.node === node && fact.atMs <= untilMs).map(({ n }) => n))
 
 describe.each(Object.keys(scenarios))('the knowledge horizon in a round of %s', id => {
   const facts = factsOf(id, 11),
@@ -92,8 +88,8 @@ describe.each(Object.keys(scenarios))('the knowledge horizon in a round of %s', 
             ? facts.findLastIndex(fact => fact.node !== null && fact.node !== node)
             : draw('news', n, facts.length - 1),
         way = knowledge.wayTo(node, event),
-        life = facts.filter(fact => fact.node === node)
-      const first = life.find(fact => pastOf(facts, fact.n).has(event))?.n ?? null
+        future = futureOf(facts, event)
+      const first = facts.find(fact => fact.node === node && future.has(fact.n))?.n ?? null
       expect(knowledge.firstKnew(node, event)).toBe(first)
       expect(way === null).toBe(first === null)
       if (way === null) none++
@@ -112,12 +108,8 @@ describe.each(Object.keys(scenarios))('the knowledge horizon in a round of %s', 
     for (let n = 0; n < KNOWERS; n++) {
       const node = ids[draw('knower', n, NODES - 1)]!,
         some = Array.from({ length: 1 + draw('some', n, 3) }, (_, at) => draw('one', n * 10 + at, facts.length - 1))
-      const first =
-        facts.find(fact => {
-          if (fact.node !== node || fact.n < Math.max(...some)) return false
-          const past = pastOf(facts, fact.n)
-          return some.every(one => past.has(one))
-        })?.n ?? null
+      const futures = some.map(one => futureOf(facts, one)),
+        first = facts.find(fact => fact.node === node && futures.every(future => future.has(fact.n)))?.n ?? null
       const found = knowledge.firstKnewAll(node, some)
       expect(found?.at ?? null).toBe(first)
       if (found === null) {

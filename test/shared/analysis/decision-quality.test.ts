@@ -9,9 +9,9 @@ import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import { play } from './decisions.ts'
 import type { Play } from './decisions.ts'
-import { draws } from '../../draws.ts'
+import { firstOf } from '../../draws.ts'
 
-const SEEDS = [1, 2, 3, 4, 5, 6].slice(0, draws({ test: 2, soak: 6 }))
+const SEEDS = firstOf([1, 2, 3, 4, 5, 6], 2)
 const missions = Object.entries(scenarios),
   levels: readonly Level[] = ['L0', 'L1', 'L2']
 

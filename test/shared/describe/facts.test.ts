@@ -5,6 +5,7 @@ import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { possible } from '../scenarios/kinds.ts'
+import { draws } from '../../draws.ts'
 
 /** Facts of hostile rounds, by kind. */
 function factsByKind(id: string): Map<string, Fact[]> {
@@ -12,7 +13,7 @@ function factsByKind(id: string): Map<string, Fact[]> {
   if (scenario === undefined) throw new Error(`no mission ${id}`)
   const kinds = new Map<string, Fact[]>()
   for (const rules of ['good', ...Object.keys(scenario.misconceptions)]) {
-    for (let seed = 1; seed <= 6; seed++) {
+    for (let seed = 1; seed <= draws({ test: 2, soak: 6 }); seed++) {
       playRound(scenario, { seed, nodes: scenario.nodes.usual, durationMs: 300_000, rules, chaos: 'monkey' }, fact => {
         const list = kinds.get(fact.kind) ?? []
         if (list.length < 400) list.push(fact)

@@ -10,8 +10,7 @@ import { draws } from '../../draws.ts'
 
 /** Halt under random plans of each mission: within a second nothing is left but bent clocks. */
 
-const PLANS = draws({ test: 60, soak: 1_000 }),
-  LEFT = draws({ test: 12, soak: 50 })
+const LEFT = draws({ test: 6, soak: 50 })
 const everything: ChaosLimits = Object.fromEntries(Object.keys(faults).map(id => [id, {}]))
 /** Somebody says something to somebody twice a second; bots answer. */
 const chatter: Stage['hands'] = (sim, fromMs, untilMs) => {
@@ -41,14 +40,16 @@ const stages: [string, Stage][] = [
 ]
 
 describe.each(stages)('%s', (_name, stage) => {
+  // So many that each kind of fault begins in one of them.
+  const plans = draws({ test: stage.limits === everything ? 60 : 25, soak: 1_000 })
   const seen = { acting: 0, types: new Set<string>() }
   const note = ({ acting, facts }: Halted): void => {
     if (acting > 0) seen.acting++
     for (const fact of facts) if (fact.kind === 'fault-started') seen.types.add(fact.type)
   }
 
-  test(`${PLANS} plans, halted in the middle, leave nothing behind but bent clocks`, () => {
-    for (let seed = 1; seed <= PLANS; seed++) {
+  test(`${plans} plans, halted in the middle, leave nothing behind but bent clocks`, () => {
+    for (let seed = 1; seed <= plans; seed++) {
       const one = halted(stage, seed)
       note(one)
       try {
@@ -57,7 +58,7 @@ describe.each(stages)('%s', (_name, stage) => {
         throw new Error(`the plan of seed ${seed}, halted at ${one.haltedMs} ms`, { cause: error })
       }
     }
-    expect(seen.acting).toBeGreaterThan(PLANS * 0.7)
+    expect(seen.acting).toBeGreaterThan(plans * 0.7)
     expect([...seen.types].toSorted()).toEqual(Object.keys(stage.limits).toSorted())
   })
 

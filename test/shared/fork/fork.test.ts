@@ -56,9 +56,9 @@ function roundOf(id: string, who: string, seed: number): Replayed {
 const ids = Object.keys(scenarios)
 
 /** How many times each round is forked, how many rounds, and in how many futures. */
-const TIMES = draws({ test: 3, soak: 20 }),
+const TIMES = draws({ test: 2, soak: 20 }),
   ROUNDS = draws({ test: 1, soak: 3 }),
-  FUTURES = draws({ test: 3, soak: 20 })
+  FUTURES = draws({ test: 1, soak: 20 })
 
 describe.each(ids)('a fork of %s', id => {
   const scenario = scenarios[id]!

@@ -7,7 +7,7 @@ import type { Replayed } from '../../../shared/recording/replay.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import { play } from '../analysis/decisions.ts'
-import { draws } from '../../draws.ts'
+import { draws, firstOf } from '../../draws.ts'
 
 const round = (id: string, rules: string, seed: number): Replayed =>
   replay(recordRound(scenarios[id]!, { seed, nodes: 5, durationMs: 240_000, rules, chaos: 'default', level: 'L2' }))
@@ -24,7 +24,7 @@ describe.each(Object.keys(scenarios))('futures of %s', id => {
     const origin = originOf(scenario, played, atMs),
       far = { ...origin, checkpoint: played.checkpoints[0]! },
       ready = futuresOf(origin, plan)
-    for (const n of [1, 2, 50]) {
+    for (const n of firstOf([50, 1, 2], 1)) {
       const facts: Fact[][] = [[], []]
       const forks = [far, { ...origin, facts: null }].map((from, at) =>
         runFork({ ...from, facts: null }, plan, {
@@ -42,7 +42,7 @@ describe.each(Object.keys(scenarios))('futures of %s', id => {
   test('[FUT-2] with good rules no future breaks safety, at any of several times', () => {
     const played = round(id, 'good', 3),
       safe = Object.keys(scenario.claims).filter(claim => scenario.claims[claim]!.severity !== 'liveness')
-    for (const atMs of [0, 90_000, 239_000, 40_000, 150_000].slice(0, draws({ test: 3, soak: 5 }))) {
+    for (const atMs of firstOf([90_000, 239_000, 0, 40_000, 150_000], 2)) {
       const ready = futuresOf(originOf(scenario, played, atMs), { atMs, changes: [] })
       expect(numbers(FUTURES / 6).flatMap(n => ready(n).filter(claim => safe.includes(claim)))).toEqual([])
     }

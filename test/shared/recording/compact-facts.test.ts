@@ -5,6 +5,7 @@ import type { PackedFact } from '../../../shared/recording/compact-facts.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { draws } from '../../draws.ts'
 
 function roundOf(scenario: Scenario, minutes: number, chaos: 'none' | 'monkey'): Fact[] {
   const facts: Fact[] = []
@@ -28,7 +29,7 @@ test.each(Object.entries(scenarios))(
 )
 
 test('[PACKED-2] a fact costs as much at the end of a long round as at its beginning, though a book grows all the while', () => {
-  const facts = roundOf(scenarios['logical-clocks'] as Scenario, 50, 'none'),
+  const facts = roundOf(scenarios['logical-clocks'] as Scenario, draws({ test: 20, soak: 50 }), 'none'),
     third = Math.floor(facts.length / 3)
   const bytes = (some: readonly PackedFact[]): number => JSON.stringify(some).length / some.length
   const packed = packedAll(facts)

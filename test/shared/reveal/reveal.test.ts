@@ -23,6 +23,7 @@ import { runThrough } from '../../../shared/recording/run-steps.ts'
 import { settingsFor } from '../../../shared/recording/header.ts'
 import { watchDiaries } from '../../../shared/reveal/diaries.ts'
 import { slumps } from '../../../shared/reveal/slump.ts'
+import { firstOf } from '../../draws.ts'
 
 const heartbeat = scenarios['heartbeat']!,
   election = scenarios['election']!
@@ -162,11 +163,14 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     }
   })
 
-  test.each([1, 4])('[REVEAL-7] seed %i: a student who plays well has three moments, and is blamed for none', seed => {
-    const { moments } = runThrough(revealSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
-    expect(chiefMoments(moments)).toHaveLength(3)
-    expect(moments.filter(isDoubtful)).toEqual([])
-  })
+  test.each(firstOf([1, 4], 1))(
+    '[REVEAL-7] seed %i: a student who plays well has three moments, and is blamed for none',
+    seed => {
+      const { moments } = runThrough(revealSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
+      expect(chiefMoments(moments)).toHaveLength(3)
+      expect(moments.filter(isDoubtful)).toEqual([])
+    },
+  )
 
   test('[REVEAL-8] the costs of all moments are what the cluster paid, and the dearest slip is shown', async () => {
     // A worker of `lease` has a wrong key before it for a few seconds of each minute.
@@ -189,7 +193,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     expect(revealed(mission, 0).moments).toEqual([])
   })
 
-  test.each([1, 2])(
+  test.each(firstOf([1, 2], 1))(
     '[CLUE-1] seed %i: the peer with the wrong idea leaves two clues, and no other peer leaves one',
     first => {
       const choice = dealt({ mission, seed: first, level: 'L2', nodes: 5, minutes: 3, chaos: true, hidden: true })!,

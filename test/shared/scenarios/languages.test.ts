@@ -62,7 +62,7 @@ function said(mission: Scenario, self: Self, { refusalWords }: Refusing): string
 }
 
 /** How often all screens are read. */
-const LOOK_MS = draws({ test: 2_000, soak: 500 })
+const LOOK_MS = draws({ test: 5_000, soak: 500 })
 
 describe.each(Object.keys(scenarios))('%s in two languages', id => {
   const english = scenarios[id]!,

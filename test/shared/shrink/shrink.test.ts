@@ -12,7 +12,7 @@ import type { Shrunk } from '../../../shared/shrink/shrink.ts'
 import { shorter, simplicityOf } from '../../../shared/shrink/simpler-faults.ts'
 import { playWild } from '../sim/wild.ts'
 import { failuresOf, firstFailing, monkeyRound, wrongsOf } from './failing.ts'
-import { draws, seedsTo } from '../../draws.ts'
+import { draws, firstOf, seedsTo } from '../../draws.ts'
 
 const election = scenarios['election'] as Scenario
 const all = { runsMax: SHRINK_RUNS_MAX }
@@ -55,7 +55,7 @@ describe.each(cases)('a round of a monkey in which %s shows', (rules, failure) =
   })
 
   test('keeps to its budget, whatever it is, and what it has then is whole', () => {
-    for (const runsMax of [1, 12, 3, 2, 7, 20].slice(0, draws({ test: 3, soak: 6 }))) {
+    for (const runsMax of firstOf([1, 12, 3, 2, 7, 20], 3)) {
       const some = shrunkOf(round, failure, { runsMax })
       expect(some.runs).toBeLessThanOrEqual(Math.max(runsMax, failure.kind === 'claim' ? 1 : 2))
       expect(some.smallest || some.runs > runsMax - 2).toBe(true)

@@ -37,7 +37,7 @@ function pastOf({ replayed: { facts } }: Round, node: string, until: FactNo): Se
   return past
 }
 
-const MOMENTS = draws({ test: 30, soak: 200 })
+const MOMENTS = draws({ test: 15, soak: 200 })
 
 test.each(Object.keys(scenarios))(
   `[KNOWN-1] %s: lit is what the node's causal past shows, found by walking it, at ${MOMENTS} moments`,

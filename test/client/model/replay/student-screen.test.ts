@@ -161,7 +161,7 @@ const DOWN: readonly Input[] = [
   },
 ]
 /** Beyond this many the page forgets, which a second one that joins in the middle cannot know of. */
-const TIMES = draws({ test: 8, soak: 24 })
+const TIMES = draws({ test: 4, soak: 24 })
 
 /** Times over the round, in an order that jumps back and forth; after some the next moments, as while it plays. */
 function timesOf(seed: number, endMs: SimMs): SimMs[] {

@@ -17,7 +17,7 @@ import { latinKey } from '../../../../client/model/student/digit-key.ts'
 const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9],
   ROUND_MS = 120_000,
   DRAWN_EVERY_MS = 240,
-  PRESSES = draws({ test: 1_000, soak: 10_000 })
+  PRESSES = draws({ test: 250, soak: 10_000 })
 
 /** A student at A among bots. `sent`: what their page has sent; `show` draws the screen of a moment. */
 function seated(scenario: Scenario, level: Level, seed: number) {

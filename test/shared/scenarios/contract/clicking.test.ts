@@ -3,7 +3,7 @@ import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { draws } from '../../../draws.ts'
 import { clickAtRandom } from './clicking.ts'
 
-const ROUNDS = draws({ test: 20, soak: 10_000 })
+const ROUNDS = draws({ test: 10, soak: 10_000 })
 
 test.each(Object.values(scenarios))(
   `$id: ${ROUNDS} rounds of random legal clicking throw nothing and break no law of physics`,

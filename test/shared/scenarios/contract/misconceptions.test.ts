@@ -23,7 +23,9 @@ import { repeat } from './rounds.ts'
  * Rounds that go wrong. Each is played once, and looked at by all who have something to say about such rounds: the
  * contract of claims, and both languages.
  */
-const SEEDS = draws({ test: 2, soak: 20 })
+const SEEDS = draws({ test: 1, soak: 20 })
+/** Of so many rounds one is held against the claims that did not break, too. */
+const WHOLE_EVERY = draws({ test: 4, soak: 20 })
 
 /** The first few rounds of each misconception, those that are kept of how each breaks its claims, and good ones. */
 const plansOf = (scenario: Scenario): RoundPlan[] =>
@@ -67,7 +69,7 @@ function look(scenario: Scenario, spanish: Scenario): Seen {
   const seen: Seen = { claims: [], words: new Set(), broken: new Set(), kinds: new Set() }
   for (const [at, plan] of plansOf(scenario).entries()) {
     const told = toldBy(scenario, plan)
-    for (const one of claimsAgainst(scenario, told, at % SEEDS === 0))
+    for (const one of claimsAgainst(scenario, told, at % WHOLE_EVERY === 0))
       seen.claims.push(`${one}\n${repeat(scenario.id, plan)}`)
     for (const fact of told.facts) {
       seen.kinds.add(fact.kind)

@@ -16,7 +16,7 @@ import { nodesFor } from './rounds.ts'
 /** Nights of each sort. Few show a leader that somebody could take for the present one. */
 const NIGHTS = draws({ test: 8, soak: 500 })
 /** Of each misconception. The contract of claims asks the same of other rounds. */
-const WRONG_NIGHTS = draws({ test: 3, soak: 500 })
+const WRONG_NIGHTS = draws({ test: 1, soak: 500 })
 const NIGHT_MS = 300_000
 
 const missions = Object.values(scenarios) as Scenario[]

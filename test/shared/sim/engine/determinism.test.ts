@@ -82,7 +82,7 @@ const recorded: Play = (scenario, seed, settings, inputs) => {
   return leap(scenario, header.seed, header.settings, inputsOf({ entries }))
 }
 
-const SEEDS = draws({ test: 12, soak: 500 })
+const SEEDS = draws({ test: 5, soak: 500 })
 
 function optionsFor(seed: number, nodesMin = 3): WildOptions {
   return {

@@ -1,12 +1,14 @@
+import { availableParallelism } from 'node:os'
 import { test } from 'vitest'
 import { scenarios } from '../../../../../shared/scenarios/index.ts'
-import { huntedLines, searchGood, searchMisconceptions } from './searched.ts'
+import { crewOfFile, huntedLines, searchGood, searchMisconceptions } from './searched.ts'
 
 const SEEDS = 10_000
+const crew = crewOfFile(availableParallelism())
 
 for (const id of Object.keys(scenarios)) {
-  test(`${id}: ${SEEDS} rounds of a monkey break nothing with good rules`, () => searchGood(id, SEEDS))
+  test(`${id}: ${SEEDS} rounds of a monkey break nothing with good rules`, () => searchGood(crew, id, SEEDS))
   test(`${id}: a monkey finds every misconception, each of which shrinks to a third of its inputs, or to a few`, async () => {
-    console.log(huntedLines(await searchMisconceptions(id)).join('\n'))
+    console.log(huntedLines(await searchMisconceptions(crew, id)).join('\n'))
   })
 }

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '../../../../../shared/scenarios/index.ts'
 import { failuresOf } from '../../../shrink/failing.ts'
-import { searchMisconceptions } from './searched.ts'
+import { crewOfFile, searchMisconceptions } from './searched.ts'
+
+const crew = crewOfFile(1)
 
 for (const [id, scenario] of Object.entries(scenarios)) {
   test.each(Object.keys(scenario.misconceptions))(
@@ -10,5 +12,5 @@ for (const [id, scenario] of Object.entries(scenarios)) {
   )
   // `npm run soak` searches for all of them, and plays 10,000 rounds of good rules beside.
   test(`${id}: a monkey finds the first misconception, which shrinks to a third of its inputs, or to a few`, async () =>
-    expect((await searchMisconceptions(id, 1)).length).toBeGreaterThan(0))
+    expect((await searchMisconceptions(crew, id, 1)).length).toBeGreaterThan(0))
 }

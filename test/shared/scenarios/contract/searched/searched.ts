@@ -1,5 +1,4 @@
-import { availableParallelism } from 'node:os'
-import { expect } from 'vitest'
+import { afterAll, expect } from 'vitest'
 import { Crew } from '../../../../../server/cli/swarm/worker-pool.ts'
 import { playSeeds } from '../../../../../server/cli/swarm/play-seeds.ts'
 import { table } from '../../../../../server/cli/print.ts'
@@ -15,7 +14,7 @@ import { inWords, repeat, scenarioOf } from '../rounds.ts'
 
 /**
  * The swarm over a mission: monkeys never break good rules, and find every misconception. Rounds of five minutes, in
- * the usual cluster, as `netsplit sim` plays them, on as many threads as there are cores.
+ * the usual cluster, as `netsplit sim` plays them.
  */
 const DURATION_MS = 300_000
 /** Seeds within which a monkey must find a misconception. */
@@ -31,27 +30,25 @@ const planOf = (id: string, rules: string): RoundPlan =>
     level: 'L2',
   })
 
-/** A crew for as long as `use` takes. */
-async function withCrew<T>(use: (crew: Crew) => Promise<T>): Promise<T> {
-  const crew = new Crew(availableParallelism())
-  try {
-    return await use(crew)
-  } finally {
-    await crew.close()
-  }
+/**
+ * One crew for the tests of the file that calls this: a new thread loads all missions, and is slow for its first
+ * seconds.
+ */
+export function crewOfFile(threads: number): Crew {
+  const crew = new Crew(threads)
+  afterAll(() => crew.close())
+  return crew
 }
 
 /** Plays rounds of good rules from seed 1 on. None may break a claim, and the simulation may not stumble over any. */
-export function searchGood(id: string, seeds: number): Promise<void> {
-  return withCrew(async crew => {
-    const plan = planOf(id, 'good')
-    const totals = await playSeeds(crew, scenarioOf(id), plan, seeds)
-    const first = [...totals.claims.values()].flatMap(claim => claim.first ?? []).toSorted((a, b) => a.seed - b.seed)[0]
-    if (first !== undefined)
-      expect.fail(`${inWords(id, first.breach)}\nRepeat: ${repeat(id, { ...plan, seed: first.seed })}`)
-    for (const { seed, message } of totals.errors) expect.fail(`${message}\nRepeat: ${repeat(id, { ...plan, seed })}`)
-    expect(totals.seeds).toBe(seeds)
-  })
+export async function searchGood(crew: Crew, id: string, seeds: number): Promise<void> {
+  const plan = planOf(id, 'good')
+  const totals = await playSeeds(crew, scenarioOf(id), plan, seeds)
+  const first = [...totals.claims.values()].flatMap(claim => claim.first ?? []).toSorted((a, b) => a.seed - b.seed)[0]
+  if (first !== undefined)
+    expect.fail(`${inWords(id, first.breach)}\nRepeat: ${repeat(id, { ...plan, seed: first.seed })}`)
+  for (const { seed, message } of totals.errors) expect.fail(`${message}\nRepeat: ${repeat(id, { ...plan, seed })}`)
+  expect(totals.seeds).toBe(seeds)
 }
 
 /** What a misconception is known for, the first seed in which a monkey found it, and what it shrank to. */
@@ -76,37 +73,35 @@ const INPUTS_FEW = 7
  * a few. `ideasMax`: only for the first few, since some show in one round of a hundred, and to shrink one takes as long
  * as hundreds.
  */
-export function searchMisconceptions(id: string, ideasMax = Infinity): Promise<Hunted[]> {
+export async function searchMisconceptions(crew: Crew, id: string, ideasMax = Infinity): Promise<Hunted[]> {
   const scenario = scenarioOf(id)
-  return withCrew(async crew => {
-    const hunted: Hunted[] = []
-    for (const rules of Object.keys(scenario.misconceptions).slice(0, ideasMax)) {
-      const failures = failuresOf(scenario, rules)
-      let found = false
-      const totals = await playSeeds(crew, scenario, planOf(id, rules), SEEDS_MAX, {
-        stopped: () => found,
-        progress: now => {
-          found = failures.every(failure => firstSeed(now, failure) !== null)
-        },
-      })
-      for (const failure of failures) {
-        const seed = firstSeed(totals, failure)
-        if (seed === null) return expect.fail(`no seed up to ${SEEDS_MAX} shows ${failure.id} with ${rules}`)
-        const plan = { ...planOf(id, rules), seed }
-        const shrunk = await crew.ask({ kind: 'shrink', scenario: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
-        if (shrunk === null) return expect.fail(`${failure.id} does not show when it is shrunk: ${repeat(id, plan)}`)
-        hunted.push({ rules, failure, seed, shrunk })
-      }
+  const hunted: Hunted[] = []
+  for (const rules of Object.keys(scenario.misconceptions).slice(0, ideasMax)) {
+    const failures = failuresOf(scenario, rules)
+    let found = false
+    const totals = await playSeeds(crew, scenario, planOf(id, rules), SEEDS_MAX, {
+      stopped: () => found,
+      progress: now => {
+        found = failures.every(failure => firstSeed(now, failure) !== null)
+      },
+    })
+    for (const failure of failures) {
+      const seed = firstSeed(totals, failure)
+      if (seed === null) return expect.fail(`no seed up to ${SEEDS_MAX} shows ${failure.id} with ${rules}`)
+      const plan = { ...planOf(id, rules), seed }
+      const shrunk = await crew.ask({ kind: 'shrink', scenario: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
+      if (shrunk === null) return expect.fail(`${failure.id} does not show when it is shrunk: ${repeat(id, plan)}`)
+      hunted.push({ rules, failure, seed, shrunk })
     }
-    for (const {
-      rules,
-      shrunk: { before, after },
-    } of hunted)
-      expect(after.inputs * 3, `${rules}: ${before.inputs} inputs, shrunk to ${after.inputs}`).toBeLessThanOrEqual(
-        Math.max(before.inputs, 3 * INPUTS_FEW),
-      )
-    return hunted
-  })
+  }
+  for (const {
+    rules,
+    shrunk: { before, after },
+  } of hunted)
+    expect(after.inputs * 3, `${rules}: ${before.inputs} inputs, shrunk to ${after.inputs}`).toBeLessThanOrEqual(
+      Math.max(before.inputs, 3 * INPUTS_FEW),
+    )
+  return hunted
 }
 
 /** What was found, for people. */
