@@ -1,4 +1,5 @@
 import { mkdtempSync, rmSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
@@ -35,6 +36,8 @@ const FLAGS = [
  * has more room, and a new address keeps the frame of the old one. That spares 10 to 30% of the processor's time.
  */
 const SHORT_LIVED_FLAGS = [
+  // Without a graphics card every stage would start WebGL, find it slow, and take a canvas.
+  '--disable-3d-apis',
   '--js-flags=--no-opt --no-maglev --max-lazy --min-semi-space-size=16 --single-threaded-gc --no-memory-reducer',
   // Each list takes the place of Playwright's own, whose entries are those from `CDPScreenshotNewSurface` and
   // `AvoidUnnecessaryBeforeUnloadCheckSync` on.
@@ -71,6 +74,22 @@ export async function sharedBrowser(): Promise<Browser> {
   ours ??= chromium.launch({ executablePath: usualBrowser(), args: [...FLAGS, ...SHORT_LIVED_FLAGS] })
   return ours
 }
+
+/** The port of the last site. Laptops keep what they loaded and compiled from one address, and from no other. */
+let lastPort = 0
+
+/** Starts a site's server where the last one was, if that port is still free. */
+async function serveAsBefore(options: Partial<StartOptions>): Promise<Served> {
+  const served = await serve({ ...options, port: (await isFree(lastPort)) ? lastPort : 0 })
+  lastPort = served.running.port
+  return served
+}
+
+const isFree = (port: number): Promise<boolean> =>
+  new Promise(tell => {
+    const trial = createServer()
+    trial.once('error', () => tell(false)).listen(port, '127.0.0.1', () => trial.close(() => tell(true)))
+  })
 
 /** A page of its own at an address, for a test that does to it what cannot be undone; who asks for it closes it. */
 export async function visit(browser: Browser, url: string): Promise<Page> {
@@ -151,7 +170,7 @@ export function site(
   beforeAll(async () => {
     drawing.everyFrame = asForPeople
     made.folder = mkdtempSync(join(tmpdir(), `netsplit-${name}-`))
-    made.served = await serve({ folder: made.folder, ...(await options()) })
+    made.served = await serveAsBefore({ folder: made.folder, ...(await options()) })
     made.browser = await (asForPeople ? launch() : sharedBrowser())
   })
   afterEach(async () => {

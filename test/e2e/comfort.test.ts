@@ -165,7 +165,8 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     } finally {
       await context.close()
     }
-    const { code, secret } = await openAt(at.served.url)
+    const { code, secret } = await openAt(at.served.url),
+      page = await at.laptop()
     for (const path of [
       '/',
       `/host#${code}.${secret}`,
@@ -180,7 +181,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
       '/styleguide?still',
       '/nowhere',
     ]) {
-      const page = await at.visit(path)
+      await page.goto(at.served.url + path)
       await page.locator('#app :is(h1, h2)').first().waitFor()
       expect([path, await page.locator('.not-running').count()]).toEqual([path, 0])
     }

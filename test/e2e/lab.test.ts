@@ -22,7 +22,9 @@ describe.skipIf(needs('chromium'))('the lab', () => {
     }
     const dial = page.getByRole('slider', { name: 'Timeout' })
     await dial.focus()
-    for (let n = 0; n < 20; n++) await page.keyboard.press('ArrowLeft')
+    // Each press plays all runs anew: of twenty steps only the last is one.
+    await dial.evaluate((input: HTMLInputElement) => input.stepDown(19))
+    await page.keyboard.press('ArrowLeft')
     await page.getByText('8.9%').first().waitFor()
     expect(Number.parseFloat(await figure(1))).toBeLessThan(Number.parseFloat(before.delay))
     await expect.poll(() => page.locator('.strip-wrong').count()).toBeGreaterThan(before.wrong)

@@ -14,23 +14,39 @@ const idle: Page[] = []
 
 /** Whether pages that are opened from now on draw every frame, as they do for people. */
 export const drawing = { everyFrame: false }
-/** What draws or looks all the time waits at least so long in between, in ms. */
-const PAUSE_MS = 400
+/** What draws or looks all the time does so at one beat, so many ms apart. */
+const BEAT_MS = 500
 
 /**
- * Runs in a page before anything of ours: whoever asks for frame after frame draws all the time, and gets two or three
- * a second, as does whoever looks ten times a second whether something has changed. Without a graphics card every page
- * that shows a round would take a quarter of a core.
+ * Runs in a page before anything of ours: whoever asks for frame after frame draws all the time, and gets two a
+ * second, as does whoever looks ten times a second whether something has changed. All do so at the same beat, so that
+ * one frame shows it all. Without a graphics card every page that shows a round would take a quarter of a core.
  */
-function drawSeldom(pauseMs: number): void {
+function drawSeldom(beatMs: number): void {
   // A card that slides in costs ten frames, and at four times the pace one always does. Under reduced motion the page
   // has to stand still by itself.
   const sudden = new CSSStyleSheet({ media: '(prefers-reduced-motion: no-preference)' })
   sudden.replaceSync(':root { --m-tap: 0ms; --m-move: 0ms; --m-arrive: 0ms; --m-breach: 0ms }')
   document.adoptedStyleSheets = [sudden]
-  const repeat = setInterval.bind(window)
-  window.setInterval = ((callback: () => void, ms?: number) =>
-    repeat(callback, Math.max(ms ?? 0, pauseMs))) as typeof setInterval
+  const repeat = window.setInterval.bind(window),
+    stop = window.clearInterval.bind(window),
+    onBeat = new Map<number, () => void>()
+  repeat(() => {
+    // Each by itself: one may fail, or stop another.
+    for (const id of onBeat.keys()) queueMicrotask(() => onBeat.get(id)?.())
+  }, beatMs)
+  window.setInterval = ((callback: () => void, ms = 0) => {
+    if (ms > beatMs) return repeat(callback, ms)
+    // A number that no other timer has.
+    const id = repeat(callback, ms)
+    stop(id)
+    onBeat.set(id, callback)
+    return id
+  }) as typeof setInterval
+  window.clearInterval = ((id: number) => {
+    onBeat.delete(id)
+    stop(id)
+  }) as typeof clearInterval
   const ask = requestAnimationFrame.bind(window),
     forget = cancelAnimationFrame.bind(window),
     waiting = new Map<number, () => void>()
@@ -53,8 +69,11 @@ function drawSeldom(pauseMs: number): void {
       waiting.set(id, () => forget(frame))
     }
     if (before > 1) {
-      const timer = setTimeout(next, pauseMs)
-      waiting.set(id, () => clearTimeout(timer))
+      const timer = setInterval(() => {
+        clearInterval(timer)
+        next()
+      })
+      waiting.set(id, () => clearInterval(timer))
     } else next()
     return id
   }
@@ -68,7 +87,7 @@ function drawSeldom(pauseMs: number): void {
 export async function newContext(browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: laptop, ...options })
   context.setDefaultTimeout(WAIT_MS)
-  if (!drawing.everyFrame) await context.addInitScript(drawSeldom, PAUSE_MS)
+  if (!drawing.everyFrame) await context.addInitScript(drawSeldom, BEAT_MS)
   return context
 }
 

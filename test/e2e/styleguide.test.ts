@@ -86,36 +86,34 @@ describe.skipIf(needs('chromium'))('the style guide looks as it did', () => {
     expect(wrong).toEqual([])
   })
 
-  test.each<[string, string, string, string]>([
-    ['a packet of another colour', 'packets', '.packet-glyph path', 'fill: red !important'],
-    ['a tab that has moved', 'nodes', '.node-glyph rect', 'transform: translateY(6px)'],
-    ['a ring without its dashes', 'nodes', '.node-glyph circle', 'stroke-dasharray: none !important'],
-    ['a key without its number', 'keys', '.key-cap', 'visibility: hidden'],
-    [
-      'a hot card that does not look hot',
-      'inbox',
-      '.slip-hot',
-      'border-color: transparent !important; box-shadow: none !important',
-    ],
-  ])('[VISUAL-2] %s is found', async (_, part, selector, style) => {
-    const page = await guide(at.visit)
+  test('[VISUAL-2] each of five small changes is found', async () => {
+    const page = await guide(at.visit),
+      changes: [what: string, part: string, selector: string, style: string][] = [
+        ['a packet of another colour', 'packets', '.packet-glyph path', 'fill: red !important'],
+        ['a tab that has moved', 'nodes', '.node-glyph rect', 'transform: translateY(6px)'],
+        ['a ring without its dashes', 'nodes', '.node-glyph circle', 'stroke-dasharray: none !important'],
+        ['a key without its number', 'keys', '.key-cap', 'visibility: hidden'],
+        [
+          'a hot card that does not look hot',
+          'inbox',
+          '.slip-hot',
+          'border-color: transparent !important; box-shadow: none !important',
+        ],
+      ]
     // Our policy allows no style in the page's text; a sheet that a script makes is none.
-    await page.evaluate(css => {
-      const sheet = new CSSStyleSheet()
-      sheet.replaceSync(css)
-      document.adoptedStyleSheets.push(sheet)
-    }, `${selector} { ${style} }`)
-    const worst = Math.max(
-      ...(await Promise.all(
-        THEMES.map(
-          async theme =>
-            difference(
-              await pictureOf(page, theme, part),
-              PNG.sync.read(readFileSync(join(FOLDER, `${part}-${theme}.png`))),
-            ).perMille,
-        ),
-      )),
-    )
-    expect(worst).toBeGreaterThan(PER_MILLE_OFF)
+    const sheet = await page.evaluateHandle(() => {
+      const made = new CSSStyleSheet()
+      document.adoptedStyleSheets.push(made)
+      return made
+    })
+    for (const [what, part, selector, style] of changes) {
+      await sheet.evaluate((made, css) => made.replaceSync(css), `${selector} { ${style} }`)
+      let worst = 0
+      for (const theme of THEMES) {
+        const wanted = PNG.sync.read(readFileSync(join(FOLDER, `${part}-${theme}.png`)))
+        worst = Math.max(worst, difference(await pictureOf(page, theme, part), wanted).perMille)
+      }
+      expect(worst, `${what} is found`).toBeGreaterThan(PER_MILLE_OFF)
+    }
   })
 })

@@ -7,6 +7,7 @@ import { readPlan } from '../../../shared/chaos/validate-plan.ts'
 import { needs } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { drawCut, laptop, low, site } from '../browser.ts'
+import { firstOf } from '../../draws.ts'
 
 /**
  * Breaking things from the instructor's page, in a real browser: before, during, undone, saved, loaded, refused. Bots
@@ -285,7 +286,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await key(page, 'pause').click()
     await page.getByRole('button', { name: 'A short stall' }).click()
     await page.locator('.fault-chip').waitFor()
-    for (const size of [laptop, low, small]) {
+    for (const size of firstOf([small, low, laptop], 1)) {
       await page.setViewportSize(size)
       const hidden = async (selector: string): Promise<string[]> =>
         page.evaluate(

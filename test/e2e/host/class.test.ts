@@ -7,6 +7,7 @@ import { z } from 'zod'
 import { WARNED_MS_LEAST } from '../../../client/model/student/selection.ts'
 import { needs } from '../../needs.ts'
 import { drawCut, site } from '../browser.ts'
+import { joinAt } from '../../server/harness/classroom.ts'
 
 /**
  * The whole path, by pages alone: a class is opened, plays, sees why its cluster broke, and watches its own round
@@ -47,8 +48,10 @@ describe.skipIf(needs('chromium'))('a class plays', () => {
     await host.getByText('Thursday group').waitFor()
     await host.getByLabel('Mission').selectOption('election')
     const code = new URL(host.url()).hash.slice(1)
-    const pages: Page[] = []
-    for (let n = 1; n <= studentCount; n++) pages.push(await join1(code, `Student ${n}`))
+    // The first and the last sit left of the cut. Those in between do nothing, and need no page for it.
+    const pages = [await join1(code, 'Student 1')]
+    for (let n = 2; n < studentCount; n++) await joinAt(at.served.url, code, { role: 'student', name: `Student ${n}` })
+    pages.push(await join1(code, `Student ${studentCount}`))
     await host.getByText(`${studentCount} students here`).waitFor()
 
     await host

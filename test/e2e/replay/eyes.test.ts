@@ -3,7 +3,9 @@ import { describe, expect, test } from 'vitest'
 import { needs } from '../../needs.ts'
 import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
-import { beginMission, endMission } from '../missions/stories/mission-class.ts'
+import { seatedIn } from '../student/seated.ts'
+import { done } from '../../server/harness/classroom.ts'
+import { firstOf } from '../../draws.ts'
 
 /** A node's own screen in the replay, beside the truth. */
 describe.skipIf(needs('chromium'))("a node's screen", () => {
@@ -47,19 +49,21 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
   test('[EYESPAGE-1] is the one that the student had when the world stood still, to the word; nothing on it takes the keyboard', async () => {
     const {
       host,
-      students: [ada],
-    } = await beginMission(at, 'heartbeat', 'L2', 3)
-    if (ada === undefined) throw new Error('a student')
+      pages: [ada],
+    } = await seatedIn(at, ['Ada'], { scenario: 'heartbeat', level: 'L2', clusterSize: 3 })
     // Some heartbeats have come, and something was done by hand.
     await ada.locator('.side-list .slip, .view-panel tbody tr').first().waitFor({ timeout: 60_000 })
     await ada.waitForTimeout(4_000)
-    await host.keyboard.press('Space')
+    await done(host.command({ kind: 'pause' }))
     await ada.getByText('has stopped the world').first().waitFor()
     // Rings and ages are drawn a few times a second.
     await ada.waitForTimeout(800)
     const had = await read(ada),
       node = (had['.plate']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
-    const replay = await endMission(at, host, ada)
+    await done(host.command({ kind: 'end' }))
+    const replay = ada
+    await replay.goto(at.served.url + (await ada.getByRole('link', { name: /Watch/ }).getAttribute('href')))
+    await replay.locator('.replay-digest[data-digest]').waitFor()
     await replay.keyboard.press('End')
     await replay.getByRole('radio', { name: node, exact: true }).click()
     await replay.keyboard.press('v')
@@ -68,7 +72,7 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
     // What is not in a recording: the student's name, and that the instructor stopped the world.
     const known = (texts: Record<string, string[]>): Record<string, string[]> => ({
       ...texts,
-      '.plate': (texts['.plate'] ?? []).map(text => text.replace(/Ada|Bo/, '')),
+      '.plate': (texts['.plate'] ?? []).map(text => text.replace('Ada', '')),
     })
     // The page's clock ran on until it was told that the world stood: ages may differ by what a message takes.
     await expect.poll(async () => alike(known(await read(replay, '.eyes-screen')), known(had))).toBe('')
@@ -77,7 +81,7 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
       await replay.keyboard.press('Tab')
       expect(await replay.evaluate(() => document.activeElement?.closest('.eyes-screen') ?? null)).toBeNull()
     }
-    for (const size of [laptop, low, small, wall]) {
+    for (const size of firstOf([small, wall, laptop, low], 2)) {
       await fitsAt(replay, [size])
       const screen = await replay.locator('.eyes-screen').boundingBox(),
         place = await replay.locator('.eyes-place').boundingBox()

@@ -13,8 +13,9 @@ import { readCsv } from '../../shared/export/csv-reader.ts'
 import { needs } from '../../needs.ts'
 import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
-import { beginMission } from '../missions/stories/mission-class.ts'
 import { answerFor, classTexts, NAMES } from './report-class.ts'
+import { seatedIn } from '../student/seated.ts'
+import { firstOf } from '../../draws.ts'
 
 const texts = classTexts()
 function reportOn(id: string): Report {
@@ -27,8 +28,9 @@ const heron = reportOn('heron'),
 
 describe.skipIf(needs('chromium'))('the report page', () => {
   const at = site('report')
-  async function opened(viewer: AboutViewer | null, recordings = texts): Promise<Page> {
-    const page = await at.laptop()
+  /** `used`: a page that has shown a report, and would go on reckoning its par. */
+  async function opened(viewer: AboutViewer | null, recordings = texts, used?: Page): Promise<Page> {
+    const page = used ?? (await at.laptop())
     await answerFor(page, recordings, viewer)
     await page.goto(`${at.served.url}/report/heron`)
     await page.getByRole('heading', { name: 'Heron, round 2' }).waitFor()
@@ -119,8 +121,9 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(await student.locator('.report-glance').innerText()).toContain('Decision quality')
     expect((JSON.parse(await saved(student, 'JSON')) as Report).seats.map(({ node }) => node)).toEqual(['A'])
     expect(await barriers(student)).toEqual([])
+    expect(await student.getByRole('radio', { name: 'Whole class' }).count()).toBe(0)
     for (const viewer of ['anyone', null] as const) {
-      const page = await opened(viewer)
+      const page = await opened(viewer, texts, student)
       expect([
         await names(page),
         await page.locator('.is-own').count(),
@@ -129,7 +132,6 @@ describe.skipIf(needs('chromium'))('the report page', () => {
       expect(await page.content()).not.toContain('HYPERLINK')
       expect(await savedSeats(page)).not.toContain('HYPERLINK')
     }
-    expect(await student.getByRole('radio', { name: 'Whole class' }).count()).toBe(0)
   })
 
   test('[REPORT-33] the whole class: a row for each cluster, percentiles over all answers, every student; what cannot be loaded is named', async () => {
@@ -149,7 +151,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(await names(page)).toEqual(Object.values(NAMES))
     expect(await barriers(page)).toEqual([])
     const { osprey: _lost, ...rest } = texts,
-      part = await opened('instructor', rest)
+      part = await opened('instructor', rest, page)
     await part.getByRole('radio', { name: 'Whole class' }).click()
     await part.getByText('Osprey is missing here.').waitFor()
     await expect.poll(() => part.locator('.report-class tbody th').allInnerTexts()).toEqual(['Heron', 'Plover'])
@@ -207,37 +209,14 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await gone.getByText('no recording under this address').waitFor()
   })
 
-  test('[REPORT-36] the debriefs of the instructor and of the student lead to it', async () => {
+  test("[REPORT-36] [REPORT-37] both debriefs lead to it; a marked moment is on the cockpit's line and in the replay; what was played is found again in the lobby, in the next debrief, and when the class is over", async () => {
     const {
-      host,
-      students: [student],
-    } = await beginMission(at, 'election', 'L2', 5, 5)
-    await host.getByRole('button', { name: 'End', exact: true }).click()
-    await host.getByRole('button', { name: 'Really end' }).click()
-    const link = student!.getByRole('link', { name: 'Your report' }),
-      [way = '', seat] = ((await link.getAttribute('href')) ?? '').split('#')
-    expect(seat).toBe('own')
-    expect(
-      await host.locator('.debrief-figures').getByRole('link', { name: 'Report on' }).first().getAttribute('href'),
-    ).toBe(way)
-    const page = await at.visit(way)
-    await page.locator('.report-seats tbody tr').nth(4).waitFor()
-    expect(await page.locator('.report-seats tbody td:nth-child(2)').allInnerTexts()).toEqual([
-      'student',
-      'student',
-      'bot',
-      'bot',
-      'bot',
-    ])
-  })
-
-  test("[REPORT-37] a marked moment is on the cockpit's line and in the replay; what was played is found again in the lobby, in the next debrief, and when the class is over", async () => {
-    const {
-        host,
-        students: [student],
-      } = await beginMission(at, 'election', 'L2', 5, 5),
-      sizes = [laptop, low, { width: 1024, height: 600 }]
-    if (student === undefined) throw new Error('nobody joined')
+        opened: { code, secret },
+        pages: [student],
+      } = await seatedIn(at, ['Ada'], { scenario: 'election', level: 'L2', clusterSize: 5, minutes: 5 }),
+      host = await at.visit(`/host#${code}.${secret}`),
+      sizes = firstOf([{ width: 1024, height: 600 }, laptop, low], 1)
+    await host.locator('.stage canvas').waitFor()
     const fits = async (page: Page): Promise<void> => {
       await fitsAt(page, sizes, false)
       await page.setViewportSize(laptop)
@@ -253,12 +232,20 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await expect.poll(() => host.getByRole('img', { name: /^Marked at / }).count()).toBe(2)
     await fits(host)
     await end()
-    const [way = ''] = ((await student.getByRole('link', { name: 'Your report' }).getAttribute('href')) ?? '').split(
-        '#',
-      ),
+    const link = student.getByRole('link', { name: 'Your report' }),
+      [way = '', seat] = ((await link.getAttribute('href')) ?? '').split('#'),
       first = way.replace('/report/', '/replay/')
-    const replayed = await at.visit(first)
-    await expect.poll(() => replayed.getByRole('button', { name: /^Bookmark at / }).count()).toBe(2)
+    expect(seat).toBe('own')
+    expect(
+      await host.locator('.debrief-figures').getByRole('link', { name: 'Report on' }).first().getAttribute('href'),
+    ).toBe(way)
+    const other = await at.visit(way)
+    await expect
+      .poll(() => other.locator('.report-seats tbody td:nth-child(2)').allInnerTexts())
+      .toEqual(['student', 'bot', 'bot', 'bot', 'bot'])
+    await other.goto(at.served.url + first)
+    await expect.poll(() => other.getByRole('button', { name: /^Bookmark at / }).count()).toBe(2)
+    await other.goto('about:blank')
 
     // Back from the briefing to the lobby: the debrief with its links is gone.
     await host.getByRole('button', { name: 'Brief the class' }).click()
@@ -294,7 +281,6 @@ describe.skipIf(needs('chromium'))('the report page', () => {
       await page.reload()
       expect(await report(page).getAttribute('href')).toBe(way)
     }
-    const code = new URL(host.url()).hash.slice(1)
     await student.goto(`${at.served.url}/?code=${code}`)
     await student.getByRole('link', { name: 'Your rounds' }).click()
     await report(student).click()

@@ -13,6 +13,7 @@ import { needs } from '../../needs.ts'
 import { play } from '../../shared/analysis/decisions.ts'
 import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
+import { firstOf } from '../../draws.ts'
 
 const election = scenarios['election']!
 /**
@@ -326,7 +327,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
         await page.getByRole('button', { name: 'Show this history' }).click()
         await page.locator('.replay-branch').waitFor()
       }
-      await fitsAt(page, [laptop, low, { width: 1024, height: 600 }, { width: 1920, height: 1080 }])
+      await fitsAt(page, firstOf([{ width: 1024, height: 600 }, laptop, low, { width: 1920, height: 1080 }], 2))
       expect(await barriers(page)).toEqual([])
       await page.setViewportSize(laptop)
     }

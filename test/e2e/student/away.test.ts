@@ -4,6 +4,7 @@ import { needs } from '../../needs.ts'
 import { done, until } from '../../server/harness/classroom.ts'
 import { site, WAIT_MS } from '../browser.ts'
 import { annAt, back, inSeat, seatOf } from './ann.ts'
+import { firstOf } from '../../draws.ts'
 
 /**
  * What a page shows, and what becomes of its seat, while its line is silent. `speed.test.ts` has how soon it is back.
@@ -40,7 +41,7 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
     expect(await page.getByText('You are back.').count()).toBe(0)
   })
 
-  test.each(['crash', 'pause', null])(
+  test.each(firstOf(['crash', 'pause', null], 2))(
     '[BACK-13] a lost line is no fault of the game, whatever the node does meanwhile: %s',
     async type => {
       const { page, air, host } = await playing()

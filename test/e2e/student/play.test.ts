@@ -34,6 +34,13 @@ describe.skipIf(needs('chromium'))('a student', () => {
     return page
   }
 
+  /** The same without the start page. */
+  async function joined(code: string): Promise<Page> {
+    const page = await at.visit(`/play?code=${code}#name=Brisk%20Otter`)
+    await page.getByText('meet your node').waitFor()
+    return page
+  }
+
   async function toRound(host: TestPage, page: Page): Promise<void> {
     await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
     await done(host.command({ kind: 'brief' }))
@@ -122,7 +129,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('a key that needs a number opens a form; Escape closes it, Enter does it', async () => {
     const { code, host } = await classWithHost()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const page = await joined(code)
     await toRound(host, page)
     await done(host.command({ kind: 'pause' }))
     await page.getByRole('button', { name: 'Change timeout' }).waitFor()
@@ -139,7 +146,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('a customer is sent on with a key; where no leader is known, a letter says to whom', async () => {
     const { code, host } = await classWithHost()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const page = await joined(code)
     // Customers choose their node by themselves. With this luck one comes here after a second, and not after a minute.
     seed = 168
     await toRound(host, page)
@@ -157,7 +164,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('the rule card is one key away, and no figure acts while it is read', async () => {
     const { code, host } = await classWithHost()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const page = await joined(code)
     await toRound(host, page)
     await page.keyboard.press('?')
     await page.getByRole('dialog').getByText('Lead with a majority,').waitFor()
@@ -169,7 +176,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('who comes late is told where the briefing is, and finds the screen, the mission, the level and the words there', async () => {
     const { code, host } = await classWithHost()
-    const first = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const first = await joined(code)
     await toRound(host, first)
     // The address of the class, as somebody types it who sees the wall.
     const page = await at.laptop()
@@ -194,7 +201,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('without a seat there is something to do: for who comes back into a full round, and for who comes anew', async () => {
     const { code, host } = await classWithHost()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter'),
+    const page = await joined(code),
       back = page.url()
     await page.goto('about:blank')
     await expect.poll(() => host.lobby.here).toBe(0)
@@ -231,7 +238,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('the server restarts: the page comes back by itself into its seat, with all that was done', async () => {
     const { code, secret, host } = await classWithHost()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const page = await joined(code)
     await toRound(host, page)
     await page.keyboard.press('5')
     await plate(page, 'Role').getByText('Candidate').waitFor()
@@ -293,7 +300,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('a second tab takes the seat over; the first says so, and can take it back', async () => {
     const { code, host } = await classWithHost()
-    const first = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const first = await joined(code)
     await toRound(host, first)
     const second = await first.context().newPage()
     // This browser holds the seat, so the start page offers it.
@@ -321,7 +328,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('another laptop has the seat, with all that was done, by the address of the page', async () => {
     const { code, host } = await classWithHost()
-    const first = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const first = await joined(code)
     await fits(first)
     await toRound(host, first)
     await first.keyboard.press('5')
@@ -344,7 +351,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('a crashed node is dark, counts down, asks one question, and comes back with its disk', async () => {
     const { code, host } = await classWithHost()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const page = await joined(code)
     await toRound(host, page)
     await page.keyboard.press('5')
     await plate(page, 'Role').getByText('Candidate').waitFor()
@@ -391,7 +398,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('colours are dark until somebody chooses, and the choice is kept', async () => {
     const { code } = await classWithHost()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const page = await joined(code)
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark')
     await page.getByRole('button', { name: 'Light colours' }).click()
     expect(await page.locator('html').getAttribute('data-theme')).toBe('light')

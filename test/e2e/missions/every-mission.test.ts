@@ -1,0 +1,33 @@
+import { describe, expect, test } from 'vitest'
+import { scenarios } from '../../../shared/scenarios/index.ts'
+import { needs } from '../../needs.ts'
+import { sit } from '../../shared/reveal/students.ts'
+import { fitsAt, low, site } from '../browser.ts'
+import { takeUp } from '../student/played-so-far.ts'
+
+/**
+ * What every mission owes a browser. Its round is played beforehand, so the page waits for nothing; `stories` has
+ * rounds that a class sits through.
+ */
+
+const ROUND_MS = 120_000,
+  SHOWN_MS = 50_000
+/** What a page shows of a value that nobody put into words. */
+const RAW = /undefined|NaN|\[object/
+
+describe.skipIf(needs('chromium'))('in a browser', () => {
+  const at = site('every-mission')
+
+  test.each(Object.values(scenarios))('[MISSION-PAGE] $id is drawn, fits a low screen, and ends', async mission => {
+    const page = await at.visit('/healthz'),
+      { recording } = sit(mission, { seed: 1, seats: [0], durationMs: ROUND_MS })
+    await page.setViewportSize(low)
+    await takeUp(page, mission, recording, SHOWN_MS)
+    await page.locator('.stage canvas, .drawing svg').first().waitFor()
+    await fitsAt(page, [low])
+    expect(await page.locator('.play-round').innerText()).not.toMatch(RAW)
+    await page.getByRole('button', { name: 'End', exact: true }).click()
+    await page.locator('.reveal .result').waitFor({ state: 'attached' })
+    expect(await page.locator('.reveal').textContent()).not.toMatch(RAW)
+  })
+})

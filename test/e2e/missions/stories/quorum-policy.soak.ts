@@ -1,0 +1,75 @@
+import { describe, expect, test } from 'vitest'
+import { needs } from '../../../needs.ts'
+import { laptop, low, site } from '../../browser.ts'
+import { figure, fits, now, plate } from '../../student/sliders.ts'
+import { beginMission } from './mission-class.ts'
+
+describe.skipIf(needs('chromium'))('a class sets its quorums and watches', () => {
+  const at = site('quorum-policy'),
+    minutes = 10
+  /** How long the next customer may be in coming, who alone moves what a write takes. */
+  const CUSTOMER_MS = 60_000
+
+  test('[POLICY-E1] quorum-store: W is moved by keyboard, the node has it, and the figures move', async () => {
+    const {
+      host,
+      students: [ada, bo],
+    } = await beginMission(at, 'quorum-store', 'L3', undefined, minutes)
+    if (ada === undefined || bo === undefined) throw new Error('two students')
+    expect([await ada.locator('.key').count(), await ada.locator('.open-slider').count()]).toEqual([0, 2])
+    await expect.poll(() => now(ada, 'A write takes').textContent(), { timeout: CUSTOMER_MS }).toMatch(/ s$/)
+    const writes = ada.getByRole('slider', { name: 'W, copies to write' })
+    expect([await writes.inputValue(), await writes.getAttribute('max')]).toEqual(['3', '5'])
+    await ada.keyboard.press('2')
+    await ada.keyboard.press('ArrowRight')
+    await ada.keyboard.press('ArrowRight')
+    await ada.keyboard.press('ArrowRight')
+    await plate(ada, 'W, to write').getByText('5 of 5').waitFor()
+    expect(await writes.inputValue()).toBe('5')
+    expect(await writes.getAttribute('aria-valuetext')).toBe('5')
+    // W is the whole cluster's: it has moved for everybody.
+    await expect.poll(() => bo.getByRole('slider', { name: 'W, copies to write' }).inputValue()).toBe('5')
+    // What a write took when the number was set stands beside what it takes now; both students see the same cluster.
+    await figure(ada, 'A write takes')
+      .getByText(/was \d/)
+      .waitFor()
+    // One of them alone may round to the same for the rest of the round.
+    const figures = (): Promise<string> => ada.locator('.policy-figures').innerText(),
+      was = await figures()
+    await expect.poll(figures, { timeout: CUSTOMER_MS }).not.toBe(was)
+    await expect.poll(() => now(bo, 'A write takes').count()).toBe(1)
+    await expect
+      .poll(() =>
+        figure(ada, 'A write takes')
+          .getByRole('img', { name: /^(met|missed)$/ })
+          .count(),
+      )
+      .toBe(1)
+    await fits(ada)
+    // What the quorums cost is a table in the cockpit's runbook, whole at every size. It comes after four minutes of
+    // the game, which nobody needs to watch.
+    for (const page of [ada, bo]) await page.goto('about:blank')
+    await host.locator('.runbook-table').waitFor({ timeout: 60_000 })
+    expect(await host.locator('.runbook-table tbody tr').count()).toBe(5)
+    for (const size of [laptop, low]) {
+      await host.setViewportSize(size)
+      await expect
+        .poll(async () => {
+          const [table, column] = [
+            await host.locator('.runbook-table').boundingBox(),
+            await host.locator('.cockpit-judge').boundingBox(),
+          ]
+          return (
+            table !== null &&
+            column !== null && [
+              table.x >= column.x,
+              table.x + table.width <= column.x + column.width,
+              table.y >= column.y,
+              table.y + table.height <= size.height,
+            ]
+          )
+        })
+        .toEqual([true, true, true, true])
+    }
+  })
+})

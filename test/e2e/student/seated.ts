@@ -1,0 +1,26 @@
+import type { Page } from 'playwright-core'
+import type { Level } from '../../../shared/sim/model/types.ts'
+import { classOf, done, until } from '../../server/harness/classroom.ts'
+import type { Site } from '../browser.ts'
+
+/**
+ * Starts a round that nobody breaks, with a page for each of `names`, who sit in that order from A on. The instructor
+ * comes by the SDK: a cockpit costs as much as two students.
+ */
+export async function seatedIn<const Names extends readonly string[]>(
+  at: Site,
+  names: Names,
+  setUp: { scenario: string; level: Level; clusterSize: number; minutes?: number },
+) {
+  const { opened, host } = await classOf(at.served.url, 0),
+    pages: Page[] = []
+  for (const name of names) {
+    pages.push(await at.visit(`/play?code=${opened.code}#name=${name}`))
+    await until(name, () => host.lobby.here === pages.length)
+  }
+  await done(host.command({ kind: 'set-up', ...setUp }))
+  await done(host.command({ kind: 'brief' }))
+  await done(host.command({ kind: 'start', chaos: false }))
+  for (const page of pages) await page.locator('.dock').waitFor()
+  return { opened, host, pages: pages as { [At in keyof Names]: Page } }
+}

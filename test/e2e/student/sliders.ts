@@ -1,0 +1,20 @@
+import type { Page } from 'playwright-core'
+import { expect } from 'vitest'
+import { fitsAt, laptop, low } from '../browser.ts'
+
+/** Places on a student's page at L3. */
+
+export const plate = (page: Page, label: string) =>
+  page.locator('.plate > div', { has: page.locator('dt', { hasText: label }) }).locator('dd b')
+export const figure = (page: Page, title: string) => page.locator('.policy-figures tr', { hasText: title })
+export const now = (page: Page, title: string) => figure(page, title).locator('.figure-now')
+
+/** Nothing is cut off, and every slider is high enough for a finger. */
+export async function fits(page: Page): Promise<void> {
+  await fitsAt(page, [laptop, low])
+  for (const box of await page.locator('.open-slider input').all())
+    expect((await box.boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(41)
+  for (const box of await page.locator('.open-slider').all())
+    expect((await box.boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(44)
+  await page.setViewportSize(laptop)
+}
