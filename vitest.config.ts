@@ -18,12 +18,22 @@ const SOAKS_AT_ONCE = 3
 /** The longest searches. Projects begin in the order of their names, so these do not leave one core idle at the end. */
 const longest = ['test/shared/scenarios/contract/{hunt/hunt,clicking,good}.test.ts']
 /** Tests that draw (`test/draws.ts`): `npm run soak` runs them with all of their draws. */
-const drawing = globSync('test/**/*.test.ts').filter(path => /\b(draws|runs)\(/.test(readFileSync(path, 'utf8')))
+const drawing = globSync('test/**/*.test.ts').filter(path =>
+  /\b(draws|firstOf|runs)\(/.test(readFileSync(path, 'utf8')),
+)
 /**
  * Tests make much garbage and keep little. With room for it (in MB), searches take a sixth less time, and a worker
- * seldom looks through all modules that it has loaded.
+ * seldom looks through all modules that it has loaded. No core is free for helpers of the garbage collector, and much
+ * code is hot for one mission only: it is optimized later than usual.
  */
-const execArgv = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--initial-old-space-size=512']
+const execArgv = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=512',
+  '--single-threaded-gc',
+  '--invocation-count-for-maglev=1500',
+  '--invocation-count-for-turbofan=15000',
+]
 /**
  * Node loads the simulation and the server by itself, as it does outside of tests. In Vitest's own loader each call of
  * an import goes through a getter, and searches take a third longer.

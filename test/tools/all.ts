@@ -82,8 +82,8 @@ async function runTests(run: typeof check, name: string, projects: readonly stri
 
 const pagesOk = await check('pages', [join('server', 'tools', 'run.mjs'), 'build'])
 const othersOk = await Promise.all([
-  checkAside('types', [join(modules, 'typescript', 'bin', 'tsc'), '--noEmit']),
-  checkAside('lint', [join(modules, 'oxlint', 'bin', 'oxlint'), '--type-aware', '--quiet']),
+  // The linter has the compiler inside, and tells its errors too: `npx tsc` would work out all types once more.
+  checkAside('types and lint', [join(modules, 'oxlint', 'bin', 'oxlint'), '--type-aware', '--type-check', '--quiet']),
   checkAside('format', [join(modules, 'oxfmt', 'bin', 'oxfmt'), '--check']),
   runTests(checkAside, 'pure tests', ['pure']),
   runTests(check, 'tests of servers and pages', ['alone', 'rooms', 'pages']),
