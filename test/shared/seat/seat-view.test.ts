@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util'
+import { deepStrictEqual } from 'node:assert/strict'
 import { applyPatch } from 'fast-json-patch'
 import { expect, test } from 'vitest'
 import { faults } from '../../../shared/faults/index.ts'
@@ -78,10 +78,12 @@ for (const [id, mission] of Object.entries(scenarios)) {
           if (!seat.isOpen || seat.view.hasNews || !node.up) continue
           // What the cluster sets while a node stands still, its page learns when it wakes.
           const { timings } = node.pausedAtMs === null ? node.self : seat.self!
-          const [shown, real] = [still(seat.self!), still({ ...node.self, timings })]
-          // Only what differs is worth the time that `expect` takes.
-          if (!isDeepStrictEqual(shown, real))
-            expect(shown, `seed ${seed}, ${node.self.id} at ${sim.world.nowMs} ms`).toEqual(real)
+          // Thousands of comparisons: `expect` would take three times as long.
+          deepStrictEqual(
+            still(seat.self!),
+            still({ ...node.self, timings }),
+            `seed ${seed}, ${node.self.id} at ${sim.world.nowMs} ms`,
+          )
           compared++
         }
       }
