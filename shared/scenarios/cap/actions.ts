@@ -1,4 +1,3 @@
-import { placeOf } from '../../sim/engine/inbox.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter, peer, request } from '../../sim/model/fields.ts'
 import type { ActionSpec, Out, Scenario } from '../../sim/model/scenario.ts'
@@ -10,23 +9,19 @@ import { copiesFor, hasCopies, inquire, inquiryOf, isOverdue, merge, unanswered 
 import { lackOf, loanOn } from './steps.ts'
 import type { Action, Cap, Message, Operation, Request, Self } from './types.ts'
 import type { CapWords } from './words/en.ts'
+import { isRequest, letterOf, requestOf } from '../usual/in-hand.ts'
+import type { On } from '../usual/in-hand.ts'
 
 type Say = CapWords['keys']
 type Specs = Scenario<Cap>['actions']
-type On = Letter<Message> | Request | null
 
 /** The most that a node may set as its credit. */
 const CREDIT_MAX = 40
 
-const isRequest = (on: On): on is Request => on !== null && 'operation' in on
-const wants = (on: On, ...wishes: Operation['kind'][]): on is Request =>
+const wants = (on: On<Cap>, ...wishes: Operation['kind'][]): on is Request =>
   isRequest(on) && wishes.includes(on.operation.kind)
-const isOpen = (on: On, ...kinds: Message['kind'][]): on is Letter<Message> =>
+const isOpen = (on: On<Cap>, ...kinds: Message['kind'][]): on is Letter<Message> =>
   on !== null && 'message' in on && !on.handled && kinds.includes(on.message.kind)
-const letterOf = (self: Self, action: { letter: number }): Letter<Message> =>
-  self.inbox[placeOf(self.inbox, action.letter)] ?? fail(`letter ${action.letter} is not in the inbox`)
-const waitingOf = (self: Self, action: { request: number }): Request =>
-  self.requests.find(({ n }) => n === action.request) ?? fail(`request ${action.request} does not wait`)
 const amountOf = ({ operation }: Request): number =>
   'amount' in operation ? operation.amount : fail(`a ${operation.kind} has no amount`)
 
@@ -36,7 +31,8 @@ const forCustomer = (
 ): Pick<ActionSpec<Cap, Extract<Action, { request: number }>>, 'fields' | 'offered' | 'refusal'> => ({
   fields: { request: request() },
   offered: (_self, on) => wants(on, wish),
-  refusal: (self, action) => (waitingOf(self, action).operation.kind === wish ? null : { code: 'wants-another-thing' }),
+  refusal: (self, action) =>
+    requestOf(self, action.request).operation.kind === wish ? null : { code: 'wants-another-thing' },
 })
 
 /** Who is told a balance may build on every entry of it. */
@@ -45,7 +41,12 @@ const tellBalance =
   (self: Self, action: { request: number }, out: Out<Cap>): void => {
     const { lists } = self.disk
     out.sync()
-    out.reply(waitingOf(self, action), { kind: 'balance', amount: balanceOf(lists), isSure, counts: countsOf(lists) })
+    out.reply(requestOf(self, action.request), {
+      kind: 'balance',
+      amount: balanceOf(lists),
+      isSure,
+      counts: countsOf(lists),
+    })
   }
 
 function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-sure' | 'say-so-far'> {
@@ -56,9 +57,10 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       label: () => say.pay,
       consequence: (self, on) =>
         isRequest(on) && lackOf(self, on) > 0 ? say.ifOverdrawn(pricesIn(self.timings).wrongCosts) : say.earns,
-      warning: (self, action) => (lackOf(self, waitingOf(self, action)) > 0 ? say.beyondPart(ownPart(self)) : null),
+      warning: (self, action) =>
+        lackOf(self, requestOf(self, action.request)) > 0 ? say.beyondPart(ownPart(self)) : null,
       perform(self, action, out) {
-        const waiting = waitingOf(self, action),
+        const waiting = requestOf(self, action.request),
           list = newEntry(self)
         list.paid += amountOf(waiting)
         out.sync()
@@ -71,9 +73,9 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       label: () => say.borrow,
       consequence: (self, _on, to = null) => (to === null ? say.fromPeer : say.from(to, partOf(self.disk.lists, to))),
       offered: (self, on) => isRequest(on) && lackOf(self, on) > 0,
-      refusal: (self, action) => (lackOf(self, waitingOf(self, action)) > 0 ? null : { code: 'has-enough' }),
+      refusal: (self, action) => (lackOf(self, requestOf(self, action.request)) > 0 ? null : { code: 'has-enough' }),
       perform(self, action, out) {
-        const waiting = waitingOf(self, action),
+        const waiting = requestOf(self, action.request),
           amount = lackOf(self, waiting),
           total = lentBy(self.disk.lists, action.from, self.id) + amount
         inquire(self, waiting, [action.from])
@@ -86,7 +88,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       label: () => say.deposit,
       consequence: () => say.earns,
       perform(self, action, out) {
-        const waiting = waitingOf(self, action),
+        const waiting = requestOf(self, action.request),
           list = newEntry(self)
         list.deposited += amountOf(waiting)
         out.sync()
@@ -100,7 +102,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       consequence: (self, on) =>
         isRequest(on) && unanswered(self, on).length > 0 ? say.ifWrong(pricesIn(self.timings).wrongCosts) : say.earns,
       warning(self, action) {
-        const missing = unanswered(self, waitingOf(self, action))
+        const missing = unanswered(self, requestOf(self, action.request))
         return missing.length === 0 ? null : say.notTold(missing)
       },
       perform: tellBalance(true),
@@ -122,12 +124,12 @@ const showThread =
   (isHeldShown: boolean) =>
   (self: Self, action: { request: number }, out: Out<Cap>): void => {
     const posts = openThread(self).flatMap(({ post, isHeld }) => (isHeld && !isHeldShown ? [] : (post ?? [])))
-    out.reply(waitingOf(self, action), { kind: 'thread', posts, held: isHeldShown ? 0 : heldCount(self) })
+    out.reply(requestOf(self, action.request), { kind: 'thread', posts, held: isHeldShown ? 0 : heldCount(self) })
   }
 
 function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-all'> {
   const reading = { ...forCustomer('read'), consequence: () => say.earns },
-    hasGap = (self: Self, on: On): boolean => wants(on, 'read') && heldCount(self) > 0
+    hasGap = (self: Self, on: On<Cap>): boolean => wants(on, 'read') && heldCount(self) > 0
   return {
     post: {
       ...forCustomer('post'),
@@ -135,7 +137,7 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
       label: () => say.post,
       consequence: () => say.earns,
       perform(self, action, out) {
-        const waiting = waitingOf(self, action),
+        const waiting = requestOf(self, action.request),
           post = waiting.operation.kind === 'post' ? waiting.operation.post : fail('refused before'),
           entry = newEntry(self).entries
         self.disk.posts.push({ ...post, node: self.id, entry })
@@ -166,7 +168,7 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
 const lend =
   (isKept: boolean) =>
   (self: Self, action: { letter: number }, out: Out<Cap>): void => {
-    const asking = letterOf(self, action),
+    const asking = letterOf(self, action.letter),
       { from, message } = asking,
       amount = loanOn(self, asking)
     if (message.kind !== 'ask-loan') return
@@ -179,7 +181,7 @@ const lend =
 function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' | 'tell' | 'merge' | 'news'> {
   const lending = {
     fields: { letter: letter('ask-loan') },
-    offered: (_self: Self, on: On) => isOpen(on, 'ask-loan'),
+    offered: (_self: Self, on: On<Cap>) => isOpen(on, 'ask-loan'),
   }
   return {
     lend: {
@@ -204,7 +206,7 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
       consequence: () => say.forLists,
       offered: (self, on) => wants(on, 'balance') && inquiryOf(self, on) === undefined,
       perform(self, action, out) {
-        inquire(self, waitingOf(self, action), self.peers)
+        inquire(self, requestOf(self, action.request), self.peers)
         for (const to of self.peers) out.send(to, { kind: 'ask-lists', request: action.request })
       },
     },
@@ -214,7 +216,7 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
       label: () => say.tell,
       offered: (_self, on) => isOpen(on, 'ask-lists'),
       perform(self, action, out) {
-        const { from, message } = letterOf(self, action)
+        const { from, message } = letterOf(self, action.letter)
         if (message.kind !== 'ask-lists') return
         out.sync()
         out.send(from, { kind: 'lists', request: message.request, ...copiesFor(self, from) })
@@ -227,7 +229,7 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
       consequence: () => say.longerStays,
       offered: (_self, on) => isOpen(on, 'news', 'lists', 'loan'),
       perform(self, action) {
-        const { from, message } = letterOf(self, action)
+        const { from, message } = letterOf(self, action.letter)
         if (!hasCopies(message)) return
         merge(self, message)
         const answered = message.kind === 'news' ? undefined : inquiryOf(self, { n: message.request })?.answered
@@ -262,7 +264,7 @@ export const actionsIn = (say: Say): Specs => ({
     label: () => say.refuse,
     consequence: self => say.costs(pricesIn(self.timings).refusedCosts),
     offered: (_self, on) => isRequest(on),
-    perform: (self, action, out) => out.reply(waitingOf(self, action), { kind: 'refused' }),
+    perform: (self, action, out) => out.reply(requestOf(self, action.request), { kind: 'refused' }),
   },
   ...amongPeers(say),
   'set-policy': {

@@ -1,26 +1,17 @@
-import { fail } from '../../sim/model/assert.ts'
 import { durable, integer, letter, peer, request } from '../../sim/model/fields.ts'
-import { placeOf } from '../../sim/engine/inbox.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
-import type { Letter, OpenRequest } from '../../sim/model/types.ts'
 import { majority } from '../voting/ballots.ts'
 import { becomeFollower, holdsLease, mustWait, takeTerm, timeoutOf } from './state.ts'
 import { BEATS_KEPT } from './types.ts'
 import type { Election, Message, Self } from './types.ts'
 import type { ElectionWords } from './words/en.ts'
+import { isLetter, letterOf, requestOf } from '../usual/in-hand.ts'
+import type { On } from '../usual/in-hand.ts'
 
 /** The least that can be set. The first timeout of a round may be shorter. */
 const TIMEOUT_MS_MIN = 10_000
 
-type On = Letter<Message> | OpenRequest<Election['operation']> | null
-
-export const letterOf = (self: Self, n: number): Letter<Message> => {
-  return self.inbox[placeOf(self.inbox, n)] ?? fail(`letter ${n} is not in the inbox`)
-}
-const waitingOf = (self: Self, n: number): OpenRequest<Election['operation']> =>
-  self.requests.find(one => one.n === n) ?? fail(`request ${n} does not wait`)
-const isLetter = (on: On): on is Letter<Message> => on !== null && 'message' in on
-const asks = (on: On, ...kinds: Message['kind'][]): boolean =>
+const asks = (on: On<Election>, ...kinds: Message['kind'][]): boolean =>
   isLetter(on) && !on.handled && kinds.includes(on.message.kind)
 const standing = (self: Self): boolean => self.memory.role === 'candidate'
 
@@ -231,7 +222,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     offered: (_self, on) => on !== null && !isLetter(on),
     warning: self => (self.memory.role !== 'leader' ? say.notLeading : holdsLease(self) ? null : say.stampWithoutLease),
     perform(self, action, out) {
-      const waiting = waitingOf(self, action.request)
+      const waiting = requestOf(self, action.request)
       out.reply(waiting, { kind: 'stamped', parcel: waiting.operation.parcel, term: self.disk.term })
     },
   },
@@ -242,7 +233,7 @@ export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actio
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.toAPeer : say.to(to)),
     offered: (_self, on) => on !== null && !isLetter(on),
     perform(self, action, out) {
-      out.redirect(waitingOf(self, action.request), action.to)
+      out.redirect(requestOf(self, action.request), action.to)
     },
   },
 })

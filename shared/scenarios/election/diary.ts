@@ -3,7 +3,7 @@ import type { Action, Self } from './types.ts'
 import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { majority, otherVote } from '../voting/ballots.ts'
 import { holdsLease } from './state.ts'
-import { letterOf } from './actions.ts'
+import { letterOf } from '../usual/in-hand.ts'
 
 /** What a bot notes of its own play. */
 export const diaryIn =

@@ -6,7 +6,7 @@ import { majority, otherVote } from '../voting/ballots.ts'
 import { holdsLease, leaseEndsAtMs, mustWait, timeoutOf } from './state.ts'
 import { inReach, nodesWhere } from '../from-above.ts'
 import { knowsLeader } from './rules.ts'
-import { letterOf } from './actions.ts'
+import { letterOf } from '../usual/in-hand.ts'
 import { secondsText } from '../../i18n/format.ts'
 
 /** Of the nodes that believe that they lead, the one of the highest term. `but`: a node that is left out. */

@@ -3,12 +3,10 @@ import { secondsText, unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter } from '../../sim/model/fields.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
-import type { Letter, OpenRequest } from '../../sim/model/types.ts'
 import { PLACES, deskMsOf, isAtDoor, isBank, readAtDesk, waiting } from './state.ts'
-import type { BankAction, Charge, ExactlyOnce, Handled, Message, Operation, Refusal, Self } from './types.ts'
+import type { BankAction, Charge, ExactlyOnce, Handled, Refusal, Self } from './types.ts'
 import type { OnceWords } from './words/en.ts'
-
-type On = Letter<Message> | OpenRequest<Operation> | null
+import type { On } from '../usual/in-hand.ts'
 
 /** The longest line that the slider allows. */
 export const PLACES_MAX = 20
@@ -44,7 +42,7 @@ function finish(self: Self, how: 'book' | 'repeat', out: Out<ExactlyOnce>): void
 const atDoor = {
   role: 'bank',
   fields: { letter: letter('charge') },
-  offered: (self: Self, on: On): boolean => on !== null && 'message' in on && isAtDoor(self, on),
+  offered: (self: Self, on: On<ExactlyOnce>): boolean => on !== null && 'message' in on && isAtDoor(self, on),
   refusal: (self: Self, action: { letter: number }): Refusal | null =>
     self.inbox.find(({ n }) => n === action.letter)?.handled === true ? { code: 'answered-already' } : null,
 }

@@ -3,24 +3,22 @@ import { unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, request } from '../../sim/model/fields.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
-import type { Letter, OpenRequest } from '../../sim/model/types.ts'
 import { GROWTH, isBank, payments, purchaseOf } from './state.ts'
 import { PRICES } from './types.ts'
-import type { ExactlyOnce, Message, Operation, Reply, Self, TillAction, Tries } from './types.ts'
+import type { ExactlyOnce, Reply, Self, TillAction, Tries } from './types.ts'
 import type { OnceWords } from './words/en.ts'
+import { isRequest, requestOf } from '../usual/in-hand.ts'
+import type { On } from '../usual/in-hand.ts'
 
-type On = Letter<Message> | OpenRequest<Operation> | null
-const isRequest = (on: On): on is OpenRequest<Operation> => on !== null && 'operation' in on
-const triesOn = (self: Self, on: On): Tries | undefined => (isRequest(on) ? self.memory.tries[on.n] : undefined)
-const isUnanswered = (self: Self, on: On): boolean => triesOn(self, on)?.booked === null
-const waitingOf = (self: Self, n: number): OpenRequest<Operation> =>
-  self.requests.find(one => one.n === n) ?? fail(`request ${n} does not wait`)
+const triesOn = (self: Self, on: On<ExactlyOnce>): Tries | undefined =>
+  isRequest(on) ? self.memory.tries[on.n] : undefined
+const isUnanswered = (self: Self, on: On<ExactlyOnce>): boolean => triesOn(self, on)?.booked === null
 
 /** A key that nobody has used: of the request, the till and the try, such as `k4C2`. */
 const freshKey = (self: Self, n: number): string => `k${n}${self.id}${(self.memory.tries[n]?.keys.length ?? 0) + 1}`
 
 function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): void {
-  const { operation } = waitingOf(self, n),
+  const { operation } = requestOf(self, n),
     { keys = [], firstAtMs = self.clockMs, booked = null } = self.memory.tries[n] ?? {}
   // What was tried for customers who have left is forgotten.
   self.memory.tries = Object.fromEntries(payments(self).map(one => [one.request.n, one.tries]))
@@ -36,7 +34,7 @@ function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): 
 }
 
 function answer(self: Self, n: number, kind: Reply['kind'], out: Out<ExactlyOnce>): void {
-  const waits = waitingOf(self, n),
+  const waits = requestOf(self, n),
     { customer, number } = waits.operation,
     { keys = [], booked = null } = self.memory.tries[n] ?? {},
     reply = { kind, customer, number, booked }
@@ -56,7 +54,7 @@ export function tillActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce
       consequence: (_self, on) => (isRequest(on) ? say.withKey(unbroken(purchaseOf(on.operation))) : ''),
       offered: (self, on) => isRequest(on) && triesOn(self, on) === undefined,
       refusal: (self, action) => (self.memory.tries[action.request] === undefined ? null : { code: 'charged-already' }),
-      perform: (self, { request: n }, out) => sendCharge(self, n, purchaseOf(waitingOf(self, n).operation), out),
+      perform: (self, { request: n }, out) => sendCharge(self, n, purchaseOf(requestOf(self, n).operation), out),
     },
     paid: {
       ...onTicket,

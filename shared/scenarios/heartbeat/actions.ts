@@ -2,14 +2,12 @@ import { fail } from '../../sim/model/assert.ts'
 import { integer, letter, peer } from '../../sim/model/fields.ts'
 import { placeOf } from '../../sim/engine/inbox.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
-import type { Letter, OpenRequest } from '../../sim/model/types.ts'
 import { clears, doubtAtMs, isSetByHand, knownOf, silentMs, timing, tunedMs, waitMs } from './state.ts'
 import { INTERVAL_MS, TIMEOUT_MS } from './types.ts'
-import type { Action, Heartbeat, Known, Message, Self } from './types.ts'
+import type { Action, Heartbeat, Known, Self } from './types.ts'
 import type { HeartbeatWords } from './words/en.ts'
+import { isLetter } from '../usual/in-hand.ts'
 
-type On = Letter<Message> | OpenRequest<Heartbeat['operation']> | null
-const isLetter = (on: On): on is Letter<Message> => on !== null && 'message' in on
 const seconds = (ms: number): number => Math.round(ms / 1_000)
 const known = (self: Self, id: string): Known => knownOf(self, id) ?? fail(`${id} is no peer of ${self.id}`)
 

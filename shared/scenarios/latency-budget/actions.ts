@@ -1,26 +1,23 @@
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter, request } from '../../sim/model/fields.ts'
-import { placeOf } from '../../sim/engine/inbox.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
-import type { Letter, NodeId } from '../../sim/model/types.ts'
+import type { NodeId } from '../../sim/model/types.ts'
 import { isFull, isReady, placesOf, readyAtMs } from './desk.ts'
 import { canFailOver, hedgesOf, holdersOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf } from './pages.ts'
 import { UNTUNED, timingOf } from './timings.ts'
 import { PARTS } from './types.ts'
-import type { LatencyBudget, Message, Part, Refusal, Reply, Request, Self } from './types.ts'
+import type { LatencyBudget, Part, Refusal, Reply, Request, Self } from './types.ts'
 import type { LatencyWords } from './words/en.ts'
+import { isLetter, isRequest, letterOf } from '../usual/in-hand.ts'
+import type { On } from '../usual/in-hand.ts'
 
-type On = Letter<Message> | Request | null
 type Specs = Scenario<LatencyBudget>['actions']
 type Say = LatencyWords['keys']
 
-const isLetter = (on: On): on is Letter<Message> => on !== null && 'message' in on
-const isRequest = (on: On): on is Request => on !== null && 'operation' in on
-const letterOf = (self: Self, n: number): Letter<Message> =>
-  self.inbox[placeOf(self.inbox, n)] ?? fail(`letter ${n} is not in the inbox`)
 const waitingOf = (self: Self, n: number): Request => requestOf(self, n) ?? fail(`request ${n} does not wait`)
-const isNew = (self: Self, on: On): boolean => isRequest(on) && pageOf(self, on) === undefined
-const isOpenGet = (_self: Self, on: On): boolean => isLetter(on) && !on.handled && on.message.kind === 'get'
+const isNew = (self: Self, on: On<LatencyBudget>): boolean => isRequest(on) && pageOf(self, on) === undefined
+const isOpenGet = (_self: Self, on: On<LatencyBudget>): boolean =>
+  isLetter(on) && !on.handled && on.message.kind === 'get'
 const askedAlready = (self: Self, action: { request: number }): Refusal | null =>
   isNew(self, waitingOf(self, action.request)) ? null : { code: 'asked-already' }
 

@@ -1,22 +1,15 @@
 import { fail } from '../../sim/model/assert.ts'
 import { choice, integer, letter, request, stamp } from '../../sim/model/fields.ts'
-import { placeOf } from '../../sim/engine/inbox.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
-import type { Letter, OpenRequest } from '../../sim/model/types.ts'
 import { applied, broughtBy, entryOf, insert, isKnown, isReady, nextStamp, pairOf, relationOf } from './state.ts'
 import { RELATIONS, REPEAT_MS } from './types.ts'
-import type { Entry, LogicalClocks, Message, Operation, Relation, Self, Stamp } from './types.ts'
+import type { Entry, LogicalClocks, Operation, Relation, Self, Stamp } from './types.ts'
 import type { ClockWords } from './words/en.ts'
+import { isLetter, isRequest, letterOf, requestOf } from '../usual/in-hand.ts'
+import type { On } from '../usual/in-hand.ts'
 
-type On = Letter<Message> | OpenRequest<Operation> | null
-const isLetter = (on: On): on is Letter<Message> => on !== null && 'message' in on
-const isRequest = (on: On): on is OpenRequest<Operation> => on !== null && 'operation' in on
-export const letterOf = (self: Self, n: number): Letter<Message> =>
-  self.inbox[placeOf(self.inbox, n)] ?? fail(`letter ${n} is not in the inbox`)
-export const waitingOf = (self: Self, n: number): OpenRequest<Operation> =>
-  self.requests.find(one => one.n === n) ?? fail(`request ${n} does not wait`)
 /** The operation in a letter that was not answered, if it holds one. */
-export const opIn = (on: On): Entry | null =>
+export const opIn = (on: On<LogicalClocks>): Entry | null =>
   isLetter(on) && !on.handled && on.message.kind === 'op' ? on.message.entry : null
 /** The same by the letter's number; null where there is no such letter. */
 export const opNumbered = (self: Self, n: number): Entry | null => opIn(self.inbox.find(one => one.n === n) ?? null)
@@ -50,7 +43,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
             : { code: 'not-in-book', name: brought?.name ?? '' }
       },
       perform(self, action, out) {
-        const waiting = waitingOf(self, action.request),
+        const waiting = requestOf(self, action.request),
           { operation } = waiting
         if (operation.kind !== 'place') return
         const nth = self.disk.log.filter(one => one.node === self.id).length + 1,
@@ -193,7 +186,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
             : null,
       perform(self, action, out) {
         const [first, second] = pairOf(self) ?? fail('refused before')
-        out.reply(waitingOf(self, action.request), {
+        out.reply(requestOf(self, action.request), {
           kind: 'relation',
           first: first.name,
           second: second.name,
@@ -209,7 +202,7 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
       offered: (self, on) => isRequest(on) && on.operation.kind === 'compare' && pairOf(self) === null,
       refusal: (self, action) => (operationOf(self, action)?.kind === 'compare' ? null : { code: 'places-order' }),
       perform(self, action, out) {
-        out.reply(waitingOf(self, action.request), { kind: 'too-few' })
+        out.reply(requestOf(self, action.request), { kind: 'too-few' })
       },
     },
   }

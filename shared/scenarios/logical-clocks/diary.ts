@@ -3,7 +3,8 @@ import type { Action, Self } from './types.ts'
 import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { inOrderOf } from './hindsight.ts'
 import { isReady, nextStamp, pairOf } from './state.ts'
-import { letterOf, rightAnswer } from './actions.ts'
+import { rightAnswer } from './actions.ts'
+import { letterOf } from '../usual/in-hand.ts'
 import { stampText } from '../../sim/model/fields.ts'
 
 /** What a bot notes of its own play. */

@@ -3,7 +3,8 @@ import type { Entry, LogicalClocks, Relation, Stamp } from './types.ts'
 import type { Hindsight, Review, Truth } from '../../sim/model/shown/screen.ts'
 import { applied, broughtBy, entryOf, isReady, nextStamp, pairOf } from './state.ts'
 import { isSame } from '../../sim/engine/disk.ts'
-import { letterOf, rightAnswer, waitingOf } from './actions.ts'
+import { rightAnswer } from './actions.ts'
+import { letterOf, requestOf } from '../usual/in-hand.ts'
 import { stampText } from '../../sim/model/fields.ts'
 
 /** How many operations there are: each is in the book of its maker. */
@@ -23,7 +24,7 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<L
       return isSame(stamp, right) ? null : { was: was.rightStamp(stampText(right)), fitted: false, weight: 1 }
     }
     if (action.kind === 'stamp') {
-      const brought = broughtBy(waitingOf(self, action.request).operation),
+      const brought = broughtBy(requestOf(self, action.request).operation),
         unseen = madeByAll(truth) - self.disk.log.length
       return {
         did: did.stamp(action.stamp[0] ?? 0),

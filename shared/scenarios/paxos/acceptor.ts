@@ -1,13 +1,13 @@
 import { fail } from '../../sim/model/assert.ts'
 import { durable, letter } from '../../sim/model/fields.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
-import type { Letter, NodeId, OpenRequest } from '../../sim/model/types.ts'
+import type { NodeId } from '../../sim/model/types.ts'
 import { isAsk, letterAt, notesToWrite, openAsk, slotOf, slotToWrite } from './state.ts'
-import type { AcceptorAction, Ask, Message, Operation, Paxos, Refusal, Self } from './types.ts'
+import type { AcceptorAction, Ask, Paxos, Refusal, Self } from './types.ts'
 import type { PaxosWords } from './words/en.ts'
+import type { On } from '../usual/in-hand.ts'
 
-type On = Letter<Message> | OpenRequest<Operation> | null
-const askOn = (on: On): Ask | undefined => (on !== null && 'message' in on ? openAsk(on) : undefined)
+const askOn = (on: On<Paxos>): Ask | undefined => (on !== null && 'message' in on ? openAsk(on) : undefined)
 
 function askedIn(self: Self, n: number): { from: NodeId; ask: Ask } {
   const { from, message } = letterAt(self, n) ?? fail(`letter ${n} is gone`)

@@ -2,7 +2,6 @@ import { drawBetween } from '../../sim/engine/random.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter, request } from '../../sim/model/fields.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
-import type { Letter, OpenRequest } from '../../sim/model/types.ts'
 import {
   JITTER_MS,
   REST_MS,
@@ -19,17 +18,17 @@ import {
 } from './state.ts'
 import type { Phase } from './state.ts'
 import { GATES } from './types.ts'
-import type { Ballot, Gate, Message, Operation, Paxos, ProposerAction, Self } from './types.ts'
+import type { Ballot, Gate, Paxos, ProposerAction, Self } from './types.ts'
 import type { PaxosWords } from './words/en.ts'
-
-type On = Letter<Message> | OpenRequest<Operation> | null
+import type { On } from '../usual/in-hand.ts'
 
 /** No flight has the number 0: nothing is known of it. */
-const flightOn = (on: On): number => (on === null ? 0 : 'operation' in on ? on.operation.flight : on.message.flight)
+const flightOn = (on: On<Paxos>): number =>
+  on === null ? 0 : 'operation' in on ? on.operation.flight : on.message.flight
 const flightAt = (self: Self, action: { request: number }): number => flightOn(requestAt(self, action.request) ?? null)
 const isIn =
   (...phases: Phase[]) =>
-  (self: Self, on: On): boolean =>
+  (self: Self, on: On<Paxos>): boolean =>
     on !== null && 'operation' in on && phases.includes(phaseOf(self, on.operation.flight))
 
 /** The gate that a customer would be told now: the chosen one, or else the one proposed. */

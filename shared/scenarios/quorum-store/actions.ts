@@ -1,28 +1,22 @@
 import { fail } from '../../sim/model/assert.ts'
 import { durable, integer, letter, request } from '../../sim/model/fields.ts'
-import { placeOf } from '../../sim/engine/inbox.ts'
 import type { Out, Scenario } from '../../sim/model/scenario.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
-import type { Letter, OpenRequest } from '../../sim/model/types.ts'
+import type { Letter } from '../../sim/model/types.ts'
 import { answered, copyOf, holders, newest, quorumOf, take, under, underOf } from './state.ts'
 import type { Copy, Message, Operation, QuorumStore, Refusal, Self } from './types.ts'
 import type { QuorumWords } from './words/en.ts'
+import { isLetter, isRequest, letterOf, requestOf } from '../usual/in-hand.ts'
+import type { On } from '../usual/in-hand.ts'
 
-type On = Letter<Message> | OpenRequest<Operation> | null
 type Specs = Scenario<QuorumStore>['actions']
-const isLetter = (on: On): on is Letter<Message> => on !== null && 'message' in on
-const isRequest = (on: On): on is OpenRequest<Operation> => on !== null && 'operation' in on
-const letterOf = (self: Self, n: number): Letter<Message> =>
-  self.inbox[placeOf(self.inbox, n)] ?? fail(`letter ${n} is not in the inbox`)
-const waitingOf = (self: Self, n: number): OpenRequest<Operation> =>
-  self.requests.find(one => one.n === n) ?? fail(`request ${n} does not wait`)
-const letterAsks = (on: On, ...kinds: Message['kind'][]): on is Letter<Message> =>
+const letterAsks = (on: On<QuorumStore>, ...kinds: Message['kind'][]): on is Letter<Message> =>
   isLetter(on) && !on.handled && kinds.includes(on.message.kind)
 
 /** Sends a copy to be stored everywhere, from the own disk on. */
 function storeAt(self: Self, n: number, copy: Copy, isDurable: boolean, out: Out<QuorumStore>): void {
   const one = underOf(self, n) ?? fail(`request ${n} is not coordinated here`),
-    { key } = waitingOf(self, n).operation
+    { key } = requestOf(self, n).operation
   one.phase = 'store'
   one.chosen = copy
   one.acks = [self.id]
@@ -52,29 +46,29 @@ function sendAgain(self: Self, out: Out<QuorumStore>): void {
 
 /** The verbs of the mission; what they do is the same in every language. */
 export function actionsIn(say: QuorumWords['keys']): Specs {
-  const phaseOf = (self: Self, on: On): 'none' | 'query' | 'store' =>
+  const phaseOf = (self: Self, on: On<QuorumStore>): 'none' | 'query' | 'store' =>
     isRequest(on) ? (underOf(self, on.n)?.phase ?? 'none') : 'none'
   const inPhase =
     (kind: Operation['kind'], ...phases: ('none' | 'query' | 'store')[]) =>
-    (self: Self, on: On): boolean =>
+    (self: Self, on: On<QuorumStore>): boolean =>
       isRequest(on) && on.operation.kind === kind && phases.includes(phaseOf(self, on))
   const tooFew = (self: Self, n: number): string | null => {
     const one = underOf(self, n),
       count = one === undefined ? 0 : answered(one),
-      { read } = waitingOf(self, n).operation
+      { read } = requestOf(self, n).operation
     return count < read ? say.tooFewAnswers(count, read) : null
   }
   const notAsked = (self: Self, action: { request: number }): Refusal | null =>
     underOf(self, action.request)?.phase === 'query' ? null : { code: 'copies-first' }
   const started = (self: Self, action: { request: number }): Refusal | null =>
     underOf(self, action.request) === undefined ? { code: 'copies-first' } : null
-  const nextCounter = (self: Self, on: On): number =>
+  const nextCounter = (self: Self, on: On<QuorumStore>): number =>
     isRequest(on)
       ? newest(underOf(self, on.n) ?? { op: '', phase: 'query', answers: {}, acks: [], chosen: null, sentAtMs: 0 })
           .version[0] + 1
       : 1
   const written = (self: Self, n: number): string => {
-    const { operation } = waitingOf(self, n)
+    const { operation } = requestOf(self, n)
     return operation.kind === 'write' ? operation.value : fail(`request ${n} is no write`)
   }
   const isWrite = (self: Self, action: { request: number }): Refusal | null =>
@@ -90,7 +84,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       offered: (self, on) => isRequest(on) && phaseOf(self, on) === 'none',
       refusal: (self, action) => (underOf(self, action.request) === undefined ? null : { code: 'asked-already' }),
       perform(self, action, out) {
-        const { key } = waitingOf(self, action.request).operation,
+        const { key } = requestOf(self, action.request).operation,
           op = `${self.id}${action.request}`
         for (const n of Object.keys(self.memory.under))
           if (underOf(self, Number(n)) === undefined) delete self.memory.under[n]
@@ -178,12 +172,12 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       warning(self, action) {
         const one = underOf(self, action.request)
         if (one === undefined) return null
-        const { write } = waitingOf(self, action.request).operation
+        const { write } = requestOf(self, action.request).operation
         if (one.phase === 'store') return one.acks.length < write ? say.tooFewStored(one.acks.length, write) : null
         return tooFew(self, action.request) ?? (holders(one) < write ? say.fewHold(holders(one), write) : null)
       },
       perform(self, action, out) {
-        const waiting = waitingOf(self, action.request),
+        const waiting = requestOf(self, action.request),
           one = underOf(self, action.request) ?? fail('refused before'),
           { value, version } = one.chosen ?? newest(one)
         out.reply(waiting, { kind: 'value', key: waiting.operation.key, value, version })
@@ -202,11 +196,11 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
         isWrite(self, action) ?? (underOf(self, action.request)?.phase === 'store' ? null : { code: 'store-first' }),
       warning: (self, action) => {
         const count = underOf(self, action.request)?.acks.length ?? 0,
-          { write } = waitingOf(self, action.request).operation
+          { write } = requestOf(self, action.request).operation
         return count < write ? say.tooFewStored(count, write) : null
       },
       perform(self, action, out) {
-        const waiting = waitingOf(self, action.request),
+        const waiting = requestOf(self, action.request),
           version = underOf(self, action.request)?.chosen?.version ?? fail('refused before')
         out.reply(waiting, { kind: 'stored', key: waiting.operation.key, version })
       },
@@ -221,7 +215,7 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
           : say.nothingDone,
       offered: (_self, on) => isRequest(on),
       perform(self, action, out) {
-        const waiting = waitingOf(self, action.request)
+        const waiting = requestOf(self, action.request)
         out.reply(waiting, {
           kind: 'failed',
           sure: waiting.operation.kind === 'read' || underOf(self, action.request)?.phase !== 'store',

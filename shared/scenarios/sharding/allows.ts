@@ -1,6 +1,6 @@
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { rangeInHand } from './actions/giving.ts'
-import { isLetter } from './actions/in-hand.ts'
+import { isLetter } from '../usual/in-hand.ts'
 import { canSpare, hasOneRange, hasRoom, hotRange, lineOf } from './load.ts'
 import { canGive, copyAsked, shouldGive, shouldHelp } from './rules.ts'
 import { isNew, ownedBy } from './state.ts'

@@ -6,8 +6,10 @@ import { lineOf, noteCustomer } from '../load.ts'
 import { CROWDED_FROM_USUAL, nextHop, rangeOf, servedFrom, timeOf } from '../state.ts'
 import type { Node, Operation, Shard, Sharding } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
-import { isHandFree, requestOf } from './in-hand.ts'
-import type { On, Specs } from './in-hand.ts'
+import { requestOf } from '../../usual/in-hand.ts'
+import { isHandFree } from './in-hand.ts'
+import type { On } from '../../usual/in-hand.ts'
+import type { Specs } from './in-hand.ts'
 
 const CROWDED_FROM_MAX = 8
 
@@ -40,8 +42,8 @@ export function answer(
 
 /** The verbs for customers. */
 export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redirect' | 'serve-on' | 'set-line'> {
-  const asked = (on: On): number | null => (on !== null && 'operation' in on ? rangeOf(on.operation) : null)
-  const hopOf = (self: Node, on: On): string | null => {
+  const asked = (on: On<Sharding>): number | null => (on !== null && 'operation' in on ? rangeOf(on.operation) : null)
+  const hopOf = (self: Node, on: On<Sharding>): string | null => {
     const range = asked(on)
     return range === null ? null : nextHop(self, range)
   }

@@ -4,8 +4,10 @@ import type { Letter } from '../../../sim/model/types.ts'
 import { isNew, newsIn, noteOwner, takenOf } from '../state.ts'
 import type { Node, Shard, Sharding } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
-import { isHandFree, isLetter, letterOf } from './in-hand.ts'
-import type { On, Specs } from './in-hand.ts'
+import { isLetter, letterOf } from '../../usual/in-hand.ts'
+import { isHandFree } from './in-hand.ts'
+import type { On } from '../../usual/in-hand.ts'
+import type { Specs } from './in-hand.ts'
 
 /** Whether a "have" is about the very move that is under way. */
 export const endsMove = ({ disk: { leaving } }: Node, { range, epoch }: { range: number; epoch: number }): boolean =>
@@ -21,7 +23,7 @@ function sayHave({ from, message: { shard } }: Letter<{ shard: Shard }>, out: Ou
 export function letterActions(
   say: ShardingWords['keys'],
 ): Specs<'take' | 'confirm' | 'forget' | 'forget-early' | 'learn' | 'tell'> {
-  const isOpenMove = (self: Node, on: On): boolean => isHandFree(self) && isLetter(on, 'move') && !on.handled
+  const isOpenMove = (self: Node, on: On<Sharding>): boolean => isHandFree(self) && isLetter(on, 'move') && !on.handled
   const forget = ({ disk }: Node, _action: object, out: Out<Sharding>): void => {
     disk.leaving = null
     out.sync()

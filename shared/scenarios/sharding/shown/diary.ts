@@ -1,6 +1,6 @@
 import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
 import { rangeInHand } from '../actions/giving.ts'
-import { isLetter } from '../actions/in-hand.ts'
+import { isLetter } from '../../usual/in-hand.ts'
 import { shouldGive } from '../rules.ts'
 import { isNew, takenOf } from '../state.ts'
 import type { Action, Self } from '../types.ts'

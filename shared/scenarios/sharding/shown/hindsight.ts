@@ -2,7 +2,7 @@ import type { Hindsight, Review, Surprise, TrueNode, Truth } from '../../../sim/
 import type { NodeId } from '../../../sim/model/types.ts'
 import { nodesWhere } from '../../from-above.ts'
 import { rangeInHand } from '../actions/giving.ts'
-import { isLetter } from '../actions/in-hand.ts'
+import { isLetter } from '../../usual/in-hand.ts'
 import { isGoodTaker } from '../allows.ts'
 import { hasOneRange, hotRange, isHotSpot, lineOf, waitingFor } from '../load.ts'
 import { RANGES, heldOf, isNew, ownedBy, ownerOf, servedFrom, takenOf } from '../state.ts'
