@@ -18,7 +18,7 @@ export const isLetter = <M extends Shape['message'], K extends M['kind'] = M['ki
 export const isRequest = <O>(on: Letter | OpenRequest<O> | null): on is OpenRequest<O> =>
   on !== null && 'operation' in on
 
-/** The letter that an action names. Throws if there is none, or it is not of `kind`: the action's field has seen to it. */
+/** The letter that an action names. Throws if there is none of `kind`: the action's field has seen to it. */
 export function letterOf<M extends Shape['message'], K extends M['kind'] = M['kind']>(
   { inbox }: { inbox: readonly Letter<M>[] },
   n: number,
