@@ -41,16 +41,25 @@ const execArgv = [
 const top = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&'),
   server = { deps: { external: [new RegExp(`^${top}/(shared|server)/`)] } }
 
+/** What holds in `npm test` and in the soak. */
+const common = {
+  execArgv,
+  server,
+  // Who comes and goes is told to those tests that ask for it.
+  env: { LOG_LEVEL: 'warn' },
+  // Pages on a busy machine need more than the usual second; what holds at once is seen at once.
+  expect: { poll: { timeout: 45_000 } },
+}
+
 export default defineConfig(({ mode }) => {
   if (mode === 'soak') {
     return {
       test: {
+        ...common,
         testTimeout: 3_600_000,
         hookTimeout: 120_000,
         passWithNoTests: true,
         maxWorkers: SOAKS_AT_ONCE,
-        execArgv,
-        server,
         projects: [
           { extends: true, test: { name: 'longest', include: longest } },
           {
@@ -68,16 +77,11 @@ export default defineConfig(({ mode }) => {
   }
   return {
     test: {
+      ...common,
       pool: 'forks',
-      execArgv,
-      server,
       // The files of a worker share its modules, its browser, and the time that both take to start.
       isolate: false,
       unstubGlobals: true,
-      // Who comes and goes is told to those tests that ask for it.
-      env: { LOG_LEVEL: 'warn' },
-      // Pages on a busy machine need more than the usual second; what holds at once is seen at once.
-      expect: { poll: { timeout: 45_000 } },
       testTimeout: 180_000,
       hookTimeout: 60_000,
       projects: [
