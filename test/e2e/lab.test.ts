@@ -22,7 +22,7 @@ describe.skipIf(needs('chromium'))('the lab', () => {
     }
     const dial = page.getByRole('slider', { name: 'Timeout' })
     await dial.focus()
-    // Each press plays all runs anew: of twenty steps only the last is one.
+    // Each press plays all runs anew, so only the last of twenty steps is taken by a key.
     await dial.evaluate((input: HTMLInputElement) => input.stepDown(19))
     await page.keyboard.press('ArrowLeft')
     await page.getByText('8.9%').first().waitFor()

@@ -1,4 +1,3 @@
-import { connect, createServer } from 'node:net'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { needs } from '../../needs.ts'
@@ -6,12 +5,11 @@ import { done, joinAt, openAt, serve } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import { laptop, low, site } from '../browser.ts'
 import { barriers } from '../../shots/axe.ts'
+import { Air } from '../../server/harness/air.ts'
 
 /** A student's pages in a real browser, against a real server; the instructor comes by the SDK. */
 
 const lowScreens = [low, { width: 1024, height: 600 }]
-/** What a page needs at most for anything, in ms. */
-const waitMs = 15_000
 
 describe.skipIf(needs('chromium'))('a student', () => {
   /** The luck of the rounds to come. */
@@ -259,43 +257,18 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('a network that dies without a word is noticed, and its return too', async () => {
     const { code, host } = await classWithHost()
-    // As when a laptop leaves the range of the access point: nothing is closed, and nothing arrives.
-    const air = { dead: false }
-    const accessPoint = createServer(near => {
-      const far = connect(at.served.running.port, '127.0.0.1')
-      near
-        .on('data', data => {
-          if (!air.dead) far.write(data)
-        })
-        .on('error', () => far.destroy())
-        .on('close', () => far.destroy())
-      far
-        .on('data', data => {
-          if (!air.dead) near.write(data)
-        })
-        .on('error', () => near.destroy())
-        .on('close', () => near.destroy())
-    })
-    await new Promise<void>(listening => {
-      accessPoint.listen(0, '127.0.0.1', () => listening())
-    })
-    const address = accessPoint.address()
-    const page = await joinFromStart(
-      await at.laptop(),
-      code,
-      'Brisk Otter',
-      `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`,
-    )
+    const air = await Air.to(() => at.served.running.port),
+      page = await joinFromStart(await at.laptop(), code, 'Brisk Otter', air.url)
     await toRound(host, page)
     await page.locator('.stage-host canvas').waitFor()
-    air.dead = true
+    air.leaveRange()
     await page.getByText('Your network is gone', { exact: true }).waitFor()
-    air.dead = false
-    await page.getByText('You are back. Nothing you did was lost.').waitFor({ timeout: 2 * waitMs })
+    air.comeBack()
+    await page.getByText('You are back. Nothing you did was lost.').waitFor()
     await page.getByRole('button', { name: 'Change timeout' }).click()
     await anotherTimeout(page)
     await page.close()
-    accessPoint.close()
+    air.close()
   })
 
   test('a second tab takes the seat over; the first says so, and can take it back', async () => {
