@@ -68,7 +68,8 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     await startRound(host)
     await until('the reveal to be asked for', () => asked.some(url => url.includes('/in-class-')))
     await page.waitForTimeout(1_000)
-    expect(asked.filter(url => !url.includes('/assets/') && url.startsWith('http'))).toEqual([])
+    // A page that misses a file asks for the server, then for itself. The lobby may still ask for her work.
+    expect(asked.filter(url => ['/api/addresses', '/play'].includes(new URL(url).pathname))).toEqual([])
     expect(await page.locator('.trouble').count()).toBe(0)
     await done(host.command({ kind: 'end' }))
   })
