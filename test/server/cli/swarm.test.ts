@@ -289,8 +289,11 @@ describe('Ctrl-C', () => {
     await underWay(run)
     process.kill(pid, 'SIGINT')
     for (let waitedMs = 0; !err().includes('Stopping') && waitedMs < 20_000; waitedMs += 20) await pause(20)
+    // It stands still until the second key, or a fast machine would be through by then.
+    process.kill(pid, 'SIGSTOP')
     await pause(700)
     process.kill(pid, 'SIGINT')
+    process.kill(pid, 'SIGCONT')
     expect(await ran).toMatchObject({ status: 130, out: '' })
   }, 180_000)
 })
