@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { needs } from '../../needs.ts'
-import { classOf, done, openAt, startRound } from '../../server/harness/classroom.ts'
+import { classOf, done, factsOf, openAt, startRound } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
 import { blockStorage, ownLaptop } from './own-laptop.ts'
 import { annAt } from '../student/ann.ts'
@@ -105,14 +105,17 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
       shown = (): Promise<string[]> => page.locator('.plate, .dock .key, .side h2').allTextContents()
     await page.evaluate(translate)
     await page.getByRole('button', { name: /Start an election|Stand/ }).click()
-    await done(host.command({ kind: 'speed', speed: 4 }))
+    await page.locator('.plate').getByText('Candidate').waitFor()
+    // Message by message: in a world that runs, her votes are gone again within seconds.
+    await done(host.command({ kind: 'pause' }))
+    while (factsOf(host, 0).filter(({ kind, node }) => kind === 'delivered' && node === 'A').length < 2)
+      await done(host.command({ kind: 'step', cluster: 0 }))
     await page.locator('.slip').first().waitFor()
     await page
       .locator('.dock')
       .getByText(/[2-5] of \d/)
       .first()
       .waitFor()
-    await done(host.command({ kind: 'pause' }))
     await page.getByText('has stopped the world').first().waitFor()
     expect(await page.locator('.rules-list font').count()).toBeGreaterThan(3)
     const translated = await shown()
