@@ -34,7 +34,7 @@ const base: Omit<
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'paxos',
-  version: 1,
+  version: 2,
   nodes: { min: 3, usual: 5, max: 7 },
   timings,
   ...usualPace,

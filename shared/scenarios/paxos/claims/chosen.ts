@@ -97,7 +97,8 @@ export const chosenBeforeSaid: Claim<Tally> = {
 
 /**
  * The values to choose from are the wishes that have reached any node, and the gates of a start position. A breach
- * names the gate's first proposer: later ones had to adopt it.
+ * names the gate's first proposer: later ones had to adopt it. The witness is the first write of that proposal, and the
+ * majority that chose the gate.
  */
 export const validity: Claim<Tally & { wishes: { [flight: number]: Gate[] } }> = {
   ...english.validity,
@@ -118,7 +119,7 @@ export const validity: Claim<Tally & { wishes: { [flight: number]: Gate[] } }> =
         if (state.wishes[flight]?.includes(gate) === true) continue
         const { number, facts } =
           Object.values(state.votes).find(one => one?.flight === flight && one.gate === gate) ?? chosen
-        judge.breach(`${flight} ${gate}`, inOrder(...facts, ...chosen.facts), {
+        judge.breach(`${flight} ${gate}`, inOrder(...facts.slice(0, 1), ...chosen.facts), {
           node: ownerOf(number),
           flight,
           number,

@@ -179,6 +179,13 @@ test('[PAXOS-42] validity names who made a gate up, and not who had to adopt it'
   ])
 })
 
+test('validity shows who made a gate up by one write, however many nodes accepted that proposal', () => {
+  const { accept, verdicts } = trial('validity')
+  accept('AB', 11, 'west')
+  accept('CDE', 24, 'west')
+  expect(verdicts.map(({ witness }) => witness)).toEqual([[0, 2, 3, 4]])
+})
+
 test('[PAXOS-28] validity: the gates of a start position were wished for before the round', () => {
   const { accept, said } = trial('validity', 0)
   accept('CDE', 15, 'west')
