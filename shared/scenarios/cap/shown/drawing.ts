@@ -21,6 +21,8 @@ const GAP_PX = 3,
   LACK_WIDTH_MIN = 76
 /** The middle of the words below the own part stays so far from the edges. */
 const EDGE_PX = 84
+/** The words of a wish, with the gap before them, need so many times their size: "el cliente pide 30" does. */
+const WISH_WORDS_EM = 10
 
 interface Part {
   node: NodeId
@@ -67,25 +69,34 @@ function partMarks({ node, amount, tone, isAbove, x, width }: Part, { barY, barH
   ]
 }
 
-/** The wish begins where the own part does. What the part lacks sticks out, on the side that has room. */
-function wishMarks(own: Part, amount: number, lack: number, { width }: Canvas, sizes: Sizes, say: Say): Mark[] {
-  const { wishY, wishHeight } = sizes,
+/**
+ * The wish begins where the own part does. What the part lacks sticks out, on the side that has room. The words of the
+ * wish stand beside it, or on it where it is so wide that neither side has room.
+ */
+function wishMarks(own: Part, amount: number, lack: number, canvas: Canvas, sizes: Sizes, say: Say): Mark[] {
+  const { width, isCompact } = canvas,
+    { wishY, wishHeight } = sizes,
     covered = lack > 0 ? own.width : Math.max(32, (own.width * amount) / own.amount),
     beyond = lack > 0 ? LACK_WIDTH_MIN : 0,
     isToTheRight = own.x + covered + beyond <= width,
     left = isToTheRight ? own.x : own.x - beyond,
     right = left + covered + beyond,
-    y = wishY + wishHeight / 2
+    y = wishY + wishHeight / 2,
+    sizePx = isCompact ? 13 : 15,
+    hasRoom = Math.max(left, width - right) >= WISH_WORDS_EM * sizePx,
+    beside =
+      left > width - right
+        ? text([left - 10, y], say.wants(amount), { sizePx, anchor: 'end' })
+        : text([right + 10, y], say.wants(amount), { sizePx, anchor: 'start' }),
+    label = hasRoom ? String(amount - Math.max(0, lack)) : say.wants(amount)
   return [
-    ...labelled([own.x, wishY], covered, wishHeight, 'empty', String(amount - Math.max(0, lack)), { sizePx: 15 }),
+    ...labelled([own.x, wishY], covered, wishHeight, 'empty', label, { sizePx }),
     ...(lack > 0
       ? labelled([isToTheRight ? own.x + covered : left, wishY], beyond, wishHeight, 'leaving', say.more(lack), {
           ink: 'strong',
         })
       : []),
-    left > width - right
-      ? text([left - 10, y], say.wants(amount), { sizePx: 15, anchor: 'end' })
-      : text([right + 10, y], say.wants(amount), { sizePx: 15, anchor: 'start' }),
+    ...(hasRoom ? [beside] : []),
   ]
 }
 

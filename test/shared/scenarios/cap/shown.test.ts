@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest'
 import { chiefMoments } from '../../../../shared/reveal/chief-moments.ts'
 import type { Moment } from '../../../../shared/reveal/moments.ts'
+import { balanceOf, ownPart } from '../../../../shared/scenarios/cap/account.ts'
 import { cap } from '../../../../shared/scenarios/cap/index.ts'
 import type { Cap, Post } from '../../../../shared/scenarios/cap/types.ts'
 import { CANVASES } from '../../../../shared/sim/model/shown/drawing.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { Truth } from '../../../../shared/sim/model/shown/screen.ts'
+import { inSpanish } from '../in-spanish.ts'
+import { misfitsIn } from '../misfits.ts'
 import { branch, tellsNews } from './branch.ts'
 import type { Branch } from './branch.ts'
 
@@ -113,4 +117,22 @@ test('[CAP-SHOWN-5] a customer who left is told before slow answers where that c
       },
     ]).some(({ kind }) => kind === 'left')
   expect([isTold(3), isTold(0)]).toEqual([true, false])
+})
+
+test('the wish of a customer is written inside the drawing, however much of the bar the own part takes', () => {
+  const missions = [cap, inSpanish['cap'] as unknown as Scenario<Cap>],
+    [a, ...lenders] = [branch('A'), branch('B'), branch('C')]
+  for (let loans = 0; loans < 8; loans++) {
+    for (let amount = 10; amount <= 95; amount += 5) {
+      const request = a.isAsked({ kind: 'withdraw', amount })
+      for (const mission of missions)
+        for (const canvas of CANVASES) {
+          const { marks } = mission.drawing!(a.self, canvas, request)
+          expect(misfitsIn(marks, canvas)).toEqual([])
+          expect(JSON.stringify(marks)).toMatch(new RegExp(`(wants|pide) ${amount}"`))
+        }
+    }
+    borrows(a, lenders[loans % 2]!, ownPart(a.self) + 5)
+  }
+  expect(ownPart(a.self)).toBe(balanceOf(a.self.disk.lists))
 })
