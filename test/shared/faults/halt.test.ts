@@ -28,6 +28,8 @@ const chatter: Stage['hands'] = (sim, fromMs, untilMs) => {
     })
   }
 }
+/** After a power cut all customers may wait for a minute in vain, and then pause, before any node has a thing to say. */
+const MISSION_CALM_MS = 90_000
 const stages: [string, Stage][] = [
   [
     'a mission in which everything is allowed',
@@ -35,7 +37,7 @@ const stages: [string, Stage][] = [
   ],
   ...Object.values(scenarios).map((scenario): [string, Stage] => [
     scenario.id,
-    { scenario, limits: scenario.chaosLimits, hands: () => {}, calmMs: 60_000 },
+    { scenario, limits: scenario.chaosLimits, hands: () => {}, calmMs: MISSION_CALM_MS },
   ]),
 ]
 
