@@ -1,5 +1,6 @@
 import type { Rule } from '../../sim/model/scenario.ts'
 import type { Trigger } from '../../sim/model/types.ts'
+import { levelsBySort } from '../usual/levels.ts'
 import { fileActionsIn } from './actions/file.ts'
 import { lockActionsIn } from './actions/lock.ts'
 import { newsActionsIn } from './actions/news.ts'
@@ -138,8 +139,5 @@ export const rules = {
   ...fencing(passes),
 } as const satisfies { [id in Sentence]: LeaseRule }
 
-const ofSort = (...sorts: Sort[]): string[] =>
-  Object.entries(rules).flatMap(([id, { sort }]) => (sorts.includes(sort) ? id : []))
-
 /** What runs by itself at each level; a bot runs all. */
-export const levels = { L0: [], L1: ofSort('chore'), L2: ofSort('chore', 'handler'), L3: Object.keys(rules) } as const
+export const levels = levelsBySort(rules)

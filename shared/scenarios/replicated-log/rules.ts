@@ -1,6 +1,7 @@
 import type { Rule } from '../../sim/model/scenario.ts'
 import type { Letter, NodeEvent, OpenRequest } from '../../sim/model/types.ts'
 import { isLetter } from '../usual/in-hand.ts'
+import { levelsBySort } from '../usual/levels.ts'
 import { callsForMore } from './actions/leader.ts'
 import { isCovered, isEarly, isOvertaken, isRefusedAgain } from './letters.ts'
 import { endOf, indexOf } from './log.ts'
@@ -150,8 +151,5 @@ export const rules = {
   },
 } as const satisfies { [id: string]: LogRule }
 
-const ofSort = (...sorts: LogRule['sort'][]): string[] =>
-  Object.entries<LogRule>(rules).flatMap(([id, { sort }]) => (sorts.includes(sort) ? [id] : []))
-
 /** What runs by itself at each level; a bot runs all. */
-export const levels = { L0: [], L1: ofSort('chore'), L2: ofSort('chore', 'handler'), L3: Object.keys(rules) } as const
+export const levels = levelsBySort(rules)

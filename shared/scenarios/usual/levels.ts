@@ -1,0 +1,14 @@
+import type { Rule } from '../../sim/model/scenario.ts'
+import type { Level, Shape } from '../../sim/model/types.ts'
+
+type Sort = Rule<Shape>['sort']
+
+/**
+ * What runs by itself at each level, in a mission where the sort of a rule decides that: nothing at L0, the chores at
+ * L1, the handlers too at L2, and all rules at L3. The ids keep the order of `rules`.
+ */
+export function levelsBySort(rules: { readonly [id: string]: { sort: Sort } }): Record<Level, string[]> {
+  const ofSort = (...sorts: Sort[]): string[] =>
+    Object.entries(rules).flatMap(([id, { sort }]) => (sorts.includes(sort) ? [id] : []))
+  return { L0: [], L1: ofSort('chore'), L2: ofSort('chore', 'handler'), L3: Object.keys(rules) }
+}
