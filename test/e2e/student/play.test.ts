@@ -6,6 +6,7 @@ import type { TestPage } from '../../server/harness/classroom.ts'
 import { laptop, low, site } from '../browser.ts'
 import { barriers } from '../../shots/axe.ts'
 import { Air } from '../../server/harness/air.ts'
+import { plate } from './sliders.ts'
 
 /** A student's pages in a real browser, against a real server; the instructor comes by the SDK. */
 
@@ -47,9 +48,6 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await page.getByRole('region', { name: 'Peers tell you' }).waitFor()
   }
 
-  /** A value on the plate, by its label. */
-  const plate = (page: Page, label: string) =>
-    page.locator('.plate > div', { has: page.locator('dt', { hasText: label }) }).locator('dd b')
   /** Moves the dial of the open form up by one second from where it stands, and sets it. */
   const anotherTimeout = async (page: Page): Promise<void> => {
     const seconds = Number(await page.getByLabel('Wait for a leader').inputValue()) / 1_000

@@ -7,6 +7,7 @@ import { nodeIds } from '../../../shared/sim/create.ts'
 import { drawBetween } from '../../../shared/sim/engine/random.ts'
 import type { FactNo, NodeId } from '../../../shared/sim/model/types.ts'
 import { draws } from '../../draws.ts'
+import { pastOf } from '../sim/past.ts'
 
 const NODES = 5,
   TRIPLES = draws({ test: 250, soak: 1_000 }),
@@ -24,13 +25,6 @@ function factsOf(id: string, seed: number): Fact[] {
     fact => facts.push(fact),
   )
   return facts
-}
-
-/** All that is in the past of some facts, themselves included: by walking every edge, no clocks. */
-function pastOf(facts: readonly Fact[], ...from: FactNo[]): Set<FactNo> {
-  const past = new Set(from)
-  for (const n of past) for (const cause of facts[n]!.before) past.add(cause)
-  return past
 }
 
 /** All that has a fact in its past, itself included: by the same edges, the other way. */

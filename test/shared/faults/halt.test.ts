@@ -28,7 +28,7 @@ const chatter: Stage['hands'] = (sim, fromMs, untilMs) => {
     })
   }
 }
-/** After a power cut all customers may wait for a minute in vain, and then pause, before any node has a thing to say. */
+/** After a power cut all customers may wait for a minute in vain, and then pause, before any node says a thing. */
 const MISSION_CALM_MS = 90_000
 const stages: [string, Stage][] = [
   [

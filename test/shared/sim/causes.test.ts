@@ -5,6 +5,7 @@ import type { NodeId } from '../../../shared/sim/model/types.ts'
 import { bench } from './probe.ts'
 import { playWild } from './wild.ts'
 import { draws } from '../../draws.ts'
+import { pastOf } from './past.ts'
 
 /**
  * What each fact knows of every node: the number of that node's facts in its past, by Fidge and Mattern's vector
@@ -21,17 +22,6 @@ function clocksOf(facts: readonly Fact[]): Map<NodeId, number>[] {
   }
   return clocks
 }
-/** Facts in the past of one. */
-function pastOf(facts: readonly Fact[], n: number): Set<number> {
-  const past = new Set<number>()
-  const open = [...(facts[n]?.before ?? [])]
-  for (let one = open.pop(); one !== undefined; one = open.pop()) {
-    if (past.has(one)) continue
-    past.add(one)
-    open.push(...(facts[one]?.before ?? []))
-  }
-  return past
-}
 
 describe('happened-before', () => {
   test('is what vector clocks say: a fact is in the past of another exactly if its own count is known there', () => {
@@ -47,7 +37,7 @@ describe('happened-before', () => {
         })
         const clocks = clocksOf(facts)
         for (let n = 0; n < facts.length; n += 5) {
-          const past = pastOf(facts, n)
+          const past = pastOf(facts, ...facts[n]!.before)
           for (const other of facts.slice(0, n)) {
             if (other.node === null) continue
             const known = (clocks[n]?.get(other.node) ?? 0) >= (clocks[other.n]?.get(other.node) ?? Infinity)
@@ -104,6 +94,6 @@ describe('happened-before', () => {
     const one = bench({ customers: true, by: 'bot' })
     one.sim.runUntil(30_000)
     const [first, second] = [one.of('replied')[0], one.of('requested')[1]]
-    expect(pastOf(one.facts, second?.n ?? -1).has(first?.n ?? -2)).toBe(true)
+    expect(pastOf(one.facts, ...second!.before).has(first!.n)).toBe(true)
   })
 })

@@ -9,6 +9,7 @@ import { replay } from '../../../../shared/recording/replay.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import type { FactNo } from '../../../../shared/sim/model/types.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
+import { pastOf } from '../../../shared/sim/past.ts'
 
 /** "Could C have known?", for whatever the cursor is on. */
 describe.each([
@@ -29,19 +30,6 @@ describe.each([
     knowledge = new Knowledge(facts, nodes)
   const about = (node: string, fact: FactNo) => newsOf(knowledge, facts, nodes, node, fact)!
 
-  /** All that is in the past of a fact, itself included: by walking every edge. */
-  function pastOf(from: FactNo): Set<FactNo> {
-    const past = new Set([from]),
-      open = [from]
-    for (let at = open.pop(); at !== undefined; at = open.pop())
-      for (const cause of facts[at]!.before)
-        if (!past.has(cause)) {
-          past.add(cause)
-          open.push(cause)
-        }
-    return past
-  }
-
   test('[NEWS-1] of a breach a node could know once it could know every fact that shows it, and else it is said of how many it could: by reachability', () => {
     const kinds = round.breaches.slice(0, 4).flatMap(({ n, steps }) =>
       nodes.map(node => {
@@ -51,7 +39,7 @@ describe.each([
         // Along a node's life its past only grows.
         const first = facts.find(fact => {
           if (fact.node !== node || fact.n < (witness[0] ?? 0)) return false
-          const past = pastOf(fact.n)
+          const past = pastOf(facts, fact.n)
           for (const one of witness) if (past.has(one)) known.add(one)
           return known.size === witness.length
         })

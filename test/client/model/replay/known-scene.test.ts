@@ -11,6 +11,7 @@ import { drawBetween } from '../../../../shared/sim/engine/random.ts'
 import type { FactNo } from '../../../../shared/sim/model/types.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
 import { draws } from '../../../draws.ts'
+import { pastOf } from '../../../shared/sim/past.ts'
 
 /** Beside a node's own screen the truth is greyed out beyond that node's horizon. */
 const roundOf = (id: string, seed: number): Round =>
@@ -30,11 +31,9 @@ const roundOf = (id: string, seed: number): Round =>
   )
 
 /** All that a node had in its causal past when facts up to `until` had happened: the cause graph, walked. */
-function pastOf({ replayed: { facts } }: Round, node: string, until: FactNo): Set<FactNo> {
-  const last = facts.slice(0, until + 1).findLast(fact => fact.node === node),
-    past = new Set<FactNo>(last === undefined ? [] : [last.n])
-  for (const n of past) for (const cause of facts[n]!.before) past.add(cause)
-  return past
+function knownTo({ replayed: { facts } }: Round, node: string, until: FactNo): Set<FactNo> {
+  const last = facts.slice(0, until + 1).findLast(fact => fact.node === node)
+  return last === undefined ? new Set() : pastOf(facts, last.n)
 }
 
 const MOMENTS = draws({ test: 15, soak: 200 })
@@ -62,7 +61,7 @@ test.each(Object.keys(scenarios))(
       const until = drawBetween(1, 'moment', n, 0, 0, facts.length - 1),
         viewer = nodes[n % nodes.length]!,
         atMs = facts[until]!.atMs,
-        past = pastOf(round, viewer, until)
+        past = knownTo(round, viewer, until)
       const scene = known.at(round.above.sceneAt(atMs, cursor.at(atMs).badges, {}), viewer, until)
       for (const node of scene.nodes) {
         const latest = facts.findLast(fact => fact.node === node.id && past.has(fact.n)),
