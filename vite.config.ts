@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
@@ -232,7 +233,7 @@ export default defineConfig(({ command }) => ({
             // Phaser requires this one as CommonJS, as whose value a module's namespace would not do.
             {
               find: /^eventemitter3$/,
-              replacement: fileURLToPath(new URL('./node_modules/eventemitter3/index.js', import.meta.url)),
+              replacement: createRequire(import.meta.url).resolve('eventemitter3'),
             },
             // The package does not offer its parts by name, so they are reached by their place.
             {

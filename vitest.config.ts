@@ -1,135 +1,107 @@
+// Three modes, described in docs/contributors/testing.md: `test` (the fast tier), `integration` and `soak`.
 import { globSync, readFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
+import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config'
+import { OUTSIDE_HISTORIES } from './test/shared/consistency/read/outside.ts'
+import { filesOfSlice } from './test/tools/soak-slice.ts'
+import { SummaryReporter } from './test/tools/summary-reporter.ts'
 
-/**
- * What judges how soon something comes: there should be little. Most of its time it waits, so that two files leave the
- * machine idle.
- */
-const alone = ['test/attack/**/*.test.ts', 'test/e2e/speed.test.ts', 'test/server/socket/{back,churn,pulse}.test.ts']
-/** Servers and programs wait for most of their time: there are more of them than a machine of tests has cores. */
-const rooms = ['test/{engines,server}/**/*.test.ts']
-const ROOMS_AT_ONCE = 4
-/** Pages draw all the time: with more files at once than cores each takes several times as long. */
-const pages = ['test/e2e/**/*.test.ts']
-const PAGES_AT_ONCE = 3
-/** Some soaks wait for ten minutes: with one file a core, a core would be idle for as long. */
-const SOAKS_AT_ONCE = 3
-/** The longest searches. Projects begin in the order of their names, so these do not leave one core idle at the end. */
-const longest = ['test/shared/scenarios/contract/{hunt/hunt,clicking,good}.test.ts']
-/** Tests that draw (`test/draws.ts`): `npm run soak` runs them with all of their draws. */
-const drawing = globSync('test/**/*.test.ts').filter(path =>
-  /\b(draws|firstOf|runs)\(/.test(readFileSync(path, 'utf8')),
+const find = (...patterns: string[]): string[] => globSync(patterns).map(normalizePath).toSorted()
+const without = (files: string[], ...others: string[][]): string[] =>
+  files.filter(file => !others.some(other => other.includes(file)))
+const containing = (files: string[], pattern: RegExp): string[] =>
+  files.filter(file => pattern.test(readFileSync(file, 'utf8')))
+
+const tests = find('test/**/*.test.{ts,tsx}')
+const journeys = find('test/e2e/journeys/**/*.test.ts')
+const integration = without(find('test/{attack,e2e,engines}/**/*.test.ts', 'test/**/*.integration.test.ts'), journeys)
+const server = without(find('test/server/**/*.test.ts'), integration)
+const unit = without(tests, journeys, integration, server)
+
+/** Files that test three missions in the fast tier. The integration tier runs them again with every mission. */
+const perMission = containing([...unit, ...server], /\bengineMissions\b/)
+/** Files that assert how long something takes. They run before the others, two at a time. */
+const timed = find(
+  'test/attack/**/*.test.ts',
+  'test/e2e/speed.test.ts',
+  'test/server/socket/{back,churn,pulse}.integration.test.ts',
 )
-/**
- * Tests make much garbage and keep little. With room for it (in MB), searches take a sixth less time, and a worker
- * seldom looks through all modules that it has loaded. No core is free for helpers of the garbage collector, and much
- * code is hot for one mission only: it is optimized later than usual.
- */
-const execArgv = [
-  '--min-semi-space-size=64',
-  '--max-semi-space-size=64',
-  '--initial-old-space-size=512',
-  '--single-threaded-gc',
-  '--invocation-count-for-maglev=1500',
-  '--invocation-count-for-turbofan=15000',
-]
-/**
- * Node loads the simulation and the server by itself, as it does outside of tests. In Vitest's own loader each call of
- * an import goes through a getter, and searches take a third longer.
- */
-const top = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&'),
-  server = { deps: { external: [new RegExp(`^${top}/(shared|server)/`)] } }
+/** Every `.soak.ts` file, and the tests that take their number of random cases from test/draws.ts. */
+const soak = [...find('test/**/*.soak.ts'), ...containing(tests, /\b(draws|firstOf|runs)\(/)]
 
-/** What holds in `npm test` and in the soak. */
-const common = {
-  execArgv,
-  server,
-  // Who comes and goes is told to those tests that ask for it.
+/** Server and browser tests spend much of their time waiting, so even two cores can serve three workers. */
+const WORKERS = Math.min(Math.max(3, availableParallelism() - 1), 8)
+
+const root = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&')
+const common: TestUserConfig = {
+  pool: 'forks',
+  // Tests allocate many short-lived objects, and much code is hot for one mission only. A larger young generation and
+  // later optimisation save about a sixth of the time.
+  execArgv: [
+    '--min-semi-space-size=64',
+    '--max-semi-space-size=64',
+    '--initial-old-space-size=512',
+    '--single-threaded-gc',
+    '--invocation-count-for-maglev=1500',
+    '--invocation-count-for-turbofan=15000',
+  ],
+  // Node loads the simulation and the server itself. Vitest's loader puts a getter in front of every imported
+  // function, which slows simulations by a third.
+  server: { deps: { external: [new RegExp(`^${root}/(shared|server)/`)] } },
   env: { LOG_LEVEL: 'warn' },
-  // Pages on a busy machine need more than the usual second; what holds at once is seen at once.
+  // Timeouts only end a test that hangs. They are long so that a slow or busy machine passes too.
+  testTimeout: 300_000,
+  hookTimeout: 120_000,
   expect: { poll: { timeout: 45_000 } },
+  maxWorkers: WORKERS,
 }
 
-export default defineConfig(({ mode }) => {
-  if (mode === 'soak') {
-    return {
-      test: {
-        ...common,
-        testTimeout: 3_600_000,
-        hookTimeout: 120_000,
-        passWithNoTests: true,
-        maxWorkers: SOAKS_AT_ONCE,
-        projects: [
-          { extends: true, test: { name: 'longest', include: longest } },
-          {
-            extends: true,
-            test: {
-              name: 'soak',
-              include: ['test/**/*.soak.ts', ...drawing],
-              exclude: longest,
-              globalSetup: 'test/tools/built.ts',
-            },
-          },
-        ],
-      },
-    }
-  }
-  return {
-    test: {
-      ...common,
-      pool: 'forks',
-      // The files of a worker share its modules, its browser, and the time that both take to start.
-      isolate: false,
-      unstubGlobals: true,
-      testTimeout: 180_000,
-      hookTimeout: 60_000,
-      projects: [
-        {
-          extends: true,
-          test: {
-            name: 'pure',
-            include: ['test/**/*.test.{ts,tsx}'],
-            exclude: [...rooms, ...pages, ...alone],
-            maxWorkers: 2,
-            sequence: { groupOrder: 0 },
-          },
-        },
-        {
-          extends: true,
-          test: {
-            name: 'rooms',
-            include: rooms,
-            exclude: alone,
-            globalSetup: 'test/tools/built.ts',
-            maxWorkers: ROOMS_AT_ONCE,
-            sequence: { groupOrder: 2 },
-          },
-        },
-        {
-          extends: true,
-          test: {
-            name: 'pages',
-            include: pages,
-            exclude: alone,
-            globalSetup: 'test/tools/built.ts',
-            maxWorkers: PAGES_AT_ONCE,
-            sequence: { groupOrder: 3 },
-          },
-        },
-        {
-          extends: true,
-          test: {
-            name: 'alone',
-            include: alone,
-            globalSetup: 'test/tools/built.ts',
-            maxWorkers: 2,
-            sequence: { groupOrder: 1 },
-          },
-        },
-      ],
-    },
-    // The tests need no pages, so nothing of vite.config.ts but the way JSX is read.
-    oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-  }
+/** The files of a worker share its loaded modules and its browser. */
+const sharedWorkers: TestUserConfig = { isolate: false, unstubGlobals: true }
+
+function project(name: string, include: string[], options: TestUserConfig = {}): TestProjectInlineConfiguration {
+  return { extends: true, test: { name, include, ...options } }
+}
+
+const setup = (name: string): TestUserConfig => ({ globalSetup: `test/tools/setup-${name}.ts` })
+const reporters = (maySkip: (name: string) => boolean): TestUserConfig => ({
+  reporters: ['minimal', new SummaryReporter({ maySkip })],
 })
+
+// Within one `groupOrder`, Vitest starts projects in the order of their names.
+function configFor(mode: string): TestUserConfig {
+  if (mode === 'soak')
+    return {
+      testTimeout: 3_600_000,
+      // Some soak tests need programs that nothing installs, such as LibreOffice or an old Firefox.
+      ...reporters(() => true),
+      projects: [project('soak', filesOfSlice(soak), setup('integration'))],
+    }
+  if (mode === 'integration')
+    return {
+      ...sharedWorkers,
+      // A developer's machine may lack Firefox or PostgreSQL. CI may lack only the histories from other projects.
+      ...reporters(name => process.env['CI'] !== 'true' || name.includes(OUTSIDE_HISTORIES)),
+      projects: [
+        project('timed', timed, { ...setup('integration'), maxWorkers: 2, sequence: { groupOrder: 1 } }),
+        project('integration', without(integration, timed), { ...setup('integration'), sequence: { groupOrder: 2 } }),
+        project('missions', perMission, { ...setup('pages'), sequence: { groupOrder: 2 } }),
+      ],
+    }
+  return {
+    ...sharedWorkers,
+    ...reporters(() => false),
+    projects: [
+      project('browser', journeys, setup('browser')),
+      project('server', server, setup('pages')),
+      project('unit', unit),
+    ],
+  }
+}
+
+export default defineConfig(({ mode }) => ({
+  test: { ...common, ...configFor(mode) },
+  oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
+}))

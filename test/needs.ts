@@ -6,21 +6,11 @@ import { findBun } from './tools/bun.ts'
 import { findPostgres } from './tools/postgres.ts'
 
 /** Programs, and data from elsewhere, that some tests need and that a machine may lack. */
-export type Program =
-  | keyof typeof browsers
-  | 'bun'
-  | 'redis-server'
-  | 'postgres'
-  | 'soffice'
-  | 'ruby'
-  | 'php'
-  | 'python3'
-  | 'histories'
+export type Program = keyof typeof browsers | 'bun' | 'postgres' | 'soffice' | 'ruby' | 'php' | 'python3' | 'histories'
 
 /**
- * True when this machine lacks it, for `test.skipIf(needs('chromium'))('the host draws a cut', ...)`. `npm test` names
- * each test that was skipped; with CI=true a skip counts as a failure. Histories recorded elsewhere are no part of a
- * checkout: a test that needs them says so in its name, with `outsideMark`, and may be skipped anywhere.
+ * Returns true when this machine lacks the program, for `test.skipIf(needs('firefox'))`. Only the integration tier and
+ * the soak may skip tests: vitest.config.ts says which.
  */
 export function needs(program: Program): boolean {
   switch (program) {

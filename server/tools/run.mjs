@@ -1,64 +1,93 @@
-// What `npm start`, `npm test` and the others call: install what is missing, build what is stale, then run the real
-// program on the pinned Node.
-import { existsSync, readdirSync } from 'node:fs'
+// The entry point of every npm script. It installs missing packages, builds stale pages, and runs the real program on
+// the pinned Node. It is plain JavaScript without dependencies, because it runs on the user's Node before any install.
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureBuilt, oddCharacter } from './build.mjs'
 import { runOnPinnedNode, serverFlags } from './child.mjs'
 import { ensureInstalled, top } from './install.mjs'
 
-const benchEnd = '.bench.ts'
+const BENCH_SUFFIX = '.bench.ts'
 
-async function bench(name, ...rest) {
-  const folder = join(top, 'test', 'bench')
-  const names = existsSync(folder)
-    ? readdirSync(folder)
-        .filter(file => file.endsWith(benchEnd))
-        .map(file => file.slice(0, -benchEnd.length))
-        .sort()
-    : []
-  if (name === undefined || !names.includes(name)) {
-    process.stderr.write(`Usage: npm run bench -- NAME [--json]\nNames: ${names.join(', ') || 'none yet'}\n`)
-    return 2
+/** Returns a function that runs a script with the given arguments and resolves to its exit code. */
+const program =
+  (path, ...fixedArgs) =>
+  (...args) =>
+    runOnPinnedNode([path, ...fixedArgs, ...args])
+
+const vitest = program('node_modules/vitest/vitest.mjs', 'run')
+const oxlint = program('node_modules/oxlint/bin/oxlint', '--type-aware')
+const oxfmt = program('node_modules/oxfmt/bin/oxfmt')
+const knip = program('node_modules/knip/bin/knip.js', '--no-progress')
+
+/** Runs the steps in order, also after one has failed, and returns the first exit code that is not 0. */
+async function runSteps(steps) {
+  let exitCode = 0
+  for (const [name, run] of Object.entries(steps)) {
+    console.log(`== ${name}`)
+    const code = await run()
+    // An exit code above 128 means a signal, such as Ctrl-C.
+    if (code > 128) return code
+    if (code !== 0) console.log(`== FAILED: ${name}`)
+    exitCode ||= code
   }
-  return runOnPinnedNode([join('test', 'bench', name + benchEnd), ...rest])
+  return exitCode
 }
 
-const verbs = {
+/** Runs the fast tier. With arguments it runs only Vitest, which gets them. */
+function test(...args) {
+  if (args.length > 0) return vitest(...args)
+  return runSteps({
+    // The linter embeds the compiler, so one pass reports type errors too.
+    'types and lint': () => oxlint('--type-check'),
+    format: () => oxfmt('--check'),
+    'unused code': knip,
+    tests: vitest,
+  })
+}
+
+function bench(name, ...args) {
+  const names = readdirSync(join(top, 'test', 'bench'))
+    .filter(file => file.endsWith(BENCH_SUFFIX))
+    .map(file => file.slice(0, -BENCH_SUFFIX.length))
+    .sort()
+  if (names.includes(name)) return runOnPinnedNode([`test/bench/${name}${BENCH_SUFFIX}`, ...args])
+  process.stderr.write(`Usage: npm run bench -- NAME [--json]\nNames: ${names.join(', ')}\n`)
+  return 2
+}
+
+const commands = {
   start: (...args) => (ensureBuilt(), runOnPinnedNode([...serverFlags, join('server', 'main.ts'), ...args])),
   build: () => (ensureBuilt(), 0),
-  dev: (...args) => runOnPinnedNode([join('server', 'tools', 'dev.mjs'), ...args]),
+  dev: program('server/tools/dev.mjs'),
   netsplit: (...args) => {
     const serves = args[0] === undefined || args[0] === 'serve'
     if (serves) ensureBuilt()
     return runOnPinnedNode([...(serves ? serverFlags : []), join('server', 'cli.ts'), ...args])
   },
-  test: (...args) => runOnPinnedNode([join('test', 'tools', 'all.ts'), ...args]),
-  soak: (...args) =>
-    runOnPinnedNode([
-      join('node_modules', 'vitest', 'vitest.mjs'),
-      'run',
-      '--config',
-      'vitest.config.ts',
-      '--mode',
-      'soak',
-      ...args,
-    ]),
-  format: (...args) => runOnPinnedNode([join('node_modules', 'oxfmt', 'bin', 'oxfmt'), ...args]),
-  attack: (...args) => runOnPinnedNode([join('test', 'attack', 'run.ts'), ...args]),
-  shots: (...args) => runOnPinnedNode([join('test', 'shots', 'shots.ts'), ...args]),
+  typecheck: program('node_modules/typescript/bin/tsc'),
+  lint: () => runSteps({ lint: oxlint, 'unused code': knip }),
+  format: oxfmt,
+  'format:check': (...args) => oxfmt('--check', ...args),
+  test,
+  'test:unit': (...args) => vitest('--project=unit', ...args),
+  'test:integration': (...args) => vitest('--mode=integration', ...args),
+  soak: (...args) => vitest('--mode=soak', ...args),
+  attack: program('test/attack/run.ts'),
+  shots: program('test/shots/shots.ts'),
+  'docs:images': program('test/shots/docs.ts'),
   bench,
 }
 
-const [verb = '', ...args] = process.argv.slice(2)
-if (!Object.hasOwn(verbs, verb)) {
-  process.stderr.write(`Usage: node server/tools/run.mjs ${Object.keys(verbs).join('|')}\n`)
+const [command = '', ...args] = process.argv.slice(2)
+if (!Object.hasOwn(commands, command)) {
+  process.stderr.write(`Usage: node server/tools/run.mjs ${Object.keys(commands).join('|')}\n`)
   process.exit(2)
 }
-if (oddCharacter !== undefined && ['dev', 'test', 'soak'].includes(verb)) {
+if (oddCharacter !== undefined && /^(dev|test|soak)/.test(command)) {
   process.stderr.write(
-    `The folder ${top} has "${oddCharacter}" in its path, which the tools of \`npm run ${verb}\` cannot read. Move or rename it; \`npm start\` works as it is.\n`,
+    `The folder ${top} has "${oddCharacter}" in its path, which the tools of \`npm run ${command}\` cannot read. Move or rename it; \`npm start\` works as it is.\n`,
   )
   process.exit(2)
 }
 ensureInstalled()
-process.exitCode = await verbs[verb](...args)
+process.exitCode = await commands[command](...args)

@@ -1,6 +1,6 @@
 // Finds words of a page that stand in no catalogue, so that no language is left out.
 import { parseSync } from 'vite'
-import type { SourceFile } from './source-file.ts'
+import type { SourceFile } from './sources.ts'
 
 /** Attributes and properties whose value is read or heard. */
 const readOut = new Set([

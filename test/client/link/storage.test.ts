@@ -239,7 +239,7 @@ describe('a recording as one file', () => {
     }
     expect(await unpacked(bomb as unknown as Blob, 2_000_000)).toEqual({ ok: false, why: 'tooLarge' })
     expect(pulled).toBeLessThan(parts.length)
-    await vi.waitFor(() => expect(cancelled).toBe(true))
+    await expect.poll(() => cancelled).toBe(true)
     const most = RECORDING_CHARS_MAX / 1_000_000
     expect(await loaded(new File([gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1))], 'bomb.jsonl.gz'))).toEqual({
       state: 'failed',

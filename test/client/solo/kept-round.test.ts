@@ -6,6 +6,7 @@ import { startSolo } from '../../../client/solo/solo-game.ts'
 import type { Solo, SoloChoice } from '../../../client/solo/solo-game.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import { firstOf } from '../../draws.ts'
+import { engineMissions } from '../../missions.ts'
 
 let kept: string
 beforeEach(() => {
@@ -52,7 +53,7 @@ function press({ game: { student, hands }, choice }: Solo): void {
   if (key !== undefined) hands.press({ ...key, warning: null })
 }
 
-test.each(Object.keys(scenarios))('[KEPT-1] %s: a round with reloads is the round without them', async id => {
+test.each(Object.keys(engineMissions))('[KEPT-1] %s: a round with reloads is the round without them', async id => {
   const play = async (between: (solo: Solo) => Promise<Solo>) => {
     let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDING.includes(id) })
     for (let turn = 0; turn < 10; turn++) {

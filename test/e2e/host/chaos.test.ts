@@ -1,5 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import pixelmatch from 'pixelmatch'
+import { PNG } from 'pngjs'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { faults } from '../../../shared/faults/index.ts'
@@ -14,6 +16,8 @@ import { firstOf } from '../../draws.ts'
  * play.
  */
 
+/** Two screenshots of the same paused stage differ by fewer pixels. A marked node differs by many more. */
+const NOISE_PIXELS = 100
 const small = { width: 1024, height: 600 }
 
 describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
@@ -33,15 +37,15 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await page.locator('.stage-label').nth(4).waitFor()
     return page
   }
-  /** A picture that is taken twice the same: a busy machine draws late. */
-  async function settled(page: Page, take: () => Promise<Buffer>): Promise<string> {
-    for (let before = '', again = 0; ; again++) {
-      const now = (await take()).toString('base64')
-      if (now === before || again === 20) return now
-      before = now
-      await page.waitForTimeout(200)
-    }
+  /** Takes a screenshot after the stage has drawn a few more frames, however long the machine needs for them. */
+  async function drawn(page: Page, take: () => Promise<Buffer>): Promise<PNG> {
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame)
+    })
+    return PNG.sync.read(await take())
   }
+  /** Counts the pixels that differ visibly. Anti-aliasing is ignored. */
+  const difference = (a: PNG, b: PNG): number => pixelmatch(a.data, b.data, undefined, a.width, a.height)
   const key = (page: Page, type: string) => page.locator(`.palette [data-fault="${type}"]`)
   const chip = (page: Page, title: string) => page.locator('.fault-chip', { hasText: title })
 
@@ -51,20 +55,26 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await page.getByText('All clusters stand still.').waitFor()
     // Nothing moves now, so the picture differs only by what is marked on it.
     const stage = page.locator('.stage-host')
-    const picture = (): Promise<string> => settled(page, () => stage.screenshot())
+    const picture = (): Promise<PNG> => drawn(page, () => stage.screenshot())
     const plain = await picture()
     await key(page, 'partition').click()
     await page.getByRole('button', { name: 'Isolate the leader' }).hover()
     await page.getByText('Isolate the leader: touches 8 of 20 directions, 5 of 5 nodes.').waitFor()
     await page.getByText(/^Nothing passes between [A-E] and the rest\./).waitFor()
     await page.getByText('A cut comes first').waitFor()
-    await expect.poll(async () => (await picture()) === plain, { message: 'whom it touches is marked' }).toBe(false)
+    await expect
+      .poll(async () => difference(await picture(), plain), { message: 'whom it touches is marked' })
+      .toBeGreaterThan(NOISE_PIXELS)
     const marked = await picture()
     await page.getByRole('button', { name: 'In halves' }).hover()
     await page.getByText('In halves: touches 12 of 20 directions, 5 of 5 nodes.').waitFor()
-    await expect.poll(async () => (await picture()) === marked, { message: 'another preset is marked' }).toBe(false)
+    await expect
+      .poll(async () => difference(await picture(), marked), { message: 'another preset is marked' })
+      .toBeGreaterThan(NOISE_PIXELS)
     await page.keyboard.press('Escape')
-    await expect.poll(async () => (await picture()) === plain, { message: 'the stage is as it was' }).toBe(true)
+    await expect
+      .poll(async () => difference(await picture(), plain), { message: 'the stage is as it was' })
+      .toBeLessThan(NOISE_PIXELS)
     await page.getByRole('button', { name: 'Go on' }).click()
 
     await key(page, 'partition').click()
@@ -92,17 +102,21 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     if (box === null) throw new Error('no stage')
     // The nodes on the left, where no line is drawn.
     const clip = { x: box.x, y: box.y + 60, width: box.width * 0.4, height: box.height * 0.5 }
-    const left = (): Promise<string> => settled(page, () => page.screenshot({ clip }))
+    const left = (): Promise<PNG> => drawn(page, () => page.screenshot({ clip }))
     const plain = await left()
     await page.mouse.move(box.x + box.width * 0.42, box.y + 60)
     await page.mouse.down()
     await page.mouse.move(box.x + box.width * 0.42, box.y + box.height * 0.6, { steps: 4 })
     await page.getByText('Let go to cut A E off from B C D.').waitFor()
-    await expect.poll(async () => (await left()) === plain, { message: 'whom it would part is marked' }).toBe(false)
+    await expect
+      .poll(async () => difference(await left(), plain), { message: 'whom it would part is marked' })
+      .toBeGreaterThan(NOISE_PIXELS)
     await page.keyboard.press('Escape')
     await page.mouse.up()
     await page.getByRole('button', { name: 'Draw a cut' }).waitFor()
-    await expect.poll(async () => (await left()) === plain, { message: 'nothing is marked any more' }).toBe(true)
+    await expect
+      .poll(async () => difference(await left(), plain), { message: 'nothing is marked any more' })
+      .toBeLessThan(NOISE_PIXELS)
     expect(await page.locator('.fault-chip').count()).toBe(0)
   })
 

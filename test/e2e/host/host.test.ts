@@ -56,22 +56,6 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
         .map(element => element.className || element.tagName),
     )
 
-  test('opens a class, and the key leaves the address at once', async () => {
-    const { page, code } = await openedClass()
-    expect(code).toMatch(/^[2-9A-HJ-NP-Z]{6}$/)
-    await page.getByLabel(`Code ${[...code].join(' ')}`).waitFor()
-    const secret = await page.evaluate(() => localStorage.getItem('netsplit-host-classes') ?? '')
-    const held: unknown = JSON.parse(secret)
-    expect(held).toMatchObject([{ code, title: 'Thursday group' }])
-    // The whole link on another machine: it lets in, and the key is gone from the address.
-    const key = (held as { secret: string }[])[0]?.secret ?? ''
-    const other = await own.visit(`/host#${code}.${key}`)
-    await other.getByText('Thursday group').waitFor()
-    expect(other.url()).not.toContain(key)
-    await other.reload()
-    await other.getByText('Thursday group').waitFor()
-  })
-
   test('a wrong key, no key and a code without a class each get their sentence', async () => {
     const { code } = await openedClass()
     const wrong = await own.visit(`/host#${code}.not-the-key`)
@@ -195,29 +179,6 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
       .first()
       .waitFor()
     await expect.poll(() => replay.getByRole('slider').first().getAttribute('aria-valuenow')).not.toBe('0')
-  })
-
-  test('the debrief has the figures and a replay that exists, and the next round keeps the seats', async () => {
-    const { page, all } = await inRound(2)
-    await page.getByRole('button', { name: 'End' }).click()
-    await page.getByRole('button', { name: 'Really end' }).click()
-    await page.getByRole('heading', { name: /^Round 1/ }).waitFor()
-    const link = page.getByRole('link', { name: /^Watch / }).first()
-    await link.waitFor()
-    const id = (await link.getAttribute('href'))?.replace('/replay/', '') ?? ''
-    expect((await fetch(`${own.served.url}/api/recordings/${id}`)).status).toBe(200)
-    await page.reload()
-    await page.getByRole('heading', { name: /^Round 1/ }).waitFor()
-    await page
-      .getByRole('link', { name: /^Watch / })
-      .first()
-      .waitFor()
-    await page.getByRole('button', { name: 'Brief the class' }).click()
-    await page.getByRole('button', { name: 'Start the round' }).waitFor()
-    expect(all.every(one => one.closed === null)).toBe(true)
-    await page.getByRole('button', { name: 'Close the class' }).click()
-    await page.getByRole('button', { name: 'Yes, close for everybody' }).click()
-    await page.getByText('The class is over').waitFor()
   })
 
   test('a server that is gone is said; when it is back, so is the page, by itself, and the world stands', async () => {

@@ -1,24 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { scenarios } from '../../../shared/scenarios/index.ts'
-import { needs } from '../../needs.ts'
 import { sit } from '../../shared/reveal/students.ts'
 import { fitsAt, low, site } from '../browser.ts'
 import { takeUp } from '../student/played-so-far.ts'
 
-/**
- * What every mission owes a browser. Its round is played beforehand, so the page waits for nothing; `stories` has
- * rounds that a class sits through.
- */
+// Each round is simulated beforehand and loaded paused, so the page never waits for the clock. Rounds played in real
+// time are in test/e2e/missions/stories.
 
 const ROUND_MS = 120_000,
   SHOWN_MS = 50_000
 /** What a page shows of a value that nobody put into words. */
 const RAW = /undefined|NaN|\[object/
 
-describe.skipIf(needs('chromium'))('in a browser', () => {
+describe('the mission', () => {
   const at = site('every-mission')
 
-  test.each(Object.values(scenarios))('[MISSION-PAGE] $id is drawn, fits a low screen, and ends', async mission => {
+  test.each(Object.values(scenarios))('$id is drawn, fits a low screen, and shows its debrief', async mission => {
     const page = await at.visit('/healthz'),
       { recording } = sit(mission, { seed: 1, seats: [0], durationMs: ROUND_MS })
     await page.setViewportSize(low)

@@ -2,17 +2,16 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { markPiece, pieceWriter } from '../../../client/link/api/work.ts'
 import { idOf } from '../../../server/infra/secrets.ts'
-import { needs } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { playedClass } from '../../server/harness/shared-class.ts'
 import { aSheet } from '../../server/harness/sheet.ts'
 import { ITEM, pagesAsk, sure } from '../../server/work/class-at-work.ts'
 import { site } from '../browser.ts'
 
-describe.skipIf(needs('chromium'))('the table of the term', () => {
+describe('the term table', () => {
   const at = site('term')
 
-  test('[TERM-22] from a round and a marked sheet to a gradebook; the list leaves the page nowhere', async () => {
+  test('exports grades for a learning platform without uploading its student list', async () => {
     const { url } = at.served,
       { opened, tokens, recordings } = await playedClass(url, 2),
       { code, secret } = opened,

@@ -1,14 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { askClassWork, pieceWriter } from '../../../client/link/api/work.ts'
-import { needs } from '../../needs.ts'
 import { aSheet } from '../../server/harness/sheet.ts'
 import { classAtWork, ITEM, pagesAsk, sure } from '../../server/work/class-at-work.ts'
 import { site } from '../browser.ts'
 
-describe.skipIf(needs('chromium'))('marking', () => {
+describe('the grading page', () => {
   const at = site('marks')
 
-  test('[MARKS-1] one key marks a sheet and shows the next; the way back, a line, and what comes meanwhile', async () => {
+  test('grades with one key, saves a comment, and refuses to grade a worksheet that has changed', async () => {
     pagesAsk(() => at.served.url)
     const { host, students } = await classAtWork(at.served.url, 3),
       writers = students.map(student => pieceWriter(student, ITEM, 0)),

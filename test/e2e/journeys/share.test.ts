@@ -4,19 +4,16 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { memoryStore } from '../../../server/store/memory.ts'
 import { RECORDING_CHARS_MAX } from '../../../shared/recording/format.ts'
-import { needs } from '../../needs.ts'
 import { about, ask, namesIn, playedClass, share } from '../../server/harness/shared-class.ts'
 import { barriers } from '../../shots/axe.ts'
 import { laptop, low, site } from '../browser.ts'
 
-/** Rounds that are handed on, in a real browser: as a link that ends, and as one packed file. */
-
-describe.skipIf(needs('chromium'))('a round that is handed on', () => {
+describe('a shared round', () => {
   const store = memoryStore()
   let aheadMs = 0
   const own = site('share', () => ({ store, wallMs: () => Date.now() + aheadMs }))
 
-  test('[SHARE-40] a link shows the round until it expires, and then says so', async () => {
+  test('opens by its link until the link expires', async () => {
     const played = await playedClass(own.served.url, 1)
     const link = (await share(own.served.url, played.recordings[0]!, played.opened.secret, { names: false, days: 1 }))
       .body
@@ -29,7 +26,7 @@ describe.skipIf(needs('chromium'))('a round that is handed on', () => {
     aheadMs = 0
   })
 
-  test('[SHARE-41] a packed file is opened like any other, and a bomb is refused before the page is', async () => {
+  test('opens from a gzip file, unless that unpacks to more than the limit', async () => {
     const played = await playedClass(own.served.url, 1)
     const { text } = await ask(own.served.url, `/api/recordings/${played.recordings[0]}`)
     const file = join(own.folder, 'round.jsonl.gz'),
@@ -46,7 +43,7 @@ describe.skipIf(needs('chromium'))('a round that is handed on', () => {
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
   })
 
-  test('[SHARE-43] a mark that somebody set goes along in the file, and is there in another browser', async () => {
+  test('keeps its bookmarks when the file is opened in another browser', async () => {
     const played = await playedClass(own.served.url, 1),
       page = await own.visit(`/replay/${played.recordings[0]}`)
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
@@ -72,7 +69,7 @@ describe.skipIf(needs('chromium'))('a round that is handed on', () => {
     }
   })
 
-  test('[SHARE-42] an instructor makes a link with names, copies it, revokes it, and saves the round as one file', async () => {
+  test('gets a link with names, which the instructor can revoke', async () => {
     const played = await playedClass(own.served.url, 1)
     const [id] = played.recordings as [string]
     const page = await own.visit('/lab')

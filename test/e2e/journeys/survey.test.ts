@@ -2,14 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { RIGHT_OPTIONS } from '../../../shared/lesson/survey/key.ts'
 import { SURVEY_QUESTIONS } from '../../../shared/lesson/survey/questions.ts'
 import { words } from '../../../shared/lesson/survey/words/en.ts'
-import { needs } from '../../needs.ts'
 import { classOf, done } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
 
-describe.skipIf(needs('chromium'))('the questions before the course', () => {
+describe('the survey before the course', () => {
   const at = site('survey')
 
-  test('[SURVEY-11] what a student chooses, in whichever order it stood, reaches the sums, over a question to the class and a reload', async () => {
+  test('counts the answers of a student who is interrupted by a question and a reload', async () => {
     const { opened, host, students } = await classOf(at.served.url, 4)
     await done(host.command({ kind: 'survey', time: 'before', open: true }))
     for (const other of students) {

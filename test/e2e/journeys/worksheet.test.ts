@@ -1,14 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { ClassWork, ReadPiece } from '../../../shared/wire/work.ts'
-import { needs } from '../../needs.ts'
 import { ask } from '../../server/harness/shared-class.ts'
 import { site } from '../browser.ts'
-import { cutClass, holdSeat } from './cut-class.ts'
+import { cutClass, holdSeat } from '../lesson/cut-class.ts'
 
-describe.skipIf(needs('chromium'))('a worksheet in a class', () => {
+describe('a worksheet in a class', () => {
   const at = site('sheet')
 
-  test('[SHEET-PAGE-1] is about the own round, goes on on another laptop, is handed in by keyboard, and shows its mark', async () => {
+  test('is started on one laptop, handed in on another, and then shows its grade', async () => {
     const { url } = at.served,
       played = await cutClass(url),
       { code, secret, token } = played,

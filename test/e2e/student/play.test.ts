@@ -1,12 +1,12 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { needs } from '../../needs.ts'
-import { done, joinAt, openAt, serve } from '../../server/harness/classroom.ts'
+import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import { laptop, low, site } from '../browser.ts'
-import { barriers } from '../../shots/axe.ts'
 import { Air } from '../../server/harness/air.ts'
 import { plate } from './sliders.ts'
+import { joinByLink, joinFromStartPage, openClass } from '../journeys/steps.ts'
 
 /** A student's pages in a real browser, against a real server; the instructor comes by the SDK. */
 
@@ -17,28 +17,10 @@ describe.skipIf(needs('chromium'))('a student', () => {
   let seed = 1
   const at = site('play', () => ({ dropMs: 60_000, newSeed: () => seed }))
 
-  async function classWithHost(): Promise<{ code: string; secret: string; host: TestPage }> {
-    const { code, secret } = await openAt(at.served.url, 'Distributed systems, day 1')
-    return { code, secret, host: await joinAt(at.served.url, code, { role: 'host', secret }) }
-  }
-
-  /** Joins as a student does, from the start page, with no hand on the mouse. */
-  async function joinFromStart(page: Page, code: string, name: string, url = at.served.url): Promise<Page> {
-    await page.goto(url)
-    await page.getByLabel('Code on the wall').pressSequentially(code.toLowerCase())
-    await page.getByText('Distributed systems, day 1').waitFor()
-    await page.getByLabel('Your name for today').fill(name)
-    await page.keyboard.press('Enter')
-    await page.getByText('meet your node').waitFor()
-    return page
-  }
-
-  /** The same without the start page. */
-  async function joined(code: string): Promise<Page> {
-    const page = await at.visit(`/play?code=${code}#name=Brisk%20Otter`)
-    await page.getByText('meet your node').waitFor()
-    return page
-  }
+  const joinFromStart = (page: Page, code: string, name: string, url = at.served.url): Promise<Page> =>
+    joinFromStartPage(page, url, code, name)
+  const classWithHost = () => openClass(at)
+  const joined = (code: string): Promise<Page> => joinByLink(at, code)
 
   async function toRound(host: TestPage, page: Page): Promise<void> {
     await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
@@ -57,7 +39,6 @@ describe.skipIf(needs('chromium'))('a student', () => {
       .getByText(`${seconds + 1} s`)
       .waitFor()
   }
-  const clockOf = async (page: Page): Promise<string> => (await page.locator('.own-clock time').textContent()) ?? ''
 
   /** What would have to be scrolled to be seen. After a round more stands below the reveal, on purpose. */
   const overflowing = (page: Page): Promise<string[]> =>
@@ -158,18 +139,6 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await sent.waitFor()
   })
 
-  test('the rule card is one key away, and no figure acts while it is read', async () => {
-    const { code, host } = await classWithHost()
-    const page = await joined(code)
-    await toRound(host, page)
-    await page.keyboard.press('?')
-    await page.getByRole('dialog').getByText('Lead with a majority,').waitFor()
-    await page.keyboard.press('5')
-    await page.keyboard.press('Escape')
-    await page.getByRole('dialog').waitFor({ state: 'detached' })
-    expect(await plate(page, 'Role').textContent()).toBe('Follower')
-  })
-
   test('who comes late is told where the briefing is, and finds the screen, the mission, the level and the words there', async () => {
     const { code, host } = await classWithHost()
     const first = await joined(code)
@@ -220,39 +189,6 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await page.getByText('The round is over.').waitFor()
   })
 
-  test('a name made of markup is a name, on every screen and on those of others', async () => {
-    const { code, host } = await classWithHost()
-    const name = '<img src=x id=pwned>'
-    const page = await joinFromStart(await at.laptop(), code, name),
-      other = await joinFromStart(await at.laptop(), code, 'Quiet Fox')
-    await page.getByText(`${name}, meet your node`).waitFor()
-    await other.locator('.mates').getByText(name).waitFor()
-    await toRound(host, page)
-    await page.locator('.plate').getByText(name).waitFor()
-    expect((await page.locator('#pwned').count()) + (await other.locator('#pwned').count())).toBe(0)
-  })
-
-  test('the server restarts: the page comes back by itself into its seat, with all that was done', async () => {
-    const { code, secret, host } = await classWithHost()
-    const page = await joined(code)
-    await toRound(host, page)
-    await page.keyboard.press('5')
-    await plate(page, 'Role').getByText('Candidate').waitFor()
-    const { port } = at.served.running
-    await at.served.stop()
-    await page.getByText('Your network is gone, or the server restarts.').waitFor()
-    expect(await page.locator('.dock .key').first().getAttribute('aria-disabled')).toBe('true')
-    at.served = await serve({ folder: at.folder, port, dropMs: 60_000 })
-    await page.getByText('You are back. Nothing you did was lost.').waitFor()
-    await page.getByText('The world stands still. Your instructor will set it going.').waitFor()
-    await plate(page, 'Role').getByText('Candidate').waitFor()
-    expect(Number(await plate(page, 'Term').textContent())).toBeGreaterThanOrEqual(1)
-    const again = await joinAt(at.served.url, code, { role: 'host', secret })
-    const before = await clockOf(page)
-    await done(again.command({ kind: 'resume' }))
-    await page.waitForFunction(shown => document.querySelector('.own-clock time')?.textContent !== shown, before)
-  })
-
   test('a network that dies without a word is noticed, and its return too', async () => {
     const { code, host } = await classWithHost()
     const air = await Air.to(() => at.served.running.port),
@@ -267,22 +203,6 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await anotherTimeout(page)
     await page.close()
     air.close()
-  })
-
-  test('a second tab takes the seat over; the first says so, and can take it back', async () => {
-    const { code, host } = await classWithHost()
-    const first = await joined(code)
-    await toRound(host, first)
-    const second = await first.context().newPage()
-    // This browser holds the seat, so the start page offers it.
-    await second.goto(`${at.served.url}/?code=${code}`)
-    await second.getByRole('button', { name: 'Back to your seat, Brisk Otter' }).click()
-    await plate(second, 'You are').getByText('A').waitFor()
-    await first.getByText('This seat was opened in another tab').waitFor()
-    await first.getByRole('button', { name: 'Play here instead' }).click()
-    await plate(first, 'You are').getByText('A').waitFor()
-    await second.getByText('This seat was opened in another tab').waitFor()
-    expect(host.lobby.here).toBe(1)
   })
 
   test('whoever presses Back finds the way to their seat, and takes no second one', async () => {
@@ -341,30 +261,6 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await plate(page, 'Role').getByText('Follower').waitFor()
     expect(Number(await plate(page, 'Term').textContent())).toBeGreaterThanOrEqual(1)
     expect(await page.locator('.said').textContent()).toMatch(/(Votes|Timeout).* You were certain\./)
-  })
-
-  test('a wrong code, a class that ends and a student who is taken out each get their sentence, and a way on', async () => {
-    const { code, host } = await classWithHost()
-    const wrong = await at.laptop()
-    await wrong.goto(`${at.served.url}/?code=222222`)
-    await wrong.getByText('This code has no class. Check the wall.').waitFor()
-    expect(await barriers(wrong)).toEqual([])
-    await wrong.getByRole('button', { name: 'Join the class' }).click()
-    expect(new URL(wrong.url()).pathname).toBe('/')
-    // Said once, and the code is ready to be typed again.
-    expect(await wrong.getByText('This code has no class.').count()).toBe(1)
-    expect(await wrong.getByLabel('Code on the wall').evaluate(field => field === document.activeElement)).toBe(true)
-    const page = await joinFromStart(await wrong.context().newPage(), code, 'Brisk Otter'),
-      other = await joinFromStart(await at.laptop(), code, 'Quiet Fox')
-    const otter =
-      [...host.lobby.clusters].flatMap(cluster => [...cluster.seats]).find(seat => seat.name === 'Brisk Otter')
-        ?.student ?? ''
-    await done(host.command({ kind: 'remove', student: otter }))
-    await page.getByText('Your instructor took you out of this class.').waitFor()
-    await page.getByRole('button', { name: 'Join again' }).click()
-    await page.getByRole('button', { name: 'Join the class' }).waitFor()
-    await done(host.command({ kind: 'close' }))
-    await other.getByText('The class is over.').waitFor()
   })
 
   test('colours are dark until somebody chooses, and the choice is kept', async () => {

@@ -272,6 +272,8 @@ describe('the life of a class', () => {
   test("[ROOM-8] a paused node's page stands still and says nothing; a crashed one counts down and wakes with its disk alone", async () => {
     const { host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
+    // The faults must not end before the test has looked at them, even on a slow machine.
+    await done(host.command({ kind: 'speed', speed: 0.25 }))
     const [ada, ben] = [students[0]!, students[1]!]
     await done(ada.act({ kind: 'stand' }))
     await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 8_000 }))
@@ -289,6 +291,7 @@ describe('the life of a class', () => {
     })
     expect(ada.heard.slice(heard).map(one => one.type)).toEqual(['ack'])
     const snapshots = ben.all('self').length
+    await done(host.command({ kind: 'speed', speed: 10 }))
     await until('the restart', () => ben.all('self').length > snapshots)
     expect(ben.all('self').at(-1)).toMatchObject({ crashed: null, self: { inbox: [], memory: { role: 'follower' } } })
     const woken = await ada.first('step', one => one.seen.some(seen => seen.kind === 'resumed'))

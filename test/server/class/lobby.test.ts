@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import type { ClassSession } from '../../../server/class/class-session.ts'
 import { NO_PLAN } from '../../../server/round/cluster/cluster-plans.ts'
 import { writeLobby } from '../../../server/class/lobby.ts'
@@ -11,6 +11,7 @@ import { scenarios } from '../../../shared/scenarios/index.ts'
 import { newClass } from '../../../shared/classroom/class-record.ts'
 import { Lobby } from '../../../shared/wire/lobby.ts'
 import { sessionOf } from '../harness/session.ts'
+import { until } from '../harness/classroom.ts'
 
 test('[LOBBY-1] time that merely passes is told every ten seconds; whatever else changes, and whoever is new, has it to the second', () => {
   const lobby = new Lobby(),
@@ -68,7 +69,7 @@ test('[LOBBY-2] who plays a seat is told when it is so, and not when the lobby i
   try {
     await round.run(null)
     await round.hand(0, 0, 'bot')
-    await vi.waitUntil(() => round.playedBy(0, 0) === 'bot')
+    await until('the change', () => round.playedBy(0, 0) === 'bot')
     expect(shown.at(-1)).toBe('bot')
   } finally {
     round.dispose()
@@ -96,7 +97,7 @@ test('[LOBBY-3] that a round is over is told at once, however long it takes to k
         type: 'command',
         body: { seq: seq + 1, command: kind === 'start' ? { kind, chaos: false } : { kind } },
       })
-    await vi.waitUntil(() => told.at(-1) === 'debrief')
+    await until('the change', () => told.at(-1) === 'debrief')
   } finally {
     keep()
     await session.dispose()
@@ -119,7 +120,7 @@ test('[LOBBY-4] once a round is over, nobody is told the time any more', async (
   try {
     await round.run(null)
     await round.end(null)
-    await vi.waitUntil(() => isOver)
+    await until('the change', () => isOver)
     await wait(200)
     told = 0
     await wait(1_200)

@@ -13,10 +13,7 @@ import { checks } from '../../../shared/consistency/index.ts'
 import { models } from '../../../shared/consistency/models/index.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import { shop, wildRound } from '../../shared/export/shop.ts'
-import { needs } from '../../needs.ts'
-import { outsideMark } from '../../tools/count.ts'
-import { outsideHistories } from '../../shared/consistency/read/outside.ts'
-import { netsplit, program } from './run.ts'
+import { netsplit } from './run.ts'
 
 let folder = ''
 const write = (name: string, text: string | Uint8Array): void => writeFileSync(join(folder, name), text)
@@ -524,14 +521,4 @@ test('more operations and states than fit a screen are counted', () => {
   )
   expect(lines).toContain('  4 before 6: so it was')
   expect(lines).toContain('  All of this is about "x"; other keys do not matter for it.')
-})
-
-test.skipIf(needs('histories'))(`all histories recorded elsewhere get their verdict ${outsideMark}`, async () => {
-  const files = outsideHistories()
-  const { files: reports } = reportShape.parse(
-    JSON.parse((await program(['check', '--json', ...files.map(({ path }) => path)])).out),
-  )
-  expect(reports.map(({ verdict }, n) => [files[n]?.name, verdict])).toEqual(
-    files.map(({ name, expected }) => [name, expected.linearizable === true ? 'fine' : 'violated']),
-  )
 })

@@ -6,6 +6,8 @@ import { readPlan } from '../../../shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
 import { netsplit } from './run.ts'
+import { catalogueLines } from '../../../server/cli/catalogue.ts'
+import { registry } from '../../../shared/faults/index.ts'
 
 let folder = ''
 beforeAll(() => {
@@ -167,4 +169,16 @@ describe('netsplit plan', () => {
     expect(err).toContain(words)
     expect(err.trimEnd().split('\n')).toHaveLength(1)
   })
+})
+
+test('--faults lists every fault with its parameters, and every way to name nodes', async () => {
+  const { status, out } = await netsplit(['plan', '--faults'])
+  expect([status, out]).toEqual([0, `${catalogueLines(registry).join('\n')}\n`])
+  for (const [type, { fields, title }] of Object.entries(registry)) {
+    const [, part = ''] = out.split(`\n${type}: ${title}. `)
+    for (const name of Object.keys(fields)) expect(part.split('\n\n')[0]).toMatch(new RegExp(`^ {2}${name} `, 'm'))
+  }
+  expect(out).toContain('extraMs      Extra, one way: a whole number from 1 to 40000 ms; usually 2500')
+  expect(out).toContain('  leaders-minority  the leader with a minority')
+  expect((await netsplit(['plan', '--faults', '--monkey', '7'])).err).toBe('netsplit: --faults stands alone.\n')
 })

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
 import { join, relative, resolve } from 'node:path'
+import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
-import { importsOf } from '../../tidy/source-file.ts'
 import { top } from '../../tools/top.ts'
 
 /** All files that Node reads before the first line of one runs. */
@@ -12,8 +12,10 @@ function readFirst(entry: string): string[] {
   for (let path = open.pop(); path !== undefined; path = open.pop()) {
     if (read.has(path)) continue
     read.add(path)
-    const atOnce = stripTypeScriptTypes(readFileSync(path, 'utf8')).replaceAll('import(', '')
-    for (const imported of importsOf(atOnce)) if (imported.startsWith('.')) open.push(resolve(path, '..', imported))
+    for (const statement of parseSync(path, stripTypeScriptTypes(readFileSync(path, 'utf8'))).program.body) {
+      const imported = 'source' in statement ? statement.source?.value : undefined
+      if (imported?.startsWith('.') === true) open.push(resolve(path, '..', imported))
+    }
   }
   return [...read].map(path => relative(top, path).replaceAll('\\', '/'))
 }

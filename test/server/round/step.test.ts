@@ -61,10 +61,7 @@ test("a step over a moment at which a condition of a plan holds leaps all the wa
   const toMs = cluster.stepMs() ?? 0
   expect([cluster.nowMs, toMs > 1_500]).toEqual([0, true])
   await round.step(round.clusters, null)
-  for (let n = 0; n < 50 && cluster.nowMs < toMs; n++)
-    await new Promise(wake => {
-      setTimeout(wake, 5)
-    })
+  await expect.poll(() => cluster.nowMs).toBeGreaterThanOrEqual(toMs)
   expect(cluster.facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.atMs] : []))).toEqual([1_000])
   expect(cluster.nowMs).toBe(toMs)
   expect(clocks.at(-1)).toBe(cluster.sim.self(0).clockMs)

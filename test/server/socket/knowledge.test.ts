@@ -209,6 +209,8 @@ describe('the knowledge boundary, on the wire', () => {
       params: { [name: string]: string | number | string[] },
       durationMs: number | null = null,
     ): Promise<void> => done(host.command({ kind: 'fault', cluster: null, type, params, durationMs }))
+    // The faults must still be active when the students act, even on a slow machine.
+    await done(host.command({ kind: 'speed', speed: 0.25 }))
     await fault('hold', links, 9_000)
     await fault('rate', { ...links, perMinute: 60, queue: 2, drop: 'oldest' })
     await fault('flapping', { side: ['A', 'B'], everyMs: 1_500 }, 6_000)
@@ -241,6 +243,7 @@ describe('the knowledge boundary, on the wire', () => {
       }),
     )
     for (const page of [students[0]!, students[1]!]) expect(await page.act({ kind: 'stand' })).toEqual({ ok: true })
+    await done(host.command({ kind: 'speed', speed: 4 }))
     await until('C to wake up', () => factsOf(host).some(fact => fact.kind === 'resumed'))
     await done(host.command({ kind: 'set-clocks', cluster: null }))
     for (const kind of ['held', 'released', 'fault-turned', 'clock-bent'] as const)

@@ -8,6 +8,7 @@ import { drawBetween } from '../../../shared/sim/engine/random.ts'
 import type { FactNo, NodeId } from '../../../shared/sim/model/types.ts'
 import { draws } from '../../draws.ts'
 import { pastOf } from '../sim/past.ts'
+import { engineMissions } from '../../missions.ts'
 
 const NODES = 5,
   TRIPLES = draws({ test: 250, soak: 1_000 }),
@@ -38,7 +39,7 @@ function futureOf(facts: readonly Fact[], from: FactNo): Set<FactNo> {
 const knownTo = (facts: readonly Fact[], node: NodeId, untilMs: number): Set<FactNo> =>
   pastOf(facts, ...facts.filter(fact => fact.node === node && fact.atMs <= untilMs).map(({ n }) => n))
 
-describe.each(Object.keys(scenarios))('the knowledge horizon in a round of %s', id => {
+describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of %s', id => {
   const facts = factsOf(id, 11),
     knowledge = new Knowledge(facts, ids)
   const draw = (what: string, n: number, most: number): number => drawBetween(11, what, n, 0, 0, most)

@@ -10,9 +10,10 @@ import type { Level } from '../../../shared/sim/model/types.ts'
 import { play } from './decisions.ts'
 import type { Play } from './decisions.ts'
 import { firstOf } from '../../draws.ts'
+import { engineMissions } from '../../missions.ts'
 
 const SEEDS = firstOf([1, 2, 3, 4, 5, 6], 2)
-const missions = Object.entries(scenarios),
+const missions = Object.entries(engineMissions),
   levels: readonly Level[] = ['L0', 'L1', 'L2']
 
 /** All decisions of a student over several rounds. */

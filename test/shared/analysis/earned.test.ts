@@ -12,8 +12,9 @@ import { draws, seedsTo } from '../../draws.ts'
 import { meanOf } from './nights.ts'
 import { play } from './decisions.ts'
 import { settingsFor } from '../../../shared/recording/header.ts'
+import { engineMissions } from '../../missions.ts'
 
-const missions = Object.values(scenarios) as Scenario[]
+const missions = Object.values(engineMissions) as Scenario[]
 const NIGHTS = draws({ test: 4, soak: 500 })
 
 describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) => {

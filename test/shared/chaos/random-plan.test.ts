@@ -11,6 +11,7 @@ import { notAllowed, wrongDuration, wrongParams } from '../../../shared/sim/faul
 import type { ChaosLimits, Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { PlanStep } from '../../../shared/sim/model/plan.ts'
 import type { NodeId } from '../../../shared/sim/model/types.ts'
+import { engineMissions } from '../../missions.ts'
 
 const FROM_MS = 5_000,
   UNTIL_MS = 180_000,
@@ -55,7 +56,7 @@ function beyond(plan: readonly PlanStep[], limits: ChaosLimits, mission: Scenari
   return wrong
 }
 
-const missions = Object.values(scenarios)
+const missions = Object.values(engineMissions)
 const sizes = missions.flatMap(mission =>
   Array.from(
     { length: mission.nodes.max - mission.nodes.min + 1 },

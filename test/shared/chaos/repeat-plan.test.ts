@@ -3,10 +3,10 @@ import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
 import { chosenSteps, LAP_MS, lapsOf, monkeyLap } from '../../../shared/chaos/repeat-plan.ts'
 import { idOf } from '../../../shared/chaos/plan-runner.ts'
 import { playRound } from '../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Fact, FactOf } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '../../../shared/sim/model/plan.ts'
+import { engineMissions } from '../../missions.ts'
 
 const isFault = (step: PlanStep): step is PlannedFault => step.do === 'fault'
 const inLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
@@ -15,7 +15,7 @@ const inLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
 /** For so long a step of a mission's plan may have to wait for its condition, where bots play. */
 const WAIT_MS_MAX = 60_000
 
-describe.each(Object.entries(scenarios))('the plan of %s', (_id, mission: Scenario) => {
+describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: Scenario) => {
   test('[LAPS-1] is in a round of the usual length as it is written, and in a longer one begins again until that is over', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
       expect(lapsOf(durationMs, () => mission.chaos)).toEqual(mission.chaos)

@@ -13,6 +13,7 @@ import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { logComplaints, readLog, readPasted } from './shiviz-reader.ts'
 import type { Event } from './shiviz-reader.ts'
 import { shop, textOf, wildRound } from './shop.ts'
+import { engineMissions } from '../../missions.ts'
 
 const election = scenarios['election'] as Scenario
 const textFor = (round: Round): string => textOf(formats.shiviz.write(round, { key: null }))
@@ -62,7 +63,7 @@ describe('a ShiViz log', () => {
   )
 
   const recordings: [string, () => Recording][] = [
-    ...Object.values(scenarios).map((mission): [string, () => Recording] => [
+    ...Object.values(engineMissions).map((mission): [string, () => Recording] => [
       mission.id,
       () => play(mission, { seed: 5, level: 'L2', who: 'good', minutes: 3 }).recording,
     ]),

@@ -95,10 +95,10 @@ test.each(types)('%s and other faults, itself included: the same fates in either
 })
 
 /** Five faults at a time whose fates are not the same in three orders, or null. */
-function unlikeFive(there?: FaultRegistry): string | null {
+function unlikeFive(there?: FaultRegistry, among = types): string | null {
   for (let seed = 0; seed < FIVES; seed++) {
     const next = numbers(`five ${seed}`)
-    const blows = Array.from({ length: 5 }, (_, n) => anyBlow(`f${n}`, types[next(0, types.length - 1)] ?? '', next))
+    const blows = Array.from({ length: 5 }, (_, n) => anyBlow(`f${n}`, among[next(0, among.length - 1)] ?? '', next))
     const [first, ...others] = [blows, blows.toReversed(), [...blows.slice(2), ...blows.slice(0, 2)]].map(order =>
       JSON.stringify(fatesOf(order, seed, there)),
     )
@@ -118,7 +118,7 @@ test('in as many rounds a loss is found that grows with how many faults began be
       return effect === null ? null : { lossPpm: Math.min(1_000_000, effect.lossPpm + 50_000 * (began++ % 5)) }
     },
   }
-  expect(unlikeFive({ ...faults, loss })).not.toBeNull()
+  expect(unlikeFive({ ...faults, loss }, ['loss', 'latency'])).not.toBeNull()
 })
 
 describe('the documented order', () => {

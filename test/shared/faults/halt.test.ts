@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '../../../shared/faults/index.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { ChaosLimits, Scenario } from '../../../shared/sim/model/scenario.ts'
 import { probe } from '../sim/probe.ts'
 import { ensureCalm, halted } from './halt.ts'
 import type { Halted, Stage } from './halt.ts'
 import { Deviation } from './statistics.ts'
 import { draws } from '../../draws.ts'
+import { engineMissions } from '../../missions.ts'
 
 /** Halt under random plans of each mission: within a second nothing is left but bent clocks. */
 
@@ -35,7 +35,7 @@ const stages: [string, Stage][] = [
     'a mission in which everything is allowed',
     { scenario: probe as unknown as Scenario, limits: everything, hands: chatter, calmMs: 5_000 },
   ],
-  ...Object.values(scenarios).map((scenario): [string, Stage] => [
+  ...Object.values(engineMissions).map((scenario): [string, Stage] => [
     scenario.id,
     { scenario, limits: scenario.chaosLimits, hands: () => {}, calmMs: MISSION_CALM_MS },
   ]),

@@ -15,6 +15,7 @@ import { resume } from '../../../shared/sim/simulation.ts'
 import type { World } from '../../../shared/sim/model/world.ts'
 import { play } from '../analysis/decisions.ts'
 import { draws } from '../../draws.ts'
+import { engineMissions } from '../../missions.ts'
 
 interface Branch {
   forked: Forked
@@ -53,7 +54,7 @@ function roundOf(id: string, who: string, seed: number): Replayed {
   return known
 }
 
-const ids = Object.keys(scenarios)
+const ids = Object.keys(engineMissions)
 
 /** How many times each round is forked, how many rounds, and in how many futures. */
 const TIMES = draws({ test: 2, soak: 20 }),

@@ -8,13 +8,14 @@ import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import { play } from '../analysis/decisions.ts'
 import { draws, firstOf } from '../../draws.ts'
+import { engineMissions } from '../../missions.ts'
 
 const round = (id: string, rules: string, seed: number): Replayed =>
   replay(recordRound(scenarios[id]!, { seed, nodes: 5, durationMs: 240_000, rules, chaos: 'default', level: 'L2' }))
 const FUTURES = draws({ test: 18, soak: 60 })
 const numbers = (to: number): number[] => Array.from({ length: to }, (_, at) => at + 1)
 
-describe.each(Object.keys(scenarios))('futures of %s', id => {
+describe.each(Object.keys(engineMissions))('futures of %s', id => {
   const scenario = scenarios[id]!
 
   test('[FUT-1] future n is the same whoever plays it: from a checkpoint near or far, alone or among others, with a digest or without', () => {

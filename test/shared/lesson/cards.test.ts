@@ -127,9 +127,11 @@ describe('the glossary', () => {
   })
 })
 
-test('[CURRICULUM-1] each place that CURRICULUM.md names exists, and it names every sheet', () => {
+test('the curriculum map names every worksheet, and nothing that does not exist', () => {
   const named = [
-      ...readFileSync(join(top, 'CURRICULUM.md'), 'utf8').matchAll(/(?:card|sheet|mission|reading|term) `[^`]+`/g),
+      ...readFileSync(join(top, 'docs/instructors/curriculum.md'), 'utf8').matchAll(
+        /(?:card|sheet|mission|reading|term) `[^`]+`/g,
+      ),
     ].map(([place]) => place),
     places = (kind: string, ids: readonly string[]): string[] => ids.map(id => `${kind} \`${id}\``),
     needed = places('sheet', SHEET_IDS),

@@ -6,6 +6,7 @@ import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { draws } from '../../draws.ts'
+import { engineMissions } from '../../missions.ts'
 
 function roundOf(scenario: Scenario, minutes: number, chaos: 'none' | 'monkey'): Fact[] {
   const facts: Fact[] = []
@@ -15,7 +16,7 @@ function roundOf(scenario: Scenario, minutes: number, chaos: 'none' | 'monkey'):
   return facts
 }
 
-test.each(Object.entries(scenarios))(
+test.each(Object.entries(engineMissions))(
   '[PACKED-1] facts of %s come out of their packing as they went in, all at once or piece by piece; whole ones stay as they are',
   (_id, scenario) => {
     const facts = roundOf(scenario, 6, 'monkey'),

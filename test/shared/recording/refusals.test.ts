@@ -11,6 +11,7 @@ import type { ActionSpec, Scenario } from '../../../shared/sim/model/scenario.ts
 import { start } from '../../../shared/sim/simulation.ts'
 import type { Json, Settings, Shape } from '../../../shared/sim/model/types.ts'
 import { inSpanish } from '../scenarios/in-spanish.ts'
+import { engineMissions } from '../../missions.ts'
 
 /** Refused clicks in recordings: a student may play in one language, and the class look at the round in another. */
 
@@ -75,7 +76,7 @@ function reckless(mission: Scenario): { inputs: Input[]; refused: FactOf<'refuse
 const recorded = (mission: Scenario, inputs: readonly Input[]) =>
   recordInputs(mission, SEED, settingsOf(mission), inputs)
 
-test.each(Object.entries(scenarios))(
+test.each(Object.entries(engineMissions))(
   '[REFUSE-1] %s: refused clicks recorded in Spanish replay in English to the same digest, and the other way round',
   (id, english) => {
     const spanish = inSpanish[id] as Scenario,

@@ -13,8 +13,9 @@ import type { Fact } from '../../../shared/sim/model/facts.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import { behindAt, fates, turnsAway, longestMissed, looked, overTime, percentile, powerAt, waitingAt } from './brute.ts'
 import { draws } from '../../draws.ts'
+import { engineMissions } from '../../missions.ts'
 
-const rounds = Object.keys(scenarios).flatMap(id =>
+const rounds = Object.keys(engineMissions).flatMap(id =>
   [
     ['monkey', 4],
     ['default', 3],

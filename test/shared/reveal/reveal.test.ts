@@ -24,6 +24,7 @@ import { settingsFor } from '../../../shared/recording/header.ts'
 import { watchDiaries } from '../../../shared/reveal/diaries.ts'
 import { slumps } from '../../../shared/reveal/slump.ts'
 import { firstOf } from '../../draws.ts'
+import { engineMissions, thresholds } from '../../missions.ts'
 
 const heartbeat = scenarios['heartbeat']!,
   election = scenarios['election']!
@@ -154,7 +155,7 @@ describe('what was believed, and what was', () => {
   })
 })
 
-describe.each(Object.entries(scenarios))('%s', (id, mission) => {
+describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   test.each(['L1', 'L2'] as const)('[PACE-1] at %s no seat waits for more than 40 s, or 20 s at first', level => {
     for (const things of sit(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).things) {
       const gaps = gapsOf(things, 300_000)
@@ -173,8 +174,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
   )
 
   test('[REVEAL-8] the costs of all moments are what the cluster paid, and the dearest slip is shown', async () => {
-    // A worker of `lease` has a wrong key before it for a few seconds of each minute.
-    const { recording } = sit(mission, { seed: 4, seats: [4], slips: id === 'lease' ? 40 : 10 }),
+    const { recording } = sit(mission, { seed: 4, seats: [4], slips: thresholds.mistakePercent(id) }),
       spanish = await missions[id]!.es(),
       { moments, earned, bets } = runThrough(revealSteps(spanish, recording, 4))
     expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)

@@ -11,9 +11,10 @@ import type { Self } from '../../../shared/sim/model/types.ts'
 import type { ToClient } from '../../../shared/wire/messages.ts'
 import type { SelfSnapshot } from '../../../shared/seat/messages.ts'
 import { chanceOf, playWild } from '../sim/wild.ts'
+import { engineMissions } from '../../missions.ts'
 
 /** Rounds of random clicks, faults and changes of hands, in which pages come and go and are told now and then. */
-const SEEDS = [1, 2, 3]
+const SEEDS = [1, 2, 3, 4]
 
 /** As it comes out of a line. */
 const sent = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
@@ -45,7 +46,7 @@ class Seat implements SeatPage {
   }
 }
 
-for (const [id, mission] of Object.entries(scenarios)) {
+for (const [id, mission] of Object.entries(engineMissions)) {
   test(`[SEAT-VIEW-1] ${id}: what a page made of its patches is what its node is, whatever happens to it`, () => {
     let compared = 0
     for (const seed of SEEDS) {

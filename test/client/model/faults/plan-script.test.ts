@@ -178,10 +178,15 @@ describe('a script of a round', () => {
   })
 })
 
-test('the palette files every fault by what it does', () => {
-  const groups = Object.entries(faults).map(([type, fault]) => `${groupOf(fault)} ${type}`)
-  expect(groups.filter(one => one.startsWith('network')).length).toBe(5)
-  expect(groups.filter(one => one.startsWith('messages')).length).toBe(8)
-  expect(groups.filter(one => one.startsWith('nodes')).length).toBe(5)
-  expect(groups.filter(one => one.startsWith('clocks')).length).toBe(3)
+test('the palette groups faults by what they affect', () => {
+  // A new fault needs no entry here.
+  const expected = {
+    network: ['partition', 'one-way', 'flapping', 'bridge', 'ring'],
+    messages: ['latency', 'loss', 'burst-loss', 'duplicate', 'reorder', 'corrupt', 'rate', 'hold'],
+    nodes: ['crash', 'power-cut', 'restart', 'pause', 'slow-node'],
+    clocks: ['clock-bump', 'clock-strobe', 'clock-drift'],
+  }
+  const groups = Object.fromEntries(Object.entries(faults).map(([type, fault]) => [type, groupOf(fault)]))
+  for (const [group, types] of Object.entries(expected))
+    for (const type of types) expect(groups[type], type).toBe(group)
 })

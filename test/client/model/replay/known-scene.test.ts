@@ -12,6 +12,7 @@ import type { FactNo } from '../../../../shared/sim/model/types.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
 import { draws } from '../../../draws.ts'
 import { pastOf } from '../../../shared/sim/past.ts'
+import { engineMissions } from '../../../missions.ts'
 
 /** Beside a node's own screen the truth is greyed out beyond that node's horizon. */
 const roundOf = (id: string, seed: number): Round =>
@@ -38,7 +39,7 @@ function knownTo({ replayed: { facts } }: Round, node: string, until: FactNo): S
 
 const MOMENTS = draws({ test: 15, soak: 200 })
 
-test.each(Object.keys(scenarios))(
+test.each(Object.keys(engineMissions))(
   `[KNOWN-1] %s: lit is what the node's causal past shows, found by walking it, at ${MOMENTS} moments`,
   id => {
     const round = roundOf(id, 7),

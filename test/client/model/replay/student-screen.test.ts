@@ -18,6 +18,7 @@ import type { Simulation } from '../../../../shared/sim/simulation.ts'
 import type { Level, SimMs } from '../../../../shared/sim/model/types.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 import { draws } from '../../../draws.ts'
+import { engineMissions } from '../../../missions.ts'
 
 /** The screen at a time, found again in a recording, is the one that the student had who was there from the start. */
 
@@ -178,7 +179,7 @@ function timesOf(seed: number, endMs: SimMs): SimMs[] {
 }
 
 describe("a student's screen in the replay", () => {
-  for (const [id, scenario] of Object.entries(scenarios)) {
+  for (const [id, scenario] of Object.entries(engineMissions)) {
     for (const [seed, level] of [
       [3, 'L1'],
       [8, 'L2'],

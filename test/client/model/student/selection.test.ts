@@ -13,6 +13,7 @@ import type { Level } from '../../../../shared/sim/model/types.ts'
 import { start } from '../../../../shared/sim/simulation.ts'
 import { draws } from '../../../draws.ts'
 import { latinKey } from '../../../../client/model/student/digit-key.ts'
+import { engineMissions } from '../../../missions.ts'
 
 const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9],
   ROUND_MS = 120_000,
@@ -48,7 +49,7 @@ function seated(scenario: Scenario, level: Level, seed: number) {
 const does = (key: Choice, action: Action): boolean =>
   Object.entries(action).every(([name, value]) => key.action[name] === value)
 
-describe.each(Object.entries(scenarios))('%s', (_, scenario) => {
+describe.each(Object.entries(engineMissions))('%s', (_, scenario) => {
   test(`[VERB-1] of ${PRESSES} presses just after a change none does what its key did not say, and no verb moves`, async () => {
     const wrong: string[] = []
     let presses = 0,

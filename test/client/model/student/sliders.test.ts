@@ -11,6 +11,7 @@ import { scenarios } from '../../../../shared/scenarios/index.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { start } from '../../../../shared/sim/simulation.ts'
 import type { Level, Self } from '../../../../shared/sim/model/types.ts'
+import { engineMissions } from '../../../missions.ts'
 
 const none: Picked = { letter: null, request: null, taken: null, last: null }
 const named = (id: string): Scenario => scenarios[id] as Scenario
@@ -36,7 +37,7 @@ function deskAt(
 }
 
 describe('numbers at L3', () => {
-  test.each(Object.keys(scenarios))('%s offers no key in a whole round, and at most six numbers', id => {
+  test.each(Object.keys(engineMissions))('%s offers no key in a whole round, and at most six numbers', id => {
     for (let atMs = 5_000; atMs < 120_000; atMs += 5_000) {
       const desk = deskAt(id, atMs, 'L3', 'B')
       expect([

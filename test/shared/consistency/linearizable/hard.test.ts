@@ -6,14 +6,10 @@ import { isLinearizable } from '../../../../shared/consistency/linearizable/sear
 import { models } from '../../../../shared/consistency/models/index.ts'
 import { Meter } from '../../../../shared/consistency/verdict.ts'
 import type { Json } from '../../../../shared/sim/model/json.ts'
-import { outsideMark } from '../../../tools/count.ts'
-import { needs } from '../../../needs.ts'
 import type { Change } from './planted.ts'
 import { withPlanted } from './planted.ts'
 import { largeHistory } from '../large.ts'
 import type { Large } from '../large.ts'
-import { loadHistory } from '../load.ts'
-import { outsideHistories } from '../read/outside.ts'
 import { randomHistory, sizesMiddle } from '../random.ts'
 import { draws } from '../../../draws.ts'
 
@@ -298,22 +294,5 @@ describe('a budget that is spent gives unknown, never another verdict', () => {
     expect(checkHistory({ model: { type: 'register', init: null }, operations: [] }, 'toString', { steps: 9 })).toEqual(
       { verdict: 'unknown', why: 'There is no check called "toString".' },
     )
-  })
-})
-
-describe(`recorded histories have the verdict that is known ${outsideMark}`, () => {
-  test.skipIf(needs('histories'))('within few steps', () => {
-    const histories = outsideHistories().map(({ name, text, expected }) => ({
-      name,
-      expected,
-      history: loadHistory(text),
-    }))
-    expect(histories.length).toBeGreaterThan(70)
-    const wrong = histories.filter(
-      ({ history, expected }) =>
-        checkHistory(history, 'linearizable', { steps: 20_000 }).verdict !==
-        (expected.linearizable === true ? 'fine' : 'violated'),
-    )
-    expect(wrong.map(({ name }) => name)).toEqual([])
   })
 })

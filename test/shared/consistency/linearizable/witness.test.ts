@@ -5,18 +5,12 @@ import { cutOff } from '../../../../shared/consistency/linearizable/cut.ts'
 import { inTime } from '../../../../shared/consistency/linearizable/order.ts'
 import type { Before } from '../../../../shared/consistency/linearizable/order.ts'
 import { firstBreak, unanswered } from '../../../../shared/consistency/linearizable/relax.ts'
-import { isLinearizable } from '../../../../shared/consistency/linearizable/search.ts'
 import { holds } from '../../../../shared/consistency/linearizable/explain/anomalies.ts'
 import { rulesFor } from '../../../../shared/consistency/linearizable/useless.ts'
 import { tell } from '../../../../shared/consistency/linearizable/explain/witness.ts'
 import { models } from '../../../../shared/consistency/models/index.ts'
-import { Meter } from '../../../../shared/consistency/verdict.ts'
-import { needs } from '../../../needs.ts'
-import { outsideMark } from '../../../tools/count.ts'
 import { largeHistory } from '../large.ts'
-import { loadHistory } from '../load.ts'
 import { hasOrder } from '../orders/orders.ts'
-import { outsideHistories } from '../read/outside.ts'
 import { orders, part } from './parts.ts'
 import type { Change } from './planted.ts'
 import { withPlanted } from './planted.ts'
@@ -377,36 +371,4 @@ test('a sentence about hundreds of operations is told without trying each with e
   expect(shape).toBe('count-too-low')
   expect(shown.length).toBeLessThan(500)
   expect(compared).toBeLessThan(20_000_000)
-})
-
-describe(`witnesses of recorded histories ${outsideMark}`, () => {
-  test.skipIf(needs('histories'))('break alone; half of them have at most four operations', () => {
-    const sizes: number[] = [],
-      unnamed: string[] = []
-    for (const { name, text, expected } of outsideHistories()) {
-      if (expected.linearizable !== false) continue
-      const history = loadHistory(text),
-        verdict = checkHistory(history, 'linearizable', { steps: 10_000_000 })
-      if (verdict.verdict !== 'violated') throw new Error(`${name}: ${verdict.verdict}`)
-      const { witness } = verdict,
-        model = models[history.model.type]!.make(history.model.init)
-      expect([name, isLinearizable(model, witness.operations, new Meter({ steps: 10_000_000 }), witness.from)]).toEqual(
-        [name, 'violated'],
-      )
-      expect([
-        name,
-        holds(witness.shape, history.model.type, {
-          operations: witness.operations,
-          from: witness.from,
-          before: inTime,
-        }),
-      ]).toEqual([name, true])
-      sizes.push(witness.operations.length)
-      if (witness.shape === 'no-order') unnamed.push(name)
-    }
-    sizes.sort((a, b) => a - b)
-    expect(sizes.length).toBeGreaterThan(20)
-    expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(4)
-    expect(unnamed.length).toBeLessThanOrEqual(sizes.length / 4)
-  })
 })

@@ -8,13 +8,9 @@ import type { OnlineLimits } from '../../../../shared/consistency/online/state.t
 import { Meter } from '../../../../shared/consistency/verdict.ts'
 import { cloneJson } from '../../../../shared/sim/model/json.ts'
 import type { Json } from '../../../../shared/sim/model/json.ts'
-import { needs } from '../../../needs.ts'
-import { outsideMark } from '../../../tools/count.ts'
 import { bruteLinearizable } from '../linearizable/brute.ts'
-import { loadHistory } from '../load.ts'
 import { eventsOf, operationsOf, play, playAll, traffic } from './events.ts'
 import type { Event, Traffic } from './events.ts'
-import { outsideHistories } from '../read/outside.ts'
 import { classRound, roundOf } from './rounds.ts'
 import type { Round } from './rounds.ts'
 import { randomHistory, randomOf, sizesSmall } from '../random.ts'
@@ -320,18 +316,4 @@ describe('limits', () => {
       '',
     ])
   })
-})
-
-test.skipIf(needs('histories'))(`every history gets the verdict that is known of it ${outsideMark}`, () => {
-  const files = outsideHistories()
-  expect(files.length).toBeGreaterThan(30)
-  const limits = { ...ONLINE_LIMITS, waiting: 5_000, unanswered: 5_000, steps: 5_000_000 }
-  for (const { name, text, expected } of files) {
-    const {
-      model: { type, init },
-      operations,
-    } = loadHistory(text)
-    const state = playAll(models[type]!.make(init), eventsOf(operations), startOnline(limits))
-    expect(verdictOf(state), `file ${name}`).toBe(expected.linearizable === true ? 'fine' : 'violated')
-  }
 })

@@ -7,11 +7,8 @@ import type { ReadHistory, ReadOptions } from '../../../../shared/consistency/re
 import { STEPS_USUAL } from '../../../../shared/consistency/verdict.ts'
 import { historyOf } from '../../../../shared/export/history.ts'
 import { jepsen } from '../../../../shared/export/jepsen.ts'
-import type { Json } from '../../../../shared/sim/model/json.ts'
 import { shop, textOf, wildRound } from '../../export/shop.ts'
-import { needs } from '../../../needs.ts'
-import { outsideMark } from '../../../tools/count.ts'
-import { outsideHistories } from './outside.ts'
+import { line, printed } from './print-jepsen.ts'
 import { randomHistory, toys } from '../random.ts'
 
 const asItSays: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
@@ -25,8 +22,6 @@ function operationsOf(text: string, options: Partial<ReadOptions> = {}): readonl
 }
 
 /** A map for each event: process, type, f and value, and what else is given. */
-const line = (process: number | string, type: string, f: string, value: string, more = ''): string =>
-  `{:process ${process}, :type :${type}, :f :${f}, :value ${value}${more}}`
 /** An operation that is invoked and completed at once. */
 const whole = (process: number, f: string, asked: string, answered: string, type = 'ok'): string =>
   `${line(process, 'invoke', f, asked)}\n${line(process, type, f, answered)}\n`
@@ -273,31 +268,6 @@ describe('what is refused, with its line', () => {
   })
 })
 
-/** A history as Jepsen would have recorded it. Every value has its key where there is one. */
-function printed({ operations }: History): string {
-  const edn = (value: Json | undefined): string =>
-    value === null || value === undefined
-      ? 'nil'
-      : Array.isArray(value)
-        ? `[${value.map(edn).join(' ')}]`
-        : JSON.stringify(value)
-  const event = (operation: Operation, type: string): string => {
-    const { f, key, arg, result } = operation
-    const value = edn(arg ?? (type === 'ok' ? result : null))
-    // What found another value than it compared with did nothing, which Jepsen calls a failure.
-    const how = f === 'cas' && type === 'ok' && result === false ? 'fail' : type
-    return line(operation.client, how, f, key === null ? value : `[${edn(key)} ${value}]`)
-  }
-  const events = operations.flatMap(one => [
-    { at: one.call, text: event(one, 'invoke') },
-    ...(one.ret === null ? [] : [{ at: one.ret, text: event(one, one.status) }]),
-  ])
-  return events
-    .sort((a, b) => a.at - b.at)
-    .map(({ text }) => text)
-    .join('\n')
-}
-
 /**
  * What Jepsen cannot say: that a cas found another value, and that a read found nil, unless it calls that otherwise.
  */
@@ -381,22 +351,3 @@ test('a round that was exported is read back as what its customers did, and judg
   }
   expect(verdicts.size).toBe(2)
 })
-
-test.skipIf(needs('histories'))(
-  `histories recorded elsewhere have their verdict when they are printed as Jepsen's ${outsideMark}`,
-  () => {
-    // Those of Porcupine know that a read found null, which Jepsen cannot say.
-    for (const {
-      name,
-      text,
-      expected: { linearizable },
-      model,
-    } of outsideHistories().filter(one => one.name.startsWith('knossos'))) {
-      const found = read(text)
-      if (!found.ok) throw new Error(name)
-      const again = read(printed(found.history), { model: model.type, init: JSON.stringify(model.init) })
-      if (!again.ok) throw new Error(`${name}, line ${again.line}: ${again.error}`)
-      expect([name, verdictOf(again.history)]).toEqual([name, linearizable === true ? 'fine' : 'violated'])
-    }
-  },
-)

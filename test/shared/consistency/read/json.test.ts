@@ -4,9 +4,6 @@ import { readHistory } from '../../../../shared/consistency/read/index.ts'
 import type { ReadHistory, ReadOptions } from '../../../../shared/consistency/read/index.ts'
 import { readJson } from '../../../../shared/consistency/read/json-text.ts'
 import { Unreadable } from '../../../../shared/consistency/read/text.ts'
-import { needs } from '../../../needs.ts'
-import { outsideMark } from '../../../tools/count.ts'
-import { outsideHistories } from './outside.ts'
 import { runs } from '../../../draws.ts'
 
 const asItSays: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
@@ -274,20 +271,3 @@ describe('the reader of JSON', () => {
     expect(valueOf(`[${'1,'.repeat(500_000)}1]`)).toHaveLength(500_001)
   })
 })
-
-test.skipIf(needs('histories'))(
-  `every history recorded elsewhere is read, operation by operation ${outsideMark}`,
-  () => {
-    const files = outsideHistories()
-    expect(files.length).toBeGreaterThan(50)
-    for (const { name, text, model } of files) {
-      const found = read(text),
-        { ops } = JSON.parse(text) as { ops: { id: number }[] }
-      expect([name, found.ok && found.history.model, found.ok && found.history.operations.length]).toEqual([
-        name,
-        model,
-        ops.length,
-      ])
-    }
-  },
-)

@@ -38,3 +38,6 @@ export function outsideHistories(): OutsideFile[] {
     })
     .filter(({ expected }) => expected.linearizable !== undefined)
 }
+
+/** Appears in the full name of every test that reads these files. Such a test may be skipped even in CI. */
+export const OUTSIDE_HISTORIES = 'histories recorded by other projects'

@@ -2,10 +2,11 @@ import { expect, test } from 'vitest'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { draws } from '../../../draws.ts'
 import { clickAtRandom } from './clicking.ts'
+import { searchedMissions } from '../../../missions.ts'
 
 const ROUNDS = draws({ test: 10, soak: 10_000 })
 
-test.each(Object.values(scenarios))(
+test.each(Object.values(searchedMissions))(
   `$id: ${ROUNDS} rounds of random legal clicking throw nothing and break no law of physics`,
   scenario => clickAtRandom(scenario, 1, ROUNDS),
 )

@@ -3,10 +3,11 @@ import { scenarios } from '../../../../shared/scenarios/index.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playGood } from './good.ts'
 import { goodPlan, playWatched } from './rounds.ts'
+import { searchedMissions } from '../../../missions.ts'
 
 const ROUNDS = draws({ test: 12, soak: 10_000 })
 
-describe.each(Object.entries(scenarios))('%s', (id, { misconceptions }) => {
+describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) => {
   test(`bots that play well breach nothing in ${ROUNDS} rounds of random chaos, and return in time`, () =>
     playGood(id, 1, ROUNDS))
 

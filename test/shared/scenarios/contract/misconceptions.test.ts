@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { watchTrials } from '../../../../shared/analysis/trials.ts'
 import { factWords } from '../../../../shared/describe/facts.ts'
 import { factWords as enEspanol } from '../../../../shared/describe/facts-es.ts'
+import { startOf } from '../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import { eachTries } from '../../../../shared/invariants/common/trials.ts'
 import { scenarios } from '../../../../shared/scenarios/index.ts'
@@ -19,10 +21,7 @@ import { planKept } from '../transcripts/plan.ts'
 import { wrongPlan } from './misconceptions.ts'
 import { repeat } from './rounds.ts'
 
-/**
- * Rounds that go wrong. Each is played once, and looked at by all who have something to say about such rounds: the
- * contract of claims, and both languages.
- */
+/** Rounds of each misconception. Each is played once, and every check in this file reads its facts. */
 const SEEDS = draws({ test: 1, soak: 20 })
 /** Of so many rounds one is held against the claims that did not break, too. */
 const WHOLE_EVERY = draws({ test: 4, soak: 20 })
@@ -63,15 +62,21 @@ interface Seen {
   words: Set<string>
   broken: Set<string>
   kinds: Set<string>
+  /** Invariants that were violated although nothing had exercised them. */
+  unexercised: string[]
 }
 
 function look(scenario: Scenario, spanish: Scenario): Seen {
-  const seen: Seen = { claims: [], words: new Set(), broken: new Set(), kinds: new Set() }
+  const seen: Seen = { claims: [], words: new Set(), broken: new Set(), kinds: new Set(), unexercised: [] }
   for (const [at, plan] of plansOf(scenario).entries()) {
     const told = toldBy(scenario, plan)
     for (const one of claimsAgainst(scenario, told, at % WHOLE_EVERY === 0))
       seen.claims.push(`${one}\n${repeat(scenario.id, plan)}`)
+    const trials = watchTrials(scenario, startOf(plan))
     for (const fact of told.facts) {
+      if (fact.kind === 'breached' && trials.standing(fact.claim, 0).state === 'untried')
+        seen.unexercised.push(`${fact.claim}: ${repeat(scenario.id, plan)}`)
+      trials.take(fact)
       seen.kinds.add(fact.kind)
       if (fact.kind === 'breached') seen.broken.add(fact.claim)
       const wrong = untranslated(fact, scenario, spanish)
@@ -91,6 +96,8 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', s
       expect.arrayContaining(Object.values(scenario.misconceptions).flatMap(({ breaks }) => breaks)),
     )
   })
+
+  test('an invariant is exercised before it is violated', () => expect(seen().unexercised).toEqual([]))
 
   test('[LANGUAGE-4] every fact, and every breach, is told in Spanish with the same names and numbers', () => {
     expect([...seen().words]).toEqual([])

@@ -12,10 +12,11 @@ import { draws, seedsTo } from '../../../draws.ts'
 import { playedBy } from '../../analysis/nights.ts'
 import { wrongPlan } from './misconceptions.ts'
 import { nodesFor } from './rounds.ts'
+import { thresholds } from '../../../missions.ts'
 
 /** Nights of each sort. Few show a leader that somebody could take for the present one. */
 const NIGHTS = draws({ test: 8, soak: 500 })
-/** Of each misconception. The contract of claims asks the same of other rounds. */
+/** Rounds of each misconception. In the fast tier, misconceptions.test.ts checks this on the rounds that it plays. */
 const WRONG_NIGHTS = draws({ test: 1, soak: 500 })
 const NIGHT_MS = 300_000
 
@@ -49,13 +50,8 @@ const brokeUntried = (scenario: Scenario): string[] =>
     }),
   )
 
-/**
- * Liveness that a help level keeps by itself, on purpose: the chat of `cap` goes on and its lists meet while nobody
- * decides anything. At L0 they need keys like all else, and safety always does.
- */
-const KEPT_BY_CHORES: { readonly [mission: string]: readonly string[] } = { cap: ['chat-open', 'same-lists'] }
 const needsKeys = ({ id }: Scenario, claim: string, level: 'L0' | 'L2'): boolean =>
-  level === 'L0' || KEPT_BY_CHORES[id]?.includes(claim) !== true
+  level === 'L0' || !thresholds.invariantsHeldWithoutStudents(id).includes(claim)
 
 /** Claims that a class of students who touch no key is said to have kept. */
 const keptAsleep = (scenario: Scenario): string[] =>
@@ -102,8 +98,9 @@ const withClaim = (scenario: Scenario, id: string, change: Partial<Claim>): Scen
 })
 
 describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, scenario) => {
-  test('[TRIALS-1] what breaks in a night of a misconception had been tried', () =>
-    expect(brokeUntried(scenario)).toEqual([]))
+  if (WRONG_NIGHTS > 1)
+    test('an invariant is exercised before a misconception violates it', () =>
+      expect(brokeUntried(scenario)).toEqual([]))
   test('[TRIALS-2] who touches no key keeps no promise', () => expect(keptAsleep(scenario)).toEqual([]))
   test('[TRIALS-3] good play under the own plan is tried in everything that it promises', () =>
     expect(neverTried(scenario)).toEqual([]))

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { faults } from '../../../../shared/faults/index.ts'
 import { headerOf } from '../../../../shared/recording/header.ts'
 import { decodeRecording, encodeRecording, inputsOf } from '../../../../shared/recording/format.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { Input } from '../../../../shared/sim/model/inputs.ts'
 import { cloneJson } from '../../../../shared/sim/model/json.ts'
@@ -15,6 +14,7 @@ import { physics } from '../physics.ts'
 import { probe } from '../probe.ts'
 import { playWild } from '../wild.ts'
 import type { WildOptions } from '../wild.ts'
+import { engineMissions } from '../../../missions.ts'
 
 interface Run {
   facts: Fact[]
@@ -127,7 +127,7 @@ function firstDifference(scenario: Scenario, from: number, count: number): strin
 }
 
 /** The probe bends clocks and lets lies through, which missions may forbid. */
-const missions: { readonly [id: string]: Scenario } = { ...scenarios, probe: probe as unknown as Scenario }
+const missions: { readonly [id: string]: Scenario } = { ...engineMissions, probe: probe as unknown as Scenario }
 
 test.each(Object.entries(missions))(
   `%s: ${SEEDS} rounds of random inputs are the same facts in one leap, in 37 ms steps, through a clone at every event, and from the recording`,

@@ -10,6 +10,7 @@ import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { start } from '../../../../shared/sim/simulation.ts'
 import type { SimMs } from '../../../../shared/sim/model/types.ts'
 import { draws } from '../../../draws.ts'
+import { engineMissions, thresholds } from '../../../missions.ts'
 
 /** What was decided about a message when it left, and which faults acted on its link then. */
 interface Fate {
@@ -121,15 +122,13 @@ function drawnInTurn(): FaultRegistry {
   )
 }
 
-describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
+describe.each(Object.entries(engineMissions))('%s', (_id, scenario) => {
   test('a fault taken out of history leaves the fate of every message as it was that it did not touch', () => {
     const { changed, compared, keptShare } = withoutOne(scenario)
     expect(changed).toEqual([])
     expect(compared).toBeGreaterThan(COMPARED_LEAST)
-    // A sequential stream of draws would keep next to none of what comes later. Where all wait in the same lines, one
-    // message more moves the times of many, and about a third is kept. So it is in a log, where one entry more
-    // gives all later letters other indexes.
-    expect(keptShare).toBeGreaterThan(['latency-budget', 'replicated-log'].includes(scenario.id) ? 0.25 : 0.4)
+    // A sequential stream of random numbers would leave almost no later message unchanged.
+    expect(keptShare).toBeGreaterThan(thresholds.unchangedMessageShareMin(scenario.id))
   })
 
   test('a fault that touches nobody who speaks changes nothing at all', () => {

@@ -3,15 +3,15 @@ import { messageOf, rules } from '../../../../../shared/scenarios/election/rules
 import { election } from '../../../../../shared/scenarios/election/index.ts'
 import type { Rule, Scenario } from '../../../../../shared/sim/model/scenario.ts'
 import type { Election } from '../../../../../shared/scenarios/election/types.ts'
-import { scenarios } from '../../../../../shared/scenarios/index.ts'
 import { hunt, huntAll } from './hunt.ts'
 import { draws, seedsTo } from '../../../../draws.ts'
+import { searchedMissions } from '../../../../missions.ts'
 
 const ROUNDS = draws({ test: 10, soak: 10_000 }),
   /** The first ones break rules that are slightly wrong, which few rounds do. */
   SEEDS = seedsTo(ROUNDS, [62, 74, 27, 34])
 
-test.each(Object.keys(scenarios))(
+test.each(Object.keys(searchedMissions))(
   `%s: bots that play well breach nothing in ${ROUNDS} rounds against an adversary who sees everything`,
   id => huntAll(id, SEEDS),
 )

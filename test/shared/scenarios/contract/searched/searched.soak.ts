@@ -1,12 +1,12 @@
 import { availableParallelism } from 'node:os'
 import { test } from 'vitest'
-import { scenarios } from '../../../../../shared/scenarios/index.ts'
 import { crewOfFile, huntedLines, searchGood, searchMisconceptions } from './searched.ts'
+import { searchedMissions } from '../../../../missions.ts'
 
 const SEEDS = 10_000
 const crew = crewOfFile(availableParallelism())
 
-for (const id of Object.keys(scenarios)) {
+for (const id of Object.keys(searchedMissions)) {
   test(`${id}: ${SEEDS} rounds of a monkey break nothing with good rules`, () => searchGood(crew, id, SEEDS))
   test(`${id}: a monkey finds every misconception, each of which shrinks to a third of its inputs, or to a few`, async () => {
     console.log(huntedLines(await searchMisconceptions(crew, id)).join('\n'))

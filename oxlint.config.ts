@@ -1,0 +1,154 @@
+import { defineConfig } from 'oxlint'
+import type { OxlintOverride } from 'oxlint'
+
+/**
+ * The layers of each directory, highest first. A file may import its own layer and the rows below it. Layers in the
+ * same row may not import each other. `.` stands for the files directly in the directory.
+ * docs/contributors/architecture.md says what each layer holds.
+ */
+const LAYERS: Record<string, string[][]> = {
+  shared: [
+    ['lesson'],
+    ['report', 'reveal'],
+    ['wire', 'shrink', 'export'],
+    ['analysis', 'fork'],
+    ['recording'],
+    ['seat'],
+    ['classroom', 'describe'],
+    ['chaos'],
+    ['scenarios'],
+    ['invariants'],
+    ['consistency', 'faults', 'lab'],
+    ['sim'],
+    ['i18n'],
+  ],
+  'shared/sim': [['.'], ['node'], ['network'], ['engine'], ['model']],
+  client: [
+    ['pages'],
+    ['solo'],
+    ['components'],
+    ['model'],
+    ['link', 'localized', 'stage'],
+    ['workers'],
+    ['boot'],
+    ['texts', 'sound', 'style'],
+  ],
+  server: [['.'], ['socket'], ['http'], ['work'], ['ownership'], ['class'], ['round'], ['store'], ['infra']],
+}
+
+/** Directories that must compute the same result in every JavaScript engine: no packages, clock, randomness or I/O. */
+const PURE = ['sim', 'faults', 'consistency', 'invariants', 'scenarios', 'i18n'].map(layer => `shared/${layer}`)
+const IMPURE_GLOBALS = 'Date setTimeout setInterval setImmediate queueMicrotask performance process fetch crypto'
+/** `Math.random`, and the functions whose last bit differs between engines. */
+const IMPURE_MATH =
+  'random log log2 log10 log1p exp expm1 pow sin sinh cos cosh tan tanh asin acos atan atan2 sqrt cbrt hypot'
+
+/** Files in `from` may not import `to`: a directory, or with `/.` only the files directly in it. */
+interface Boundary {
+  from: string
+  to: string
+}
+
+const layerBoundaries = Object.entries(LAYERS).flatMap(([directory, rows]) =>
+  rows.flatMap((row, index) =>
+    row.flatMap(layer =>
+      rows
+        .slice(0, index + 1)
+        .flat()
+        .filter(other => other !== layer)
+        .map(other => ({ from: `${directory}/${layer}`, to: `${directory}/${other}` })),
+    ),
+  ),
+)
+
+const boundaries: Boundary[] = [
+  ...layerBoundaries,
+  // Missions name faults by id, so that a fault plan can be read without loading them.
+  { from: 'shared/scenarios', to: 'shared/faults' },
+  { from: 'shared', to: 'server' },
+  { from: 'shared', to: 'client' },
+  { from: 'server', to: 'client' },
+  { from: 'client', to: 'server' },
+]
+
+const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`)
+
+/**
+ * Builds the import rule for the files `depth` levels below `directory`. The linter matches imports as they are
+ * written, and the relative path to a forbidden layer depends on the depth of the importing file.
+ */
+function restrictImports(directory: string, depth: number): OxlintOverride {
+  const patterns = boundaries
+    .filter(({ from }) => isWithin(directory, from))
+    .map(({ from, to }) => {
+      const parts = to.split('/')
+      const name = parts.at(-1)
+      const levelsUp = directory.split('/').length + depth - (parts.length - 1)
+      return {
+        regex: `^(\\.\\./){${levelsUp}}${name === '.' ? '[^/]+$' : `${name}/`}`,
+        message: `${from} may not import ${to}: see the layers in oxlint.config.ts.`,
+      }
+    })
+  if (PURE.some(pure => isWithin(directory, pure)))
+    patterns.push({ regex: '^[^.]', message: 'The deterministic core may not import packages or Node modules.' })
+  else if (!isWithin(directory, 'server'))
+    patterns.push({ regex: '^node:', message: 'This code runs in the browser, which has no Node modules.' })
+  return {
+    files: [`${directory}/${'*/'.repeat(depth)}*`],
+    rules: { 'no-restricted-imports': ['error', { patterns }] },
+  }
+}
+
+const DEPTH_MAX = 6
+// The last matching override wins, so a directory must come before its subdirectories.
+const directories = [...new Set([...boundaries.map(({ from }) => from), ...PURE])].toSorted()
+const importRules = directories.flatMap(directory =>
+  Array.from({ length: DEPTH_MAX + 1 }, (_, depth) => restrictImports(directory, depth)),
+)
+
+const IMPURE = 'The deterministic core takes time and randomness as arguments, and uses only exact arithmetic.'
+
+export default defineConfig({
+  plugins: ['typescript', 'unicorn', 'oxc', 'import', 'vitest'],
+  categories: { correctness: 'error', suspicious: 'off' },
+  rules: {
+    eqeqeq: 'error',
+    'max-lines': ['warn', { max: 600 }],
+    'no-var': 'error',
+    'prefer-const': 'error',
+    'import/no-cycle': ['error', { ignoreTypes: false }],
+    'typescript/await-thenable': 'error',
+    'typescript/consistent-type-imports': 'error',
+    'typescript/no-base-to-string': 'off',
+    'typescript/no-explicit-any': 'error',
+    'typescript/no-floating-promises': 'error',
+    'typescript/no-misused-promises': 'error',
+    'typescript/no-misused-spread': 'off',
+    'typescript/restrict-template-expressions': 'off',
+    'typescript/unbound-method': 'off',
+    'unicorn/no-thenable': 'off',
+    'unicorn/no-useless-spread': 'off',
+    'vitest/expect-expect': 'off',
+    'vitest/no-conditional-tests': 'off',
+    'vitest/no-disabled-tests': 'error',
+    'vitest/no-focused-tests': 'error',
+    'vitest/require-mock-type-parameters': 'off',
+    'vitest/valid-expect': ['error', { maxArgs: 2 }],
+    'vitest/valid-title': 'off',
+    'vitest/warn-todo': 'error',
+  },
+  overrides: [
+    ...importRules,
+    {
+      files: PURE.map(directory => `${directory}/**`),
+      rules: {
+        'no-restricted-globals': ['error', ...IMPURE_GLOBALS.split(' ').map(name => ({ name, message: IMPURE }))],
+        'no-restricted-properties': [
+          'error',
+          ...IMPURE_MATH.split(' ').map(property => ({ object: 'Math', property, message: IMPURE })),
+        ],
+      },
+    },
+  ],
+  ignorePatterns: ['dist/**', 'node_modules/**', 'client/stage/phaser-entry.js'],
+})

@@ -1,0 +1,63 @@
+// Steps that the browser journeys share. A journey must pass on a machine of any speed, so its rounds are idle: every
+// seat has a student and no bot stands in, and the state changes only when the test acts.
+import type { Page } from 'playwright-core'
+import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
+import type { TestPage } from '../../server/harness/classroom.ts'
+import type { Site } from '../browser.ts'
+
+export const CLASS_TITLE = 'Distributed systems, day 1'
+const NODES = 3
+
+export interface OpenClass {
+  code: string
+  secret: string
+  /** The instructor, connected through the SDK. */
+  host: TestPage
+}
+
+/** Opens a class without a browser. */
+export async function openClass(site: Site): Promise<OpenClass> {
+  const { code, secret } = await openAt(site.served.url, CLASS_TITLE)
+  return { code, secret, host: await joinAt(site.served.url, code, { role: 'host', secret }) }
+}
+
+/** Joins from the start page by keyboard, and waits for the lobby. */
+export async function joinFromStartPage(page: Page, url: string, code: string, name: string): Promise<Page> {
+  await page.goto(url)
+  await page.getByLabel('Code on the wall').pressSequentially(code.toLowerCase())
+  await page.getByText(CLASS_TITLE).waitFor()
+  await page.getByLabel('Your name for today').fill(name)
+  await page.keyboard.press('Enter')
+  await page.getByText('meet your node').waitFor()
+  return page
+}
+
+/** Joins by a direct link, and waits for the lobby. */
+export async function joinByLink(site: Site, code: string, name = 'Brisk Otter'): Promise<Page> {
+  const page = await site.visit(`/play?code=${code}#name=${encodeURIComponent(name)}`)
+  await page.getByText('meet your node').waitFor()
+  return page
+}
+
+/**
+ * Prepares an idle round of `election` with three nodes. Students who connect through the SDK take the seats that the
+ * `browsers` students in a browser leave free, and are returned.
+ */
+export async function setUpIdleRound(site: Site, { code, host }: OpenClass, browsers: number): Promise<TestPage[]> {
+  const students: TestPage[] = []
+  for (let seat = browsers + 1; seat <= NODES; seat++)
+    students.push(await joinAt(site.served.url, code, { role: 'student', name: `Student ${seat}` }))
+  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: NODES, minutes: 30 }))
+  await done(host.command({ kind: 'stand-in', afterS: 0 }))
+  return students
+}
+
+/** Starts an idle round, and waits until each of the students' pages shows it. */
+export async function startIdleRound(site: Site, opened: OpenClass, ...pages: Page[]): Promise<TestPage[]> {
+  const students = await setUpIdleRound(site, opened, pages.length)
+  await done(opened.host.command({ kind: 'brief' }))
+  for (const page of pages) await page.getByText('Rules of an election').waitFor()
+  await done(opened.host.command({ kind: 'start', chaos: false }))
+  for (const page of pages) await page.getByRole('region', { name: 'Peers tell you' }).waitFor()
+  return students
+}

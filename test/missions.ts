@@ -1,0 +1,64 @@
+// Which missions a test covers in each tier, and the exceptions that single missions need.
+import { scenarios } from '../shared/scenarios/index.ts'
+import type { Scenario } from '../shared/sim/model/scenario.ts'
+import { missionsOfSlice } from './tools/soak-slice.ts'
+
+type Missions = { readonly [id: string]: Scenario }
+
+const only = (ids: readonly string[]): Missions =>
+  Object.fromEntries(Object.entries(scenarios).filter(([id]) => ids.includes(id)))
+
+/**
+ * The missions for tests of code that all missions share, such as forks, reports or exports. The fast tier uses three,
+ * which between them have leaders, roles and start positions. vitest.config.ts finds the files that use this name, and
+ * runs them again in the integration tier with every mission.
+ */
+export const engineMissions: Missions =
+  import.meta.env.MODE === 'test' ? only(['election', 'lease', 'replicated-log']) : scenarios
+
+/** The missions for the long searches of the soak: all of them, or only one when `SOAK_SLICE` is set. */
+export const searchedMissions: Missions = only(missionsOfSlice(Object.keys(scenarios)))
+
+/** A value that a check uses for every mission, and the missions that need another one. */
+interface Threshold<T> {
+  default: T
+  exceptions: { readonly [mission: string]: { value: T; reason: string } }
+}
+
+const threshold = <T>(table: Threshold<T>) => {
+  return (mission: string): T => (table.exceptions[mission] ?? { value: table.default }).value
+}
+
+/** Every threshold that is loosened for a single mission. Tests must not make such exceptions anywhere else. */
+export const thresholds = {
+  /** Share of messages that keep their identity when one fault is removed from a round. */
+  unchangedMessageShareMin: threshold({
+    default: 0.4,
+    exceptions: {
+      'latency-budget': { value: 0.25, reason: 'All requests share queues, so one more message delays many others.' },
+      'replicated-log': { value: 0.25, reason: 'One more entry changes the index in every later message.' },
+    },
+  }),
+  /** How often, looking once a second, an inbox card must have asked a student for a decision. */
+  decisionCardsMin: threshold({
+    default: 11,
+    exceptions: {
+      heartbeat: { value: 0, reason: 'Students decide about silent peers, not about messages.' },
+      'latency-budget': { value: 0, reason: 'Only a full queue shows such a card. Its own tests fill one.' },
+    },
+  }),
+  /** Percentage of decisions that a simulated student gets wrong, so that the debrief has a mistake to show. */
+  mistakePercent: threshold({
+    default: 10,
+    exceptions: {
+      lease: { value: 40, reason: 'A worker can make a wrong move for only a few seconds of each minute.' },
+    },
+  }),
+  /** Invariants that may be exercised and hold at level L2 although no student acts. */
+  invariantsHeldWithoutStudents: threshold<readonly string[]>({
+    default: [],
+    exceptions: {
+      cap: { value: ['chat-open', 'same-lists'], reason: 'At L2 the chat and the merge after a heal are automatic.' },
+    },
+  }),
+}

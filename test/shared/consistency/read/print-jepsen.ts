@@ -1,0 +1,31 @@
+import type { History, Operation } from '../../../../shared/consistency/history.ts'
+import type { Json } from '../../../../shared/sim/model/json.ts'
+
+/** Formats one event of a Jepsen history as an EDN map. */
+export const line = (process: number | string, type: string, f: string, value: string, more = ''): string =>
+  `{:process ${process}, :type :${type}, :f :${f}, :value ${value}${more}}`
+
+/** A history as Jepsen would have recorded it. Every value has its key where there is one. */
+export function printed({ operations }: History): string {
+  const edn = (value: Json | undefined): string =>
+    value === null || value === undefined
+      ? 'nil'
+      : Array.isArray(value)
+        ? `[${value.map(edn).join(' ')}]`
+        : JSON.stringify(value)
+  const event = (operation: Operation, type: string): string => {
+    const { f, key, arg, result } = operation
+    const value = edn(arg ?? (type === 'ok' ? result : null))
+    // What found another value than it compared with did nothing, which Jepsen calls a failure.
+    const how = f === 'cas' && type === 'ok' && result === false ? 'fail' : type
+    return line(operation.client, how, f, key === null ? value : `[${edn(key)} ${value}]`)
+  }
+  const events = operations.flatMap(one => [
+    { at: one.call, text: event(one, 'invoke') },
+    ...(one.ret === null ? [] : [{ at: one.ret, text: event(one, one.status) }]),
+  ])
+  return events
+    .sort((a, b) => a.at - b.at)
+    .map(({ text }) => text)
+    .join('\n')
+}

@@ -1,0 +1,17 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { normalizePath } from 'vite'
+import { top } from '../tools/top.ts'
+
+/** A source file: its path from the repository root, with forward slashes, and its contents. */
+export interface SourceFile {
+  path: string
+  text: string
+}
+
+/** Reads the files that match a glob pattern, relative to the repository root. */
+export const readFiles = (...patterns: string[]): SourceFile[] =>
+  globSync(patterns, { cwd: top }).map(path => ({
+    path: normalizePath(path),
+    text: readFileSync(join(top, path), 'utf8'),
+  }))
