@@ -1,3 +1,7 @@
+// Anybody can type any name into a homework code. The server therefore gives each student a pass per exercise, an HMAC
+// keyed with the hash of their token, and the code includes it. Somebody who sees a student's code can still reuse its
+// pass, but only for that exercise.
+
 import { createHmac, randomBytes } from 'node:crypto'
 import { no, yes } from '../../shared/classroom/class-record.ts'
 import type { Change, ClassRecord, Student } from '../../shared/classroom/class-record.ts'

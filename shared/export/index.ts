@@ -1,3 +1,6 @@
+// Every export is computed from the recorded facts and adds nothing to them. If the target tool needs information that
+// a round does not have, the format returns an error with the reason. A guess could change a checker's verdict.
+
 import { csv } from './csv.ts'
 import { elle } from './elle.ts'
 import type { Format } from './format.ts'

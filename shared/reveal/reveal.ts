@@ -1,3 +1,7 @@
+// Computes a student's debrief by replaying the recording in the browser. The debrief opens at the moment when the
+// node's view was most wrong, not at the end of the round: fault plans end with a quiet period, so the final view is
+// almost always correct and would teach nothing.
+
 import { endOf, inputsOf } from '../recording/format.ts'
 import type { Earned } from '../analysis/earned.ts'
 import type { Fact } from '../sim/model/facts.ts'

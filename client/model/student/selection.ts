@@ -1,3 +1,7 @@
+// Turns clicks and key presses into actions. Each action has a fixed number key, chosen by its mission, even though
+// this leaves gaps. When keys were numbered in screen order, their meaning changed under the student's finger: the key
+// that had just counted a vote started a new election.
+
 import { signal } from '@preact/signals'
 import type { NodeId } from '../../../shared/sim/model/types.ts'
 import type { Answer } from '../../link/room/requests.ts'

@@ -1,3 +1,6 @@
+// A paused node cannot know that it is paused, but this overlay tells the student anyway. Without it, students took the
+// frozen screen for a broken page, pressed keys repeatedly and reloaded.
+
 import { useEffect, useState } from 'preact/hooks'
 import { secondsText } from '../../../shared/i18n/format.ts'
 import { PAUSE_MS_MAX } from '../../../shared/sim/model/limits.ts'

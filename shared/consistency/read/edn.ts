@@ -1,3 +1,6 @@
+// This EDN parser is hand-written because the npm packages that were tried accept a truncated file as complete. A
+// checker that silently reads only part of a history can report a wrong verdict.
+
 import type { Edn } from './edn-json.ts'
 import { ednText } from './edn-json.ts'
 import { NESTING_MAX, quoted, Scanner, Unreadable } from './text.ts'

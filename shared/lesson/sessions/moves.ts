@@ -1,3 +1,7 @@
+// The session plan, the position in it and the current slide are stored in the class record, so that all screens agree,
+// including after a restart. Each key press of the instructor is a single change of that record, even if it also sets
+// up a round.
+
 import { PLAN_FORMAT } from '../../chaos/plan.ts'
 import type { ChaosPlan } from '../../chaos/plan.ts'
 import { brief, choosePlan, setUp } from '../../classroom/class-phases.ts'

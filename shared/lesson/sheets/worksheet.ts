@@ -1,3 +1,7 @@
+// The data that a worksheet takes from a round is computed in the student's browser and saved with the answers. It
+// therefore stays fixed while the class plays more rounds, and grading needs no replay. The server validates the shape
+// of this data but does not check it against the recording.
+
 import type { z } from 'zod'
 import type { Header } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'

@@ -1,3 +1,6 @@
+// The first retry timeout allows for a student's reaction time of a few seconds per step. With 15 s instead of 12 s,
+// the third attempt came too late for the client.
+
 import { withLatest } from '../usual/latest.ts'
 import type { ClockMs, Level, Letter, NodeId, OpenRequest, Roles, Timings } from '../../sim/model/types.ts'
 import type { Charge, ExactlyOnce, Message, Operation, Self, Tries } from './types.ts'

@@ -1,3 +1,7 @@
+// Below L3, queues are deliberately short and service is slow. With more spare capacity, sending every request to both
+// replicas at once scored better than hedging, which is the opposite of the lesson. As a result, the p99 objective is
+// reachable only at L3, where service is faster.
+
 import { fail } from '../../sim/model/assert.ts'
 import type { Level, Timings } from '../../sim/model/types.ts'
 

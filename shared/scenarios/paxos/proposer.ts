@@ -1,3 +1,7 @@
+// A proposer announces the chosen value only to competing proposers, not to every node. If all nodes were told, a late
+// proposer would learn the result before any promise arrived, and students would never have to adopt a previously
+// accepted value, which is the point of the mission.
+
 import { drawBetween } from '../../sim/engine/random.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter, request } from '../../sim/model/fields.ts'

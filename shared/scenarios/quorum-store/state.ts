@@ -1,3 +1,6 @@
+// Unlike the algorithm of Attiya, Bar-Noy and Dolev, which always writes back, a read here skips the write-back if W
+// replicas already hold the newest version. The write-back would add nothing in that case.
+
 import { compareVersions } from '../../invariants/replication/session-step.ts'
 import type { Level, NodeEvent, OpenRequest, Timings } from '../../sim/model/types.ts'
 import { NOTHING } from './types.ts'

@@ -1,3 +1,6 @@
+// Decision quality does not judge which key range a node picks to give away. In runs with bots, the choice among the
+// ranges that are not hot changed the number of requests served by less than 2%. A hot range is judged by its receiver.
+
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { rangeInHand } from './actions/giving.ts'
 import { isLetter } from '../usual/in-hand.ts'

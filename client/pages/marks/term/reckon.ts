@@ -1,3 +1,7 @@
+// Term results are computed in the instructor's browser, in web workers. A term can have hundreds of recordings, and
+// replaying them on the server would take processor time from running rounds. Results are cached in the browser, so
+// another browser computes them again.
+
 import type { RoundFigures } from '../../../../shared/lesson/term/figures.ts'
 import type { Range } from '../../../../shared/report/par.ts'
 import { recordingText } from '../../../link/api/recording-text.ts'

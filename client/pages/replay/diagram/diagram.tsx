@@ -1,3 +1,7 @@
+// The space-time diagram is drawn on a plain canvas, with its own hit testing, because a round can have more than
+// 100,000 facts. The layout is computed once per axis, an interval tree selects what is visible, and a view with too
+// many messages shows their density instead.
+
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { factWords } from '../../../localized/fact-words.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'

@@ -1,3 +1,7 @@
+// A Jepsen history does not say everything that a checker needs, such as whether a read of nil means "absent" or
+// "unknown". This reader interprets values as Knossos does, and reports each guess in a note that names the option to
+// override it. For example, a lost write that was logged as nil passes with a note unless `--nil absent` is given.
+
 import type { Operation } from '../../history.ts'
 import { isRead } from '../../registers.ts'
 import type { Edn } from '../edn-json.ts'

@@ -1,3 +1,7 @@
+// Learning platforms identify students by id, whereas Netsplit knows only the names that they typed. The instructor
+// therefore supplies the platform's own export, and this module returns its identity columns unchanged, with grade
+// columns added.
+
 import { rowText } from '../../../export/csv-dialect.ts'
 import type { Item } from '../../../wire/work.ts'
 import { pointsFor, pointsPossible } from '../points.ts'

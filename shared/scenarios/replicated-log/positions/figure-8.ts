@@ -1,3 +1,7 @@
+// The fault plan steers this position with link failures and milestones instead of fixed times, because a student may
+// take 2 s or 20 s for a step. Node A is partitioned where the paper crashes it, so that it still remembers what it
+// committed when the entry is overwritten.
+
 import { clockText } from '../../../i18n/format.ts'
 import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { Closing, Position } from '../../../sim/model/shown/position.ts'

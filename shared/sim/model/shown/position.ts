@@ -1,3 +1,7 @@
+// Start positions exist because some instructive states, such as Figure 8 of the Raft paper, practically never arise
+// under random faults. A recording stores only the position's id, so changing a position requires a new version of its
+// mission.
+
 import type { Fact } from '../facts.ts'
 import type { PlanStep } from '../plan.ts'
 import type { NodeId, Self, Shape, SimMs } from '../types.ts'
