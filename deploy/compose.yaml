@@ -1,4 +1,4 @@
-# Two servers on one database behind one address. Start: see README.md in this folder.
+# Two servers and one database behind one proxy. See docs/operators/deployment.md.
 name: netsplit
 
 x-server: &server

@@ -1,0 +1,74 @@
+// Runs the `netsplit` commands that the documents show, each document in an empty directory.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { requestOf } from '../../server/cli/sim-request.ts'
+import { netsplit } from '../server/cli/run.ts'
+import { codeBlocks, documentAt, documents } from './documents.ts'
+
+const firstBlock = (path: string, language: string): string =>
+  codeBlocks(documentAt(path)).find(block => block.language === language)?.code ?? ''
+
+const plan = firstBlock('docs/instructors/faults.md', 'json')
+const history = firstBlock('docs/contributors/command-line.md', 'clojure')
+
+const commandsIn = (text: string): string[] =>
+  codeBlocks(text).flatMap(({ code }) =>
+    [...code.matchAll(/^ *npm run -s netsplit -- (.*)$/gm)].map(([, command = '']) => command),
+  )
+
+let folder = ''
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'netsplit-docs-'))
+  // The documents tell the reader to save these examples under these names.
+  writeFileSync(join(folder, 'plan.json'), plan)
+  writeFileSync(join(folder, 'history.edn'), history)
+  return () => rmSync(folder, { recursive: true, force: true })
+})
+
+test.each(documents.filter(({ text }) => commandsIn(text).length > 0))(
+  'the commands of $path run in order',
+  async ({ text }) => {
+    for (const command of commandsIn(text)) {
+      const [line = '', outputFile] = command.split(' > ')
+      const args = line.split(/ +/)
+      // A search of many seeds takes too long, so only its arguments are checked.
+      if (args.includes('--seeds')) {
+        expect(requestOf(args.slice(1))?.seeds, command).toBeGreaterThan(1)
+        continue
+      }
+      const { status, out, err } = await netsplit(args, folder)
+      // Exit code 1 reports a violation, which some examples are meant to show.
+      expect([status === 0 || status === 1, err, out !== ''], command).toEqual([true, '', true])
+      if (outputFile !== undefined) writeFileSync(join(folder, outputFile), out)
+    }
+  },
+)
+
+describe('the example fault plan', () => {
+  test('partitions the leader, and later crashes the leader', async () => {
+    expect((await netsplit(['plan', 'plan.json'], folder)).out).toMatch(
+      /isolate +30 s +Nothing passes between the leader and the rest\. Waits: when somebody has led for 5 s\.\n.*Crash of the leader.* Waits: 10 s after the end of isolate\./,
+    )
+  })
+
+  test('injects both faults into a round', async () => {
+    expect((await netsplit(['sim', '--chaos', 'plan.json', '--seed', '7'], folder)).out).toContain(', 2 faults')
+  })
+})
+
+describe('the example history', () => {
+  test('is not linearizable, because of its two reads', async () => {
+    const { status, out } = await netsplit(['check', 'history.edn'], folder)
+    expect(status).toBe(1)
+    expect(out).toMatch(
+      /Client 1 read 2, and after that client 2 read 1, .*\n(?:.*\n)*.*read 2 .*line 4\n.*read 1 .*line 6\n/,
+    )
+  })
+
+  test('is linearizable without the second read', async () => {
+    writeFileSync(join(folder, 'history.edn'), history.replaceAll(/^.*process 2.*\n/gm, ''))
+    expect((await netsplit(['check', 'history.edn'], folder)).status).toBe(0)
+  })
+})

@@ -1,0 +1,70 @@
+// Compares lists in the documents with the code that they describe.
+import { describe, expect, test } from 'vitest'
+import manifest from '../../package.json' with { type: 'json' }
+import { registry } from '../../shared/faults/index.ts'
+import { scenarios } from '../../shared/scenarios/index.ts'
+import { readFiles } from '../tidy/sources.ts'
+import { documentAt, documents, tableRows } from './documents.ts'
+
+const isId = (cell = ''): boolean => /^`[\w-]+`$/.test(cell)
+const captured = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, name = '']) => name)
+
+describe('README.md', () => {
+  const readme = documentAt('README.md')
+
+  test('is at most 7 KB', () => expect(Buffer.byteLength(readme)).toBeLessThanOrEqual(7_000))
+
+  test('lists every mission with its title', () => {
+    const rows = tableRows(readme).filter(([id]) => isId(id))
+    expect(Object.fromEntries(rows.map(([id, title]) => [id, title]))).toEqual(
+      Object.fromEntries(Object.values(scenarios).map(({ id, title }) => [`\`${id}\``, title])),
+    )
+  })
+})
+
+test('docs/instructors/faults.md lists every fault with its title and presets, in the order of the registry', () => {
+  const rows = tableRows(documentAt('docs/instructors/faults.md')).filter(([, id]) => isId(id))
+  expect(rows.map(([title, id, , presets]) => [title, id, presets])).toEqual(
+    Object.entries(registry).map(([id, { title, presets }]) => [
+      title,
+      `\`${id}\``,
+      presets.map(preset => preset.title).join(' · '),
+    ]),
+  )
+})
+
+describe('docs/operators/configuration.md', () => {
+  const documented = tableRows(documentAt('docs/operators/configuration.md'))
+    .filter(([name]) => isId(name))
+    .map(([name = '']) => name.slice(1, -1))
+  const code = readFiles('{server,test}/**/*.{ts,mjs}', '*.config.ts', 'deploy/{compose.yaml,Caddyfile}')
+    .filter(({ path }) => !path.startsWith('test/docs/'))
+    .map(({ text }) => text)
+    .join('\n')
+
+  test('lists every environment variable that the code reads', () => {
+    const read = captured(code, /(?:(?<!meta\.)\benv(?:\.|\[')|[vV]ariable(?::| =) '|\{\$)([A-Z][A-Z_]+)\b/g)
+    expect(read).toContain('DATABASE_URL')
+    expect(read.filter(name => !documented.includes(name))).toEqual([])
+  })
+
+  test('lists no variable that the code has dropped', () =>
+    expect(documented.filter(name => !new RegExp(`\\b${name}\\b`).test(code))).toEqual([]))
+})
+
+describe('the commands in the documents', () => {
+  const text = documents.map(document => document.text).join('\n')
+
+  test('name npm scripts that exist', () => {
+    const scripts = captured(text, /\bnpm run (?:-s )?([\w:]+)/g)
+    expect(scripts).toContain('test:integration')
+    expect(scripts.filter(script => !Object.hasOwn(manifest.scripts, script))).toEqual([])
+  })
+
+  test('select tests that exist', () => {
+    const files = readFiles('test/**/*.{test,soak}.ts').map(({ path }) => path)
+    const filters = captured(text, /\bnpm (?:test|run (?:test:\w+|soak)) -- (\w[\w./-]*)/g)
+    expect(filters).toContain('oldest')
+    expect(filters.filter(filter => !/[A-Z]{2}/.test(filter) && !files.some(path => path.includes(filter)))).toEqual([])
+  })
+})

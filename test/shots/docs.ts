@@ -1,0 +1,189 @@
+/**
+ * Makes the pictures in `docs/images` (`npm run docs:images`).
+ *
+ * A class of fifteen plays one round of `election` on a server of its own. One student has a browser; bots play for the
+ * others. The leader of the first cluster is partitioned into a minority, and its neighbour takes the lead without a
+ * majority while the other side elects a leader for the same term.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { PNG } from 'pngjs'
+import { ensureBuilt } from '../../server/tools/build.mjs'
+import { watchLeaders } from '../../shared/chaos/leaders.ts'
+import { sheetOf } from '../../shared/lesson/sheets/registry.ts'
+import { beginWork } from '../../shared/lesson/sheets/sheet-work.ts'
+import { election } from '../../shared/scenarios/election/index.ts'
+import type { NodeId } from '../../shared/sim/model/types.ts'
+import { launch } from '../e2e/browser.ts'
+import { drawing, newLaptop } from '../e2e/laptops.ts'
+import { done, factsOf, joinAt, openAt, serve, until } from '../server/harness/classroom.ts'
+import type { TestPage } from '../server/harness/classroom.ts'
+import { ask } from '../server/harness/shared-class.ts'
+
+const FOLDER = join(import.meta.dirname, '..', '..', 'docs', 'images')
+const PICTURE_BYTES_MAX = 300_000
+/** Shown as the server's address, so that no picture has the address of the machine that made it. */
+const EXAMPLE_ADDRESS = '192.168.1.20'
+/** Long enough for a transition to end and for the cluster diagram to be drawn. */
+const SETTLE_MS = 600
+/** Separates the first heartbeats of the two leaders in the space-time diagram. */
+const RIVAL_DELAY_MS = 2_000
+const CLASSMATES = 'Ben Chen Dara Emil Farah Gus Hana Ivo Jun Kira Luis Mina Noor Omar'.split(' ')
+
+interface Classroom {
+  code: string
+  host: TestPage
+  classmates: Map<string, TestPage>
+  instructor: Page
+  projector: Page
+  /** The one student with a browser: node A of the first cluster. */
+  student: Page
+}
+
+const screenshots = new Map<string, Buffer>()
+
+async function capture(name: string, page: Page): Promise<void> {
+  await page.mouse.move(0, 0)
+  await page.waitForTimeout(SETTLE_MS)
+  screenshots.set(name, await page.screenshot())
+}
+
+/** Writes a screenshot with stronger compression than the browser's. */
+function write(name: string, screenshot: Buffer): void {
+  const picture = PNG.sync.write(PNG.sync.read(screenshot), { colorType: 2, deflateStrategy: 0, filterType: 0 })
+  writeFileSync(join(FOLDER, `${name}.png`), picture)
+  process.stdout.write(`docs/images/${name}.png, ${Math.round(picture.length / 1_000)} KB\n`)
+  if (picture.length > PICTURE_BYTES_MAX) throw new Error(`${name}.png is larger than ${PICTURE_BYTES_MAX} bytes`)
+}
+
+async function open(path: string): Promise<Page> {
+  const page = await newLaptop(browser)
+  await page.route('**/api/addresses', route => route.fulfill({ json: { addresses: [EXAMPLE_ADDRESS] } }))
+  await page.goto(served.url + path)
+  return page
+}
+
+async function gatherClass(): Promise<Classroom> {
+  const { code, secret } = await openAt(served.url, 'Distributed systems')
+  const host = await joinAt(served.url, code, { role: 'host', secret, device: 'docs' })
+  const { links } = await host.first('hostWelcome')
+  const instructor = await open(`/host#${code}.${secret}`)
+  const projector = await open(`/wall#${code}.${links?.wall ?? ''}`)
+  const student = await open(`/?code=${code}`)
+  await student.getByLabel('Your name for today').fill('Ana')
+  await student.getByRole('button', { name: 'Join the class' }).click()
+  await student.getByText('You are A.').waitFor()
+  const classmates = new Map<string, TestPage>()
+  for (const name of CLASSMATES) classmates.set(name, await joinAt(served.url, code, { role: 'student', name }))
+  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5, minutes: 3 }))
+  await done(host.command({ kind: 'stand-in', afterS: 0 }))
+  await instructor.getByText('15 students here').waitFor()
+  await capture('lobby', instructor)
+  return { code, host, classmates, instructor, projector, student }
+}
+
+/** The nodes that lead the first cluster now. */
+function leadersOf(host: TestPage): readonly NodeId[] {
+  const leaders = watchLeaders(election)
+  for (const fact of factsOf(host, 0)) leaders.take(fact)
+  return leaders.now()
+}
+
+async function playRound({ host, classmates, instructor, projector, student }: Classroom): Promise<void> {
+  const reach = (atMs: number): Promise<boolean> =>
+    until(`${atMs} ms of the round`, () => (factsOf(host, 0).at(-1)?.atMs ?? 0) >= atMs)
+  await instructor.getByRole('button', { name: 'Brief the class' }).click()
+  await instructor.getByRole('button', { name: 'Start the round' }).waitFor()
+  await done(host.command({ kind: 'start', chaos: false }))
+  await done(host.command({ kind: 'pause' }))
+  for (const cluster of host.lobby.clusters)
+    for (const seat of cluster.seats) await done(host.command({ kind: 'bot', student: seat.student, on: true }))
+  await done(host.command({ kind: 'speed', speed: 4 }))
+  await done(host.command({ kind: 'resume' }))
+  await reach(45_000)
+
+  const seats = [...(host.lobby.clusters[0]?.seats ?? [])]
+  const [leader] = leadersOf(host)
+  // A partition between D, E and the rest is drawn as one line, both in the cluster and in the space-time diagram.
+  const rival = seats.find(({ node }) => node === (leader === 'E' ? 'D' : 'E'))
+  const rivalPage = classmates.get(rival?.name ?? '')
+  if ((leader !== 'D' && leader !== 'E') || rival === undefined || rivalPage === undefined)
+    throw new Error('the pictures need D or E as the first leader: try another seed')
+  const params = { side: ['D', 'E'] }
+  await done(host.command({ kind: 'fault', cluster: 0, type: 'partition', params, durationMs: 75_000 }))
+  const playedByHand = seats.filter(({ node }) => node === 'A' || node === rival.node)
+  for (const seat of playedByHand) await done(host.command({ kind: 'bot', student: seat.student, on: false }))
+  await done(host.command({ kind: 'speed', speed: 1 }))
+
+  await student.locator('.slip-hot').waitFor()
+  await capture('student', student)
+  await student.locator('.slip-hot .key').first().click()
+  await done(rivalPage.act({ kind: 'stand' }))
+  await until('a leader on the majority side', () => leadersOf(host).some(node => node !== leader))
+  await student.waitForTimeout(RIVAL_DELAY_MS)
+  await done(rivalPage.act({ kind: 'lead' }))
+  await instructor.getByText('Show the witness').first().waitFor()
+  await capture('instructor', instructor)
+  await capture('projector', projector)
+
+  for (const seat of playedByHand) await done(host.command({ kind: 'bot', student: seat.student, on: true }))
+  await done(host.command({ kind: 'speed', speed: 4 }))
+  await until('the debrief', () => host.lobby.phase === 'debrief')
+}
+
+async function reviewRound({ instructor }: Classroom, recording: string): Promise<void> {
+  await instructor
+    .getByText(/par \d/)
+    .nth(2)
+    .waitFor()
+  await capture('debrief', instructor)
+  const replay = await open(`/replay/${recording}`)
+  await replay.locator('.diagram').waitFor()
+  await replay.keyboard.press('b')
+  await replay.locator('.walk-steps').waitFor()
+  await capture('replay', replay)
+}
+
+async function gradeSheets({ code, classmates, instructor }: Classroom, recording: string): Promise<void> {
+  const sheet = sheetOf('leader-map')
+  const content = {
+    ...beginWork(sheet.id),
+    from: { mission: 'election', recording, cluster: 'Heron', round: 1, node: 'C' },
+    given: sheet.exampleGiven,
+    answers: (await sheet.words.en()).words.example,
+  }
+  const authors = [...classmates.values()].slice(0, 11)
+  for (const author of authors) {
+    const { token } = await author.first('welcome')
+    const body = { base: 0, writer: 'docs', count: 1, handIn: true, content }
+    await ask(served.url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, { keys: [token], method: 'PUT', body })
+  }
+  await instructor.goto(`${served.url}/marks?class=${code}`)
+  await instructor.getByText(`Handed in: ${authors.length} of`).waitFor()
+  for (const key of ['3', '4', '2']) {
+    await instructor.locator('.marking-sheet .ws-paper').waitFor()
+    await instructor.keyboard.press(key)
+  }
+  await instructor.getByText('All marks are saved.').waitFor()
+  await capture('grading', instructor)
+}
+
+ensureBuilt()
+mkdirSync(FOLDER, { recursive: true })
+drawing.everyFrame = true
+const served = await serve()
+const browser = await launch()
+try {
+  const classroom = await gatherClass()
+  await playRound(classroom)
+  const { recordings } = await classroom.host.first('recordings')
+  const recording = recordings[0]?.id ?? ''
+  await reviewRound(classroom, recording)
+  await gradeSheets(classroom, recording)
+} finally {
+  await browser.close()
+  await served.stop()
+  for (const [name, screenshot] of screenshots) write(name, screenshot)
+}
+process.exit(0)
