@@ -1,0 +1,125 @@
+import type { DatabaseSync, StatementSync } from 'node:sqlite'
+import { refused } from './calls.ts'
+import type { Call, CallName, Outcome, WorkerOptions } from './calls.ts'
+import { refusals } from './refusals.ts'
+import { openDatabase } from './schema.ts'
+import { stepsOf } from './sql/all-calls.ts'
+import type { Steps } from './sql/steps.ts'
+import { StoreError } from './types.ts'
+
+/**
+ * Runs store calls synchronously on one SQLite database. A group of calls is one transaction, so it costs one wait for
+ * the disk. Each call has a savepoint, so a refused call does not affect the others.
+ */
+export interface SqliteConnection {
+  /** Returns one outcome per call, after the commit. Failures are outcomes too: this never throws. */
+  runGroup(group: readonly Call[]): readonly Outcome[]
+  close(): void
+}
+
+interface Open {
+  readonly db: DatabaseSync
+  readonly statements: Map<string, StatementSync>
+}
+
+/**
+ * SQLite's results that concern one call's values and leave the transaction whole: TOOBIG, CONSTRAINT, MISMATCH, RANGE.
+ */
+const ONE_CALL_CODES: ReadonlySet<number> = new Set([18, 19, 20, 25])
+const SQLITE_BUSY = 5
+/** The disk has no room left, or the file is as large as it may be. */
+const SQLITE_FULL = 13
+/** Calls after which nothing may be left of what was there before. */
+const ERASING: ReadonlySet<CallName> = new Set<CallName>(['deleteClass', 'rewrite', 'takeBinned', 'trimWork'])
+
+function sqliteCode(error: unknown): number | null {
+  return error instanceof Error && 'errcode' in error && typeof error.errcode === 'number' ? error.errcode & 0xff : null
+}
+
+/** A mistake in one call's values (a wrong type, say), not the disk's: it fails that call alone. */
+function concernsOneCall(error: unknown): boolean {
+  const code = sqliteCode(error)
+  return (
+    error instanceof StoreError ||
+    (code === null ? error instanceof TypeError || error instanceof RangeError : ONE_CALL_CODES.has(code))
+  )
+}
+
+function take<T>({ db, statements }: Open, steps: Steps<T>): T {
+  let step = steps.next()
+  while (step.done !== true) {
+    const { text, runs } = step.value
+    const statement = statements.get(text) ?? db.prepare(text)
+    statements.set(text, statement)
+    step = steps.next(runs.map(values => statement.all(...values)))
+  }
+  return step.value
+}
+
+/** Creates a connection that opens its database when the first group arrives. */
+export function sqliteConnection(options: WorkerOptions): SqliteConnection {
+  let open: Open | null = null
+
+  function failure(error: unknown): Outcome {
+    if (error instanceof StoreError) return refused(error)
+    if (sqliteCode(error) === SQLITE_BUSY)
+      return refused(new StoreError('in-use', `The data file ${options.file} is in use by another process.`))
+    const why = `${error instanceof Error ? error.message : String(error)} (${options.file})`
+    return refused(refusals.storageFailed(why, sqliteCode(error) === SQLITE_FULL))
+  }
+
+  function opened(): Open {
+    if (open !== null) return open
+    return (open = { db: openDatabase(options.file, options.databaseBytesMax), statements: new Map() })
+  }
+
+  /** Closes the database. After a failed write SQLite's cache is unreliable, so the next group reopens the file. */
+  function letGo(): void {
+    const db = open?.db
+    open = null
+    try {
+      db?.close()
+    } catch {
+      // It failed already, and whoever waited hears of that first failure.
+    }
+  }
+
+  function runOne(ready: Open, call: Call): Outcome {
+    const { db } = ready
+    db.exec('SAVEPOINT one_call')
+    try {
+      const value = take(ready, stepsOf(call))
+      db.exec('RELEASE one_call')
+      return { ok: true, value }
+    } catch (error) {
+      if (!concernsOneCall(error) || !db.isTransaction) throw error
+      db.exec('ROLLBACK TO one_call; RELEASE one_call')
+      return failure(error)
+    }
+  }
+
+  /** What was deleted must not live on in the log file. */
+  function emptyLog(db: DatabaseSync): void {
+    try {
+      db.exec('PRAGMA wal_checkpoint(TRUNCATE)')
+    } catch {
+      letGo() // The group is durable all the same; opening the file anew does the rest.
+    }
+  }
+
+  function runGroup(group: readonly Call[]): readonly Outcome[] {
+    try {
+      const ready = opened()
+      ready.db.exec('BEGIN IMMEDIATE')
+      const outcomes = group.map(call => runOne(ready, call))
+      ready.db.exec('COMMIT')
+      if (group.some(({ name }) => ERASING.has(name))) emptyLog(ready.db)
+      return outcomes
+    } catch (error) {
+      letGo()
+      return group.map(() => failure(error))
+    }
+  }
+
+  return { runGroup, close: letGo }
+}
