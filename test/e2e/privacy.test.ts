@@ -1,12 +1,12 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { memoryStore } from '../../server/store/memory.ts'
 import { addressOfSeat } from '../../client/link/storage/seats.ts'
 import { texts as english } from '../../client/texts/en/privacy.ts'
 import { texts as spanish } from '../../client/texts/es/privacy.ts'
 import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
 import { about, ask, namesIn, playedClass } from '../server/harness/shared-class.ts'
 import { needs } from '../needs.ts'
+import { memoryStore } from '../server/store/memory.ts'
 import { barriers } from '../shots/axe.ts'
 import { site } from './browser.ts'
 

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { endOf, inputsOf } from '../../../shared/recording/format.ts'
 import { readRecording, replay } from '../../../shared/recording/replay.ts'
 import { QUIET_MS } from '../../../shared/seat/bet.ts'
@@ -8,6 +7,7 @@ import { classOf, done, serve, startRound, until } from '../harness/classroom.ts
 import type { Served, TestPage } from '../harness/classroom.ts'
 import { dropFrames, framesOf, keepFrames } from '../harness/frames.ts'
 import { ask } from '../harness/shared-class.ts'
+import { memoryStore } from '../store/memory.ts'
 
 let served: Served
 beforeAll(keepFrames)

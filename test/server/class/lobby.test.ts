@@ -5,13 +5,13 @@ import { NO_PLAN } from '../../../server/round/cluster/cluster-plans.ts'
 import { writeLobby } from '../../../server/class/lobby.ts'
 import { ClassLog } from '../../../server/round/class-log.ts'
 import { Round } from '../../../server/round/round.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import { newClass } from '../../../shared/classroom/class-record.ts'
 import { Lobby } from '../../../shared/wire/lobby.ts'
 import { sessionOf } from '../harness/session.ts'
 import { until } from '../harness/classroom.ts'
+import { memoryStore } from '../store/memory.ts'
 
 test('[LOBBY-1] time that merely passes is told every ten seconds; whatever else changes, and whoever is new, has it to the second', () => {
   const lobby = new Lobby(),

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { inputsOf } from '../../../shared/recording/format.ts'
 import { readRecording, replay } from '../../../shared/recording/replay.ts'
 import { MARKS_MAX } from '../../../shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { ask } from '../harness/shared-class.ts'
+import { memoryStore } from '../store/memory.ts'
 
 let served: Served
 beforeAll(async () => {

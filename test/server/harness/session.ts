@@ -5,9 +5,9 @@ import { diskLimits } from '../../../server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '../../../server/class/resources/memory-budget.ts'
 import { hashOf } from '../../../server/infra/secrets.ts'
 import type { Page } from '../../../server/round/page.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { newClass } from '../../../shared/classroom/class-record.ts'
 import type { HostCommand, ToClient } from '../../../shared/wire/messages.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /** A class without sockets and without a disk, for the tests of what is decided in it. */
 

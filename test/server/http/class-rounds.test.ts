@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hashOf, idOf } from '../../../server/infra/secrets.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { REFUSED } from '../../../shared/wire/messages.ts'
 import type { PlayedRounds, SeatedRounds } from '../../../shared/wire/rounds.ts'
 import { done, joinAt, serve, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
 import { allAnswers, ask, playedClass } from '../harness/shared-class.ts'
 import type { Answered, Played } from '../harness/shared-class.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /** The way back to what a class has played, once the next round has begun and after the class. */
 

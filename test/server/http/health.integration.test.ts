@@ -4,10 +4,10 @@ import express from 'express'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { Classes } from '../../../server/ownership/classes.ts'
 import { operationRoutes } from '../../../server/http/health.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import type { Store } from '../../../server/store/types.ts'
 import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /** A store that stands still while this is set. */
 let goesOn: Promise<void> | null = null

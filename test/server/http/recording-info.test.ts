@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { aboutFor } from '../../../server/http/recording-info.ts'
 import { hashOf } from '../../../server/infra/secrets.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import type { Header } from '../../../shared/recording/format.ts'
 import { newClass } from '../../../shared/classroom/class-record.ts'
 import { KEYS_SHOWN_MAX } from '../../../shared/wire/share.ts'
@@ -9,6 +8,7 @@ import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../har
 import type { Served } from '../harness/classroom.ts'
 import { about, allAnswers, ask, namesIn, playedClass } from '../harness/shared-class.ts'
 import type { Played } from '../harness/shared-class.ts'
+import { memoryStore } from '../store/memory.ts'
 
 const store = memoryStore()
 let served: Served

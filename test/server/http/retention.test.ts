@@ -4,7 +4,6 @@ import { DatabaseSync } from 'node:sqlite'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { hashOf } from '../../../server/infra/secrets.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { readRecording, replay } from '../../../shared/recording/replay.ts'
 import type { ClassKeeping, Keep } from '../../../shared/wire/keeping.ts'
 import type { PlayedRounds } from '../../../shared/wire/rounds.ts'
@@ -12,6 +11,7 @@ import { classOf, done, openAt, serve, startRound, until } from '../harness/clas
 import type { Served } from '../harness/classroom.ts'
 import { about, ask, namesIn, playedClass, share } from '../harness/shared-class.ts'
 import type { Answered, Played } from '../harness/shared-class.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /** How long a class is kept, and how its host deletes it or its names. */
 

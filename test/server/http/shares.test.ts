@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hashOf } from '../../../server/infra/secrets.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { readRecording, replay } from '../../../shared/recording/replay.ts'
 import { SHARE_DAYS_MAX, SHARES_MAX } from '../../../shared/wire/share.ts'
 import type { RecordingShare } from '../../../shared/wire/share.ts'
@@ -8,6 +7,7 @@ import { classOf, done, serve, startRound } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { about, allAnswers, ask, namesIn, playedClass, share } from '../harness/shared-class.ts'
 import type { Played } from '../harness/shared-class.ts'
+import { memoryStore } from '../store/memory.ts'
 
 const DAY_MS = 86_400_000
 const store = memoryStore()

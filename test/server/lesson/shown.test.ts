@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { readyPlans } from '../../../shared/lesson/sessions/ready.ts'
 import type { WallView } from '../../../shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, until } from '../harness/classroom.ts'
 import { ask } from '../harness/shared-class.ts'
+import { memoryStore } from '../store/memory.ts'
 
 test('[SESSION-14] what is shown and where the session stands are the same for all, also after a restart; students hear nothing of the plan', async () => {
   const store = memoryStore(),

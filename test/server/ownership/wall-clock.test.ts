@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { memoryStore } from '../../../server/store/memory.ts'
 import type { SeenDates } from '../../../server/store/types.ts'
 import { DAY_MS, seen, sentenceOf, WallClock } from '../../../server/ownership/wall-clock.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /** What is remembered after a server ran at each of these dates, in days; and on which of them it doubted. */
 function after(days: readonly number[]): { dates: SeenDates; doubted: number[] } {

@@ -5,7 +5,6 @@ import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { deleteNow, forgetOldClasses } from '../../../server/ownership/retention.ts'
 import { DAY_MS, WallClock } from '../../../server/ownership/wall-clock.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import type { Store } from '../../../server/store/types.ts'
 import type { ClassGlance, OpenedClass } from '../../../shared/wire/messages.ts'
 import type { ClassKeeping } from '../../../shared/wire/keeping.ts'
@@ -13,6 +12,7 @@ import { done, joinAt, openAt, serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { Programs } from '../harness/program.ts'
 import { about, ask, playedClass } from '../harness/shared-class.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /** Nothing is deleted because a clock says so once; and what is deleted by date can be brought back for a week. */
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { diskLimits, DiskQuota } from '../../../server/class/resources/disk-quota.ts'
 import { Downloads } from '../../../server/http/reading/downloads.ts'
 import { whoGivesWay } from '../../../server/ownership/giving-way.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
+import { memoryStore } from '../store/memory.ts'
 
 test('[QUOTA-2] plans have a quota by class and by network, which leaves each class its first MB and its play', () => {
   const limits = diskLimits(),

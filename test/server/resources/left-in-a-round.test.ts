@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { playableIn, replay } from '../../../shared/recording/replay.ts'
 import type { PlayedRounds } from '../../../shared/wire/rounds.ts'
 import { classOf, done, serve, startRound } from '../harness/classroom.ts'
 import { ask } from '../harness/shared-class.ts'
+import { memoryStore } from '../store/memory.ts'
 
 test('[DEBRIEF-2] a round that nobody ended can be replayed once its class is closed for its age', async () => {
   const store = { ...memoryStore(), async close() {} }

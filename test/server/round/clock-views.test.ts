@@ -5,7 +5,6 @@ import { ClassLog } from '../../../server/round/class-log.ts'
 import type { Page } from '../../../server/round/page.ts'
 import { Round } from '../../../server/round/round.ts'
 import { SeatView } from '../../../shared/seat/seat-view.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
 import { election } from '../../../shared/scenarios/election/index.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
@@ -13,6 +12,7 @@ import type { Entry } from '../../../shared/recording/format.ts'
 import type { Input } from '../../../shared/sim/model/inputs.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { ToClient } from '../../../shared/wire/messages.ts'
+import { memoryStore } from '../store/memory.ts'
 
 type Told = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
 

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { ClassLog } from '../../../server/round/class-log.ts'
 import { Round } from '../../../server/round/round.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { StoreError } from '../../../server/store/types.ts'
 import type { NewRecord, Store, StoredRecord } from '../../../server/store/types.ts'
 import { entriesOf } from '../../../server/class/resources/stored-round.ts'
@@ -13,6 +12,7 @@ import type { PackedFact } from '../../../shared/recording/compact-facts.ts'
 import { isSame } from '../../../shared/sim/engine/disk.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Json } from '../../../shared/sim/model/types.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /**
  * The durability gate, against a disk that is slower than the lead of the watermarks and against kills at any moment:

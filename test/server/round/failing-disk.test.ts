@@ -1,11 +1,11 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { StoreError } from '../../../server/store/types.ts'
 import type { Store, StoreErrorCode } from '../../../server/store/types.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /** A store that fails when it is told to. */
 let trouble: { append?: StoreErrorCode; lastSeq?: StoreErrorCode; updateBody?: StoreErrorCode } = {}

@@ -3,13 +3,13 @@ import { afterEach, expect, test } from 'vitest'
 import type { OwnPlan } from '../../../server/round/cluster/cluster-plans.ts'
 import { ClassLog } from '../../../server/round/class-log.ts'
 import { Round } from '../../../server/round/round.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { StoreError } from '../../../server/store/types.ts'
 import type { Store } from '../../../server/store/types.ts'
 import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
 import type { Entry } from '../../../shared/recording/format.ts'
 import { scenarios } from '../../../shared/scenarios/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /**
  * A round whose plan falls due while the disk takes nothing: what the room puts in by itself nobody else asks for

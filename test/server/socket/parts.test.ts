@@ -14,11 +14,11 @@ import { quietLogger } from '../../../server/socket/library-log.ts'
 import { patchOf as patchTo } from '../../../shared/seat/seat-view.ts'
 import { copyDisk } from '../../../shared/sim/engine/disk.ts'
 import type { Disk } from '../../../shared/sim/engine/disk.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { StoreError } from '../../../server/store/types.ts'
 import type { NewRecord, Store } from '../../../server/store/types.ts'
 import type { Self } from '../../../shared/sim/model/types.ts'
 import { readCode } from '../../../shared/classroom/class-code.ts'
+import { memoryStore } from '../store/memory.ts'
 
 describe('the pace of a round', () => {
   test('[PACE-1] whatever is done to it, simulated time never goes back and never jumps', () => {

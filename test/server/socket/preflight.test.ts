@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { ANSWER_BYTES, CLOSED_BUSY, numberOf, PREFLIGHT_PATH, questionOf } from '../../../shared/wire/preflight.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
+import { memoryStore } from '../store/memory.ts'
 
 let served: Served
 beforeAll(async () => {

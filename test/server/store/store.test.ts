@@ -1,6 +1,5 @@
 import { rmSync } from 'node:fs'
 import { afterAll } from 'vitest'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { openSqliteStore } from '../../../server/store/sqlite.ts'
 import {
   storeThatCountsWrites,
@@ -12,13 +11,14 @@ import {
 } from './broken.ts'
 import { storeContract } from './contract.ts'
 import { temporaryFolder } from './folder.ts'
+import { memoryStore } from './memory.ts'
 
 const folders: string[] = []
 afterAll(() => {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 })
 
-storeContract('memory', async () => memoryStore())
+storeContract('SQLite in memory', async () => memoryStore())
 storeContract('SQLite', () => {
   const folder = temporaryFolder()
   folders.push(folder)

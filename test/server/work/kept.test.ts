@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { askClassWork, pieceWriter } from '../../../client/link/api/work.ts'
 import { hashOf, newSeatToken } from '../../../server/infra/secrets.ts'
-import { memoryStore } from '../../../server/store/memory.ts'
 import { newClass } from '../../../shared/classroom/class-record.ts'
 import { serve } from '../harness/classroom.ts'
 import { aSheet } from '../harness/sheet.ts'
+import { memoryStore } from '../store/memory.ts'
 import { aPiece } from '../store/work-contract.ts'
 import { ITEM, pagesAsk, sure } from './class-at-work.ts'
 

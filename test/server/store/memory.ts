@@ -1,0 +1,19 @@
+import { storeOver } from '../../../server/store/as-text.ts'
+import { groupCommit } from '../../../server/store/groups.ts'
+import { sqliteConnection } from '../../../server/store/sqlite-connection.ts'
+import type { Store } from '../../../server/store/types.ts'
+
+/**
+ * Creates an empty store that runs the production SQL and group commit on an in-memory SQLite database. It uses no
+ * thread, file or timer, so calls settle in microtasks and work under fake timers. Closing it is optional.
+ */
+export function memoryStore(): Store {
+  const connection = sqliteConnection({ file: ':memory:', databaseBytesMax: null })
+  return storeOver(
+    groupCommit({
+      // The clone stands in for the worker's postMessage, which turns SQLite's prototype-less rows into plain objects.
+      run: async calls => structuredClone(connection.runGroup(calls)),
+      close: async () => connection.close(),
+    }),
+  )
+}
