@@ -1,21 +1,14 @@
 import type {
-  Binned,
-  Home,
-  Keeping,
-  LeaseHolder,
   NewClass,
   NewRecord,
   NewRecording,
-  RawRecord,
   RecordFilter,
   Rewritten,
-  SeenDates,
   Share,
+  Store,
   StoreError,
   StoreErrorCode,
-  Unused,
 } from './types.ts'
-import type { WorkCalls } from './work/types.ts'
 
 /** The store's calls as they travel to a database: JSON as text, so that no thread copies trees. */
 export type WithText<T, K extends keyof T> = Omit<T, K> & { readonly [P in K]: string }
@@ -28,45 +21,36 @@ export type RecordingText = WithText<NewRecording, 'header'>
 /** A share as a row: 1 or 0 in place of a boolean, which SQLite does not know. */
 export type ShareRow = Omit<Share, 'names'> & { readonly names: 0 | 1 }
 
-export interface Calls extends WorkCalls {
+/**
+ * The calls whose arguments or result have another form in the database than in `Store`: JSON as text, a boolean as a
+ * number, or null for an omitted argument. `storeOver` converts them.
+ */
+interface ConvertedCalls {
   createClass(row: ClassText, serverId: string | null): { ownerEpoch: number }
   claim(classId: string, serverId: string | null): { ownerEpoch: number }
-  renewLease(server: LeaseHolder, forMs: number): { classId: string; ownerEpoch: number }[]
-  endLease(serverId: string): void
-  freeClasses(): string[]
-  homeOf(classId: string): Home | null
   openClasses(): ClassRowText[]
   readClass(classId: string): ClassRowText | null
   updateBody(classId: string, ownerEpoch: number, body: string, usedAtMs: number | null): void
   rewrite(classId: string, ownerEpoch: number, body: string, records: readonly WithText<Rewritten, 'body'>[]): void
-  readKeeping(classId: string): Keeping | null
-  keepClass(classId: string, untilMs: number | null): void
-  binUnused(unused: Unused): string | null
   readBinned(classId: string): ClassRowText | null
-  unbin(classId: string, nowMs: number): void
-  takeBinned(binned: Binned): { classId: string; ownerEpoch: number } | null
-  readDates(): SeenDates | null
-  noteDates(dates: SeenDates): void
-  mendDates(nowMs: number): string[]
-  trimClass(classId: string, ownerEpoch: number): boolean
-  closeClass(classId: string, ownerEpoch: number, atMs: number): void
-  deleteClass(classId: string, ownerEpoch: number): void
   append(classId: string, ownerEpoch: number, firstSeq: number, records: readonly RecordText[]): { lastSeq: number }
   read(classId: string, filter: RecordFilter): StoredText[]
   lastSeq(classId: string, ownerEpoch: number | null): number
   createRecording(recording: RecordingText, ownerEpoch: number): void
   readRecording(recordingId: string): RecordingText | null
-  readRecorded(recordingId: string, fromSeq: number, limit: number): RawRecord[]
-  readFacts(recordingId: string): Uint8Array | null
   listRecordings(classId: string): RecordingText[]
-  saveFacts(recordingId: string, facts: Uint8Array): void
   createShare(share: ShareRow): void
   readShare(shareId: string): ShareRow | null
   listShares(recordingId: string): ShareRow[]
-  removeShare(recordingId: string, shareId: string): void
-  removeSharesBefore(atMs: number): void
 }
 
+/** Every other call of `Store` reaches the database unchanged, and takes its signature from there. */
+export type PassThroughName = Exclude<keyof Store, keyof ConvertedCalls | 'close'>
+type PassThroughCalls = {
+  [K in PassThroughName]: (...args: Parameters<Store[K]>) => Awaited<ReturnType<Store[K]>>
+}
+
+export type Calls = ConvertedCalls & PassThroughCalls
 export type CallName = keyof Calls
 export type Call = { [K in CallName]: { readonly name: K; readonly args: Parameters<Calls[K]> } }[CallName]
 

@@ -23,7 +23,7 @@ export interface Counts {
 
 export interface Groups {
   /** `bytes`: how much of what may wait at once this call takes up. */
-  ask<K extends CallName>(call: Extract<Call, { name: K }>, bytes?: number): Promise<ReturnType<Calls[K]>>
+  ask<K extends CallName>(call: Call & { name: K }, bytes?: number): Promise<ReturnType<Calls[K]>>
   counts(): Counts
   /** Finishes what was asked before. */
   close(): Promise<void>

@@ -1,5 +1,5 @@
 import { refusals } from '../refusals.ts'
-import type { WorkCalls, WorkHead, WorkRow, WorkSize } from '../work/types.ts'
+import type { WorkHead, WorkRow, WorkSize, WorkStore } from '../work/types.ts'
 import { ownedClass } from './fence.ts'
 import { all, changes, one } from './steps.ts'
 import type { SqlCallsOf, Steps } from './steps.ts'
@@ -15,7 +15,7 @@ export function* dropOneStudent(classId: string, kept: readonly string[]): Steps
 }
 
 /** Students' work. */
-export const workCalls: SqlCallsOf<keyof WorkCalls> = {
+export const workCalls: SqlCallsOf<keyof WorkStore> = {
   *putWork(classId, ownerEpoch, { student, item, version, bytes, handedIn, head, draft, content }, usedAtMs) {
     const owner = yield* one<{ epoch: number; closedAtMs: number | null }>(
       `SELECT owner_epoch AS epoch, closed_at_ms AS "closedAtMs" FROM classes

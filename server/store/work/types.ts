@@ -25,26 +25,22 @@ export interface WorkSize {
   readonly handedIn: number
 }
 
-/** As it travels to a database; a store's callers see the same, with promises. */
-export interface WorkCalls {
+/** The store's calls for students' work. */
+export interface WorkStore {
   /**
    * Stores a piece, on a closed class too, and notes that the class was used at `usedAtMs`. `ownerEpoch` null: the
    * caller takes the class for closed, which nobody owns; one that is open refuses that with 'stale-owner'. Rejects
    * with 'work-changed' unless `version` is one more than what is stored, and with 'unknown-class' for a class in the
    * bin or without a body: what is personal does not come back.
    */
-  putWork(classId: string, ownerEpoch: number | null, row: WorkRow, usedAtMs: number): void
-  readWork(classId: string, student: string, item: string): WorkRow | null
+  putWork(classId: string, ownerEpoch: number | null, row: WorkRow, usedAtMs: number): Promise<void>
+  readWork(classId: string, student: string, item: string): Promise<WorkRow | null>
   /** Of one student, or for null of all; by student, then by item. Empty for an unknown class. */
-  listWork(classId: string, student: string | null): WorkHead[]
-  sizeOfWork(classId: string): WorkSize
+  listWork(classId: string, student: string | null): Promise<WorkHead[]>
+  sizeOfWork(classId: string): Promise<WorkSize>
   /**
    * Deletes the work of one student who is not among `kept`, and says whether there was one: call it until there is
    * none. A store with files of its own leaves no trace of it in them.
    */
-  trimWork(classId: string, ownerEpoch: number, kept: readonly string[]): boolean
-}
-
-export type WorkStore = {
-  [K in keyof WorkCalls]: (...args: Parameters<WorkCalls[K]>) => Promise<ReturnType<WorkCalls[K]>>
+  trimWork(classId: string, ownerEpoch: number, kept: readonly string[]): Promise<boolean>
 }
