@@ -27,8 +27,8 @@ import { workload } from './workload.ts'
 const aboutRequest = ({ request }: { request: number }): string => String(request)
 
 /**
- * Mission 4: the bank or the chat? In a partition a node can answer now or be sure (Gilbert and Lynch, 2002). It
- * chooses for each sort of request, marks what may be old, and reconciles afterwards (Brewer, 2012).
+ * The bank or the chat? In a partition a node can answer now or be sure (Gilbert and Lynch, 2002). It chooses for each
+ * sort of request, marks what may be old, and reconciles afterwards (Brewer, 2012).
  */
 const base: Omit<
   Scenario<Cap>,

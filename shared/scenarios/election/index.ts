@@ -19,7 +19,7 @@ import { diaryIn } from './diary.ts'
 import { hindsightIn } from './hindsight.ts'
 
 /**
- * Mission 5: who leads? Leader election with terms, votes on disk and leases (after Raft, Ongaro and Ousterhout, 2014).
+ * Who leads? Leader election with terms, votes on disk and leases (after Raft, Ongaro and Ousterhout, 2014).
  */
 const base: Omit<
   Scenario<Election>,

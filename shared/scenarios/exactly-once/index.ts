@@ -23,8 +23,8 @@ import type { OnceWords } from './words/en.ts'
 import { workload } from './workload.ts'
 
 /**
- * Mission 9: did my payment go through? Tills deliver at least once, the bank books each key at most once, and together
- * that is exactly once (Helland, “Idempotence is not a medical condition”, 2012).
+ * Did my payment go through? Tills deliver at least once, the bank books each key at most once, and together that is
+ * exactly once (Helland, “Idempotence is not a medical condition”, 2012).
  */
 const base: Omit<
   Scenario<ExactlyOnce>,

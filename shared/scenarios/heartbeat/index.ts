@@ -19,7 +19,7 @@ import { diaryIn } from './diary.ts'
 import { hindsightIn } from './hindsight.ts'
 
 /**
- * Mission 1: dead, slow or cut off? A failure detector of heartbeats and timeouts (after Chandra and Toueg, 1996).
+ * Dead, slow or cut off? A failure detector of heartbeats and timeouts (after Chandra and Toueg, 1996).
  */
 const base: Omit<
   Scenario<Heartbeat>,

@@ -24,8 +24,8 @@ import type { LatencyWords } from './words/en.ts'
 const about = ({ request, part }: Wanted): string => `${request} ${part}`
 
 /**
- * Mission 14: where did the 99th go? A page is as slow as the slowest of its parts; hedged requests, short lines and
- * pages in part shorten the tail, each at a price (Dean and Barroso, "The tail at scale", 2013).
+ * Where did the 99th go? A page is as slow as the slowest of its parts; hedged requests, short lines and pages in part
+ * shorten the tail, each at a price (Dean and Barroso, "The tail at scale", 2013).
  */
 const base: Omit<
   Scenario<LatencyBudget>,

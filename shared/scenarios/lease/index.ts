@@ -24,9 +24,9 @@ import type { LeaseWords } from './words/en.ts'
 import { workload } from './workload.ts'
 
 /**
- * Mission 8: is the lock still mine? A lease frees a lock whose holder has gone (Gray and Cheriton, “Leases”, 1989).
- * A holder that was only asleep writes all the same, so each grant has a number that the file checks (the sequencers of
- * Burrows, “The Chubby lock service”, 2006; Kleppmann, “How to do distributed locking”, 2016).
+ * Is the lock still mine? A lease frees a lock whose holder has gone (Gray and Cheriton, “Leases”, 1989). A holder that
+ * was only asleep writes all the same, so each grant has a number that the file checks (the sequencers of Burrows, “The
+ * Chubby lock service”, 2006; Kleppmann, “How to do distributed locking”, 2016).
  */
 const base: Omit<
   Scenario<Lease>,

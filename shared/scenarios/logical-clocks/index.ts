@@ -21,8 +21,8 @@ import { diaryIn } from './diary.ts'
 import { hindsightIn } from './hindsight.ts'
 
 /**
- * Mission 2: whose event came first? Lamport clocks (1978), and vector clocks (Fidge, 1988; Mattern, 1989), over an
- * order book that all keep.
+ * Whose event came first? Lamport clocks (1978), and vector clocks (Fidge, 1988; Mattern, 1989), over an order book
+ * that all keep.
  */
 const base: Omit<
   Scenario<LogicalClocks>,

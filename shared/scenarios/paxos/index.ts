@@ -26,8 +26,8 @@ import { workload } from './workload.ts'
 const about: MessageSpec<Message>['about'] = ({ flight, number }) => `${flight}.${number}`
 
 /**
- * Mission 7: one gate for each flight, for ever. Every flight is a single-decree Paxos of its own, and every node is
- * proposer, acceptor and learner (Lamport, “Paxos Made Simple”, 2001, section 2).
+ * One gate for each flight, for ever. Every flight is a single-decree Paxos of its own, and every node is proposer,
+ * acceptor and learner (Lamport, “Paxos Made Simple”, 2001, section 2).
  */
 const base: Omit<
   Scenario<Paxos>,

@@ -33,8 +33,8 @@ import { diaryIn } from './diary.ts'
 import { hindsightIn } from './hindsight.ts'
 
 /**
- * Mission 3: how many copies are enough? Registers on replicas with read and write quorums (Gifford, 1979; Attiya,
- * Bar-Noy and Dolev, 1995).
+ * How many copies are enough? Registers on replicas with read and write quorums (Gifford, 1979; Attiya, Bar-Noy and
+ * Dolev, 1995).
  */
 const base: Omit<
   Scenario<QuorumStore>,

@@ -28,7 +28,7 @@ import type { LogWords } from './words/en.ts'
 import { workload } from './workload.ts'
 
 /**
- * Mission 6: what is committed? Raft's replicated log (Ongaro and Ousterhout, “In search of an understandable consensus
+ * What is committed? Raft's replicated log (Ongaro and Ousterhout, “In search of an understandable consensus
  * algorithm”, 2014), without snapshots and changes of membership. Reads are entries too, so nothing rests on clocks.
  */
 const base: Omit<

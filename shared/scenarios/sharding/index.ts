@@ -23,8 +23,8 @@ import type { ShardingWords } from './words/en.ts'
 import { workload } from './workload.ts'
 
 /**
- * Mission 10: split it, do not copy it. Partitioning by key range, with rebalancing and a hot spot (Kleppmann,
- * "Designing Data-Intensive Applications", 2017, chapter 6). What happens in it does not depend on its words.
+ * Split it, do not copy it. Partitioning by key range, with rebalancing and a hot spot (Kleppmann, "Designing
+ * Data-Intensive Applications", 2017, chapter 6). What happens in it does not depend on its words.
  */
 export function shardingIn(words: ShardingWords): Scenario<Sharding> {
   const mission: Scenario<Sharding> = {
