@@ -216,7 +216,6 @@ export const tutorialMission: Scenario<Hello> = {
     customers: () => 0,
     gapMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
-    redirectMs: 500,
     stickyPercent: 50,
     operation: () => ({ kind: 'none' }),
   },

@@ -36,8 +36,6 @@ export const workload: Workload<Cap> = {
   customers: nodes => CHATTERS + nodes,
   gapMs: level => (level === 'L0' ? [14_000, 22_000] : [10_000, 16_000]),
   deadlineMs: 30_000,
-  redirectMs: 500,
-  stickyPercent: 0,
   operation: (customer, n, dice, carried) =>
     (customer < CHATTERS ? atTheChat : atTheBank)(customer, n, dice, (carried ?? {}) as Carried),
   carries(reply) {

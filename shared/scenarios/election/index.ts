@@ -69,8 +69,6 @@ const base: Omit<
     customers: nodes => Math.max(1, nodes - 2),
     gapMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
-    redirectMs: 500,
-    stickyPercent: 0,
     operation: (customer, n) => ({ kind: 'stamp', parcel: (customer + 1) * 1_000 + n }),
   },
   pay: { wrongCosts: 30 },

@@ -20,8 +20,6 @@ export const workload: Workload<ExactlyOnce> = {
   gapMs: level => (isByHand(level) ? [14_000, 26_000] : [16_000, 28_000]),
   deadlineMs: DEADLINE_MS,
   seats: roles => nodesIn(roles, 'till'),
-  redirectMs: 500,
-  stickyPercent: 0,
   operation(customer, _n, dice, carried, _round, roles) {
     const number = Number(carried ?? 0) + 1
     return { kind: 'pay', customer: customer + 1, number, item: itemOf(customer, number, dice), bank: bankIn(roles) }

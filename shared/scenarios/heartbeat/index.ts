@@ -49,8 +49,6 @@ const base: Omit<
     customers: () => 0,
     gapMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
-    redirectMs: 500,
-    stickyPercent: 0,
     operation: () => ({ kind: 'none' }),
   },
   pay: { wrongCosts: 10, figure: 'accuracy', payer: ({ values }) => String(values['node']) },

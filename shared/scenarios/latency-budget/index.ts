@@ -53,8 +53,6 @@ const base: Omit<
     customers: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
     gapMs: level => (level === 'L3' ? [6_000, 12_000] : isByHand(level) ? [12_000, 18_000] : [8_000, 14_000]),
     deadlineMs: DEADLINE_MS,
-    redirectMs: 500,
-    stickyPercent: 0,
     operation: (customer, n, dice, _carried, round) => ({
       kind: 'page',
       page: dice.between('page', `${customer} ${n}`, 10, 99),

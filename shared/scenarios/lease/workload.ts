@@ -14,8 +14,6 @@ export const workload: Workload<Lease> = {
   firstByMs: customer => (customer % CUSTOMERS_A_NODE === 0 ? 5_000 : null),
   deadlineMs: 180_000,
   seats: roles => nodesIn('worker', roles),
-  redirectMs: 500,
-  stickyPercent: 0,
   operation: (_customer, _n, _dice, _carried, _round, roles) => ({
     kind: 'add',
     needs: [nodeIn('lock', roles), nodeIn('file', roles)],

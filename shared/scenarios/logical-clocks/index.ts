@@ -53,8 +53,6 @@ const base: Omit<
     customers: (nodes, level) => (isByHand(level) ? Math.max(2, nodes >> 1) : nodes),
     gapMs: level => (isByHand(level) ? [14_000, 20_000] : [9_000, 15_000]),
     deadlineMs: 40_000,
-    redirectMs: 500,
-    stickyPercent: 0,
     carries: reply => (reply.kind === 'placed' ? { name: reply.entry.name, stamp: [...reply.entry.stamp] } : null),
     operation(customer, n, dice, carried) {
       if (dice.between('compare', `${customer} ${n}`, 0, 3) === 0) return { kind: 'compare' }

@@ -12,8 +12,6 @@ export const workload: Workload<Paxos> = {
   customers: (nodes, level) => Math.min(nodes, isByHand(level) ? 3 : 4),
   gapMs: level => (isByHand(level) ? [8_000, 18_000] : [10_000, 24_000]),
   deadlineMs: 60_000,
-  redirectMs: 500,
-  stickyPercent: 0,
   operation(customer, n, _dice, _carried, _round, _roles, crowd) {
     const isEarly = customer === 0,
       flight = isEarly ? n + 1 : n,

@@ -72,8 +72,6 @@ const base: Omit<
     customers: (nodes, level) => Math.max(2, nodes - (isByHand(level) ? 2 : 1)),
     gapMs: level => (isByHand(level) ? [10_000, 18_000] : [8_000, 14_000]),
     deadlineMs: 40_000,
-    redirectMs: 500,
-    stickyPercent: 0,
     operation(customer, n, dice, _carried, round) {
       // One key is asked for three times as often: operations must meet to go wrong.
       const key = keysOf({ timings: round })[dice.between('key', `${customer} ${n}`, 0, 3) === 0 ? 1 : 0],

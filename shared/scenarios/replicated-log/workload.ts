@@ -9,8 +9,6 @@ export const workload: Workload<ReplicatedLog> = {
   customers: (_nodes, level) => (isByHand(level) ? 2 : 3),
   gapMs: () => [22_000, 34_000],
   deadlineMs: 40_000,
-  redirectMs: 500,
-  stickyPercent: 0,
   operation(customer, number, dice) {
     const draw = (purpose: string, least: number, most: number): number =>
         dice.between(purpose, String(number), least, most),

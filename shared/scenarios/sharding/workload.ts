@@ -14,8 +14,6 @@ export const workload: Workload<Sharding> = {
   customers: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
   gapMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
   deadlineMs: 20_000,
-  redirectMs: 500,
-  stickyPercent: 0,
   operation(customer, n, dice, _carried, _round, _roles, crowd) {
     const about = String(n),
       last = RANGES.length - 1,

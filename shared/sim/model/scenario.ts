@@ -160,10 +160,10 @@ export interface Workload<S extends Shape> {
   deadlineMs: number
   /** Whom customers ask, by role; absent: all nodes in turn. */
   seats?(roles: Roles): readonly NodeId[]
-  /** From a redirection to the arrival at the other node. */
-  redirectMs: number
-  /** How often a customer that has asked each node once goes back to the one it knows, and not on to the next. */
-  stickyPercent: number
+  /** Time that a redirected request takes to reach the other node. Default: 500. */
+  redirectMs?: number
+  /** Chance that a client which has tried every node returns to the last one that answered it. Default: 0. */
+  stickyPercent?: number
   /**
    * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
    * `round`: the numbers that hold for the whole cluster now. `roles`: empty where all nodes are alike.

@@ -7,6 +7,8 @@ import type { RequestId, NodeId } from '../model/types.ts'
 
 /** What a node says to a customer, and what the customer makes of it. */
 
+const DEFAULT_REDIRECT_MS = 500
+
 export const requestIdOf = (customer: number, n: number): RequestId => `c${customer}/${n}`
 
 const customerOf = (request: RequestId): number => Number(request.slice(1, request.indexOf('/')))
@@ -82,7 +84,7 @@ export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 's
     state.knows = null
     rest(run, customer)
   } else
-    schedule(run, run.world.nowMs + run.scenario.workload.redirectMs, {
+    schedule(run, run.world.nowMs + (run.scenario.workload.redirectMs ?? DEFAULT_REDIRECT_MS), {
       kind: 'arrive',
       customer,
       n: open.n,

@@ -31,8 +31,9 @@ export function ask(run: Run, customer: number): void {
   const state = run.world.customers[customer] as Customer
   const dice = diceAt(run, customer)
   const n = ++state.n
-  const asked = askedSeats(run),
-    isFaithful = n > asked.length && dice.between('sticky', String(n), 1, 100) <= run.scenario.workload.stickyPercent
+  const asked = askedSeats(run)
+  const { stickyPercent = 0 } = run.scenario.workload
+  const isFaithful = n > asked.length && dice.between('sticky', String(n), 1, 100) <= stickyPercent
   // Whose turn it is depends on the draws alone: in another history the customer goes the same round.
   const turn = isFaithful ? state.turn : state.turn++,
     next = asked[turn % asked.length] ?? 0
