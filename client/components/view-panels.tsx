@@ -1,5 +1,4 @@
 import { clockText, inSeconds, secondsText } from '../../shared/i18n/format.ts'
-import { texts } from '../texts/common.ts'
 import type { Panel } from '../../shared/sim/model/shown/screen.ts'
 
 /**
@@ -24,14 +23,10 @@ function ViewPanel({ panel }: { panel: Panel }) {
       return <VectorPanel panel={panel} />
     case 'waits':
       return <WaitsPanel panel={panel} />
-    case 'log':
-      return <LogPanel panel={panel} />
     case 'intervals':
       return <IntervalsPanel panel={panel} />
     case 'thread':
       return <ThreadPanel panel={panel} />
-    case 'histogram':
-      return <HistogramPanel panel={panel} />
   }
 }
 
@@ -114,41 +109,6 @@ function VectorPanel({ panel: { title, of } }: { panel: Extract<Panel, { kind: '
   )
 }
 
-/** Columns are entries, rows are nodes: what is committed is filled, and each entry shows its term. */
-function LogPanel({ panel: { title, from, rows } }: { panel: Extract<Panel, { kind: 'log' }> }) {
-  const length = Math.max(0, ...rows.map(({ terms }) => terms.length))
-  return (
-    <section class="view-panel">
-      <table class="log-panel">
-        <caption>{title}</caption>
-        <thead>
-          <tr>
-            <td />
-            {Array.from({ length }, (_, at) => (
-              <th key={at} scope="col">
-                {from + at}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ node, own, terms, committed }) => (
-            <tr key={node} class={own ? 'is-own' : ''}>
-              <th scope="row">{node}</th>
-              {terms.map((term, at) => (
-                <td key={at} class={from + at <= committed ? 'mono is-committed' : 'mono'}>
-                  {term}
-                  {from + at <= committed && <span class="sr-only"> {texts.committed}</span>}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
-  )
-}
-
 function IntervalsPanel({ panel: { title, fromMs, toMs, of } }: { panel: Extract<Panel, { kind: 'intervals' }> }) {
   const percent = (ms: number): string => `${(100 * (ms - fromMs)) / Math.max(1, toMs - fromMs)}%`
   return (
@@ -169,29 +129,6 @@ function IntervalsPanel({ panel: { title, fromMs, toMs, of } }: { panel: Extract
           </li>
         ))}
       </ul>
-    </section>
-  )
-}
-
-function HistogramPanel({ panel: { title, of, mark } }: { panel: Extract<Panel, { kind: 'histogram' }> }) {
-  const most = Math.max(1, ...of.map(({ count }) => count))
-  return (
-    <section class="view-panel">
-      <h3>{title}</h3>
-      <ol class="histogram">
-        {of.map(({ label, count }, at) => (
-          <li key={label} class={at === mark?.at ? 'is-marked' : ''}>
-            <span class="histogram-bar">
-              <i style={{ height: `${(100 * count) / most}%` }} />
-            </span>
-            <small>
-              {label}
-              <span class="sr-only">: {count}</span>
-              {at === mark?.at && <b>{mark.label}</b>}
-            </small>
-          </li>
-        ))}
-      </ol>
     </section>
   )
 }

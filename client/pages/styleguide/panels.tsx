@@ -23,16 +23,6 @@ const PANELS: readonly Panel[] = [
     ],
   },
   {
-    kind: 'log',
-    title: 'Logs by index and term',
-    from: 1,
-    rows: [
-      { node: 'A', own: true, terms: [1, 1, 2, 4], committed: 3 },
-      { node: 'B', own: false, terms: [1, 1, 2], committed: 2 },
-      { node: 'C', own: false, terms: [1, 3, 3, 3], committed: 1 },
-    ],
-  },
-  {
     kind: 'intervals',
     title: 'What the clocks may show',
     fromMs: 0,
@@ -41,18 +31,6 @@ const PANELS: readonly Panel[] = [
       { key: 'A', label: 'A', fromMs: 4_000, toMs: 9_000, own: true },
       { key: 'B', label: 'B', fromMs: 7_500, toMs: 16_000, own: false },
     ],
-  },
-  {
-    kind: 'histogram',
-    title: 'Answers by their time',
-    of: [
-      { label: '1 s', count: 14 },
-      { label: '2 s', count: 31 },
-      { label: '3 s', count: 12 },
-      { label: '4 s', count: 3 },
-      { label: '5 s', count: 1 },
-    ],
-    mark: { at: 3, label: 'p99' },
   },
 ]
 

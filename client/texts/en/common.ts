@@ -23,7 +23,6 @@ export const texts = {
       'The server has no memory for this round now. Nothing is lost: it is back when there is room, and has its replay once it is ended.',
     unreadable: 'This version of Netsplit cannot work out the results of this round. Its replay is kept.',
   },
-  committed: 'committed',
   /** Help levels, by what is left to the student's hand. */
   levels: { L0: 'L0 Manual', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },
   /** What became of a guarantee. */

@@ -23,7 +23,6 @@ export const texts: Words<typeof english> = {
       'El servidor no tiene memoria para esta ronda ahora. No se pierde nada: vuelve cuando haya sitio, y tiene su repetición una vez terminada.',
     unreadable: 'Esta versión de Netsplit no puede calcular los resultados de esta ronda. Su repetición se conserva.',
   },
-  committed: 'comprometido',
   levels: { L0: 'L0 A mano', L1: 'L1 Mensajes', L2: 'L2 Decisiones', L3: 'L3 Números' },
   lamp: {
     kept: times => `cumplida ${timesText(times)}`,

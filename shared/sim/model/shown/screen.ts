@@ -55,13 +55,6 @@ export type Panel =
       mostMs: number
       rows: readonly { label: string; earlierMs: readonly number[]; nowMs: number; limitMs: number }[]
     }
-  /** Logs by index and term: a row each node, of which the first entry shown has the index `from`. */
-  | {
-      kind: 'log'
-      title: string
-      from: number
-      rows: readonly { node: NodeId; own: boolean; terms: readonly number[]; committed: number }[]
-    }
   /** Stretches of time under each other, such as what a clock may show. All in ms of one time axis. */
   | {
       kind: 'intervals'
@@ -76,13 +69,6 @@ export type Panel =
       title: string
       note: string | null
       posts: readonly { key: string; depth: number; author: string | null; text: string; isHeld: boolean }[]
-    }
-  /** How often a value fell into each step; `mark`: the step in which a percentile lies, with its name. */
-  | {
-      kind: 'histogram'
-      title: string
-      of: readonly { label: string; count: number }[]
-      mark?: { at: number; label: string }
     }
 
 /** What a student's screen shows, from `self` alone. */
