@@ -15,9 +15,9 @@ import type { HistorySpec } from '../../sim/model/scenario.ts'
 import { votes, votesAsked } from '../voting/shown.ts'
 import type { Acted, Disk, Message, ReplicatedLog } from './types.ts'
 
-const disks: Shows<DiskLog> = { stored: ({ node, disk }) => ({ node, entries: (disk as Disk).log }) }
+export const disks: Shows<DiskLog> = { stored: ({ node, disk }) => ({ node, entries: (disk as Disk).log }) }
 
-const leads: Shows<Leads> = {
+export const leads: Shows<Leads> = {
   sent: ({ node, body }) => (body.kind === 'append' ? { node, term: (body as Message).term } : null),
 }
 

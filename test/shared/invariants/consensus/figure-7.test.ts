@@ -1,75 +1,70 @@
 import { describe, expect, test } from 'vitest'
-import { nodeIds } from '../../../../shared/sim/create.ts'
-import { commitIndexRaft } from './raft-log/decide.ts'
-import { comesToPower, commitsNine, FIGURE_7, figure7, gStands } from './raft-log/figure-7.ts'
-import { raftLog } from './raft-log/index.ts'
-import { rehearse } from './raft-log/rehearse.ts'
-import type { Habits, Rehearsal } from './raft-log/rehearse.ts'
-import { sentences, witnessFaults } from './raft-log/said.ts'
+import { sentences, violations, witnessErrors } from './raft-mission.ts'
+import { figure7AfterCommit } from './raft-script.ts'
 
-const whole = raftLog(figure7())
-/** Votes of the terms before the round are no facts of it, so that claim has nothing to say. */
-const { 'quorum-to-lead': _before, ...claims } = whole.claims
-const mission = { ...whole, claims }
-const begin = (habits: Partial<Habits> = {}): Rehearsal => {
-  const play = rehearse(mission, 7, habits)
-  commitsNine(play)
-  return play
-}
-const terms = (play: Rehearsal, node: string): number[] => play.self(node).disk.log.map(entry => entry.term)
+const OTHERS_THAN_A = ['B', 'C', 'D', 'E', 'F', 'G']
+const OTHERS_THAN_G = ['A', 'B', 'C', 'D', 'E', 'F']
 
-describe('Figure 7', () => {
-  test('the logs are those of the figure, and all disks are shown', () => {
-    const play = begin()
-    for (const id of nodeIds(7)) expect(terms(play, id)).toEqual(FIGURE_7[id]?.terms)
-    expect(play.facts.filter(fact => fact.kind === 'stored').map(fact => fact.node)).toEqual(nodeIds(7))
+describe('Figure 7 of the Raft paper', () => {
+  test('starts with the logs of the figure, and records every disk', () => {
+    const script = figure7AfterCommit()
+    expect(script.logs()).toEqual([
+      '1 1 1 4 4 5 5 6 6 6',
+      '1 1 1 4 4 5 5 6 6',
+      '1 1 1 4',
+      '1 1 1 4 4 5 5 6 6 6 6',
+      '1 1 1 4 4 5 5 6 6 6 7 7',
+      '1 1 1 4 4 4 4',
+      '1 1 1 2 2 2 3 3 3 3 3',
+    ])
+    expect(script.facts.filter(fact => fact.kind === 'stored').map(fact => fact.node)).toEqual(script.cluster.nodes)
   })
 
-  test('the leader of term 6 may commit entry 9 and no more', () =>
-    expect(commitIndexRaft(rehearse(mission, 7).self('D'))).toBe(9))
+  test('the leader of term 6 commits up to entry 9', () => expect(figure7AfterCommit().self('D').memory.commit).toBe(9))
 
-  test('the leader of term 8 gets four votes besides its own, and makes all logs the same; nothing breaks', () => {
-    const play = begin()
-    expect(comesToPower(play)).toBe(true)
-    expect(play.self('A').memory.votes).toEqual(['A', 'B', 'C', 'F', 'G'])
-    for (const to of ['B', 'C', 'D', 'E', 'F', 'G']) play.repair('A', to)
-    play.commit('A')
-    for (const id of nodeIds(7)) expect(terms(play, id)).toEqual([1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8])
-    expect(play.self('A').memory.committed).toBe(11)
-    expect(play.breaches()).toEqual([])
+  test('A wins term 8 with five votes and repairs every log without a violation', () => {
+    const script = figure7AfterCommit()
+    expect(script.elect('A', OTHERS_THAN_A)).toBe(true)
+    expect(script.self('A').memory.votes).toEqual({ A: true, B: true, C: true, D: false, E: false, F: true, G: true })
+    script.replicate('A', OTHERS_THAN_A)
+    script.commit('A')
+    expect(new Set(script.logs())).toEqual(new Set(['1 1 1 4 4 5 5 6 6 6 8']))
+    expect(script.self('A').memory.commit).toBe(11)
+    expect(violations(script)).toEqual([])
   })
 
-  test('[log-matching] breaks when G takes an entry without having the one before it', () => {
-    const play = begin({ accepts: (self, message) => message.term >= self.disk.term })
-    comesToPower(play)
-    expect(play.breaches()).toEqual([])
-    play.replicate('A', 'G')
-    expect(sentences(mission, play.facts)).toEqual([
+  test('log-matching is violated when G accepts an entry without having the previous one', () => {
+    const script = figure7AfterCommit()
+    script.elect('A', OTHERS_THAN_A)
+    expect(violations(script)).toEqual([])
+    script.act('G', { kind: 'cut', letter: script.messageId('G', 'A', 'append') })
+    expect(sentences(script)).toEqual([
       'log-matching: A and G both had entry 11 of term 8, but the entry before it was of term 6 in one log and of term 3 in the other.',
     ])
-    expect(witnessFaults(mission, 7, play.facts)).toEqual([])
+    expect(witnessErrors(script)).toEqual([])
   })
 
-  test('[log-matching] holds when D and E take it, which have the one before it and lose what was behind', () => {
-    const play = begin({ accepts: (self, message) => message.term >= self.disk.term })
-    comesToPower(play)
-    for (const to of ['D', 'E']) play.replicate('A', to)
-    expect(play.breaches()).toEqual([])
+  test('log-matching holds when D and E, which have the previous entry, truncate their logs and accept it', () => {
+    const script = figure7AfterCommit()
+    script.elect('A', OTHERS_THAN_A)
+    for (const node of ['D', 'E']) script.act(node, { kind: 'cut', letter: script.messageId(node, 'A', 'append') })
+    expect(script.logs().slice(3, 5)).toEqual(['1 1 1 4 4 5 5 6 6 6 8', '1 1 1 4 4 5 5 6 6 6 8'])
+    expect(violations(script)).toEqual([])
   })
 
-  test('[leader-completeness] breaks when voters do not compare logs: G leads term 8', () => {
-    const play = begin({ grants: () => true })
-    expect(gStands(play)).toBe(true)
-    expect(sentences(mission, play.facts)).toEqual([
+  test('leader-completeness is violated when voters do not compare logs and elect G', () => {
+    const script = figure7AfterCommit('any-log')
+    expect(script.elect('G', OTHERS_THAN_G)).toBe(true)
+    expect(sentences(script)).toEqual([
       'leader-completeness: G led term 8 without entry 9 of term 6, which D committed as leader of term 6: G had one of term 3 in its place.',
     ])
-    expect(witnessFaults(mission, 7, play.facts)).toEqual([])
+    expect(witnessErrors(script)).toEqual([])
   })
 
-  test('[leader-completeness] holds when they do: nobody votes for G', () => {
-    const play = begin()
-    expect(gStands(play)).toBe(false)
-    expect(play.self('G').memory.votes).toEqual(['G'])
-    expect(play.breaches()).toEqual([])
+  test('leader-completeness holds when voters compare logs, because nobody votes for G', () => {
+    const script = figure7AfterCommit()
+    expect(script.elect('G', OTHERS_THAN_G)).toBe(false)
+    expect(OTHERS_THAN_G.filter(voter => script.self('G').memory.votes[voter])).toEqual([])
+    expect(violations(script)).toEqual([])
   })
 })

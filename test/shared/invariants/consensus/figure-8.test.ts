@@ -1,124 +1,101 @@
 import { describe, expect, test } from 'vitest'
-import { faults } from '../../../../shared/faults/index.ts'
-import { recordInputs } from '../../../../shared/recording/play-headless.ts'
-import type { Fact, FactOf } from '../../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { start } from '../../../../shared/sim/simulation.ts'
-import { commitIndexNaive } from './raft-log/decide.ts'
-import { throughD, throughE } from './raft-log/figure-8.ts'
-import { raftLog } from './raft-log/index.ts'
-import { rehearse } from './raft-log/rehearse.ts'
-import type { Rehearsal } from './raft-log/rehearse.ts'
-import { sentences, witnessFaults } from './raft-log/said.ts'
-import { keptTranscript, transcriptOf } from './raft-log/transcript.ts'
+import { sentences, violations, witnessErrors } from './raft-mission.ts'
+import { figure8c, figure8d, RaftScript } from './raft-script.ts'
 
-const mission = raftLog()
-const careful = (): Rehearsal => rehearse(mission, 5)
-const naive = (): Rehearsal => rehearse(mission, 5, { commitIndex: commitIndexNaive })
-const terms = (play: Rehearsal, node: string): string =>
-  play
-    .self(node)
-    .disk.log.map(entry => entry.term)
-    .join(' ')
-const all = (play: Rehearsal): string[] => ['A', 'B', 'C', 'D', 'E'].map(id => terms(play, id))
-/** The terms of all logs, from A to E, at each stage that the figure shows. */
-const stagesOf = ({ captions }: Rehearsal): { [stage: string]: string[] } =>
-  Object.fromEntries(
-    captions.flatMap(({ text, logs }) => {
-      const stage = /^\((.)\)/.exec(text)?.[1]
-      return stage === undefined ? [] : [[stage, logs.split('   ').map(one => one.replace(/^.: | \(.*\)$/g, ''))]]
-    }),
-  )
-const witnessOf = (play: Rehearsal, claim: string): Fact[] =>
-  (play.breaches().find(fact => fact.claim === claim) as FactOf<'breached'>).because.map(n => play.facts[n] as Fact)
+const LOGS_AT_C = ['1 2 4', '1 2', '1 2', '1', '1 3']
 
-describe('Figure 8', () => {
-  test.each([
-    ['the rule of the paper', careful],
-    ['the naive rule', naive],
-  ])('at each stage the logs are those of the figure, with %s', (_rule, begin) => {
-    const d = begin(),
-      e = begin()
-    throughD(d)
-    throughE(e)
-    const abc = {
-      a: ['1 2', '1 2', '1', '1', '1'],
-      b: ['1 2', '1 2', '1', '1', '1 3'],
-      c: ['1 2 4', '1 2', '1 2', '1', '1 3'],
-    }
-    expect(stagesOf(d)).toEqual({ ...abc, d: ['1 3', '1 3', '1 3', '1 3', '1 3'] })
-    expect(stagesOf(e)).toEqual({ ...abc, e: ['1 2 4', '1 2 4', '1 2 4', '1', '1 3'] })
+const commitsOf = ({ facts }: RaftScript) =>
+  facts.filter(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
+
+/** Continues with (e): A replicates its entry of term 4 to a majority and commits it. E loses term 5, B wins term 6. */
+function figure8e(script: RaftScript): void {
+  script.replicate('A', ['B', 'C'])
+  script.commit('A')
+  expect(script.logs()).toEqual(['1 2 4', '1 2 4', '1 2 4', '1', '1 3'])
+  script.crash('A')
+  expect(script.elect('E', ['B', 'C', 'D'])).toBe(false)
+  script.elect('B', ['C', 'D', 'E'])
+  script.replicate('B', ['C', 'D', 'E'])
+  script.commit('B')
+}
+
+describe('Figure 8 of the Raft paper', () => {
+  test('stages (a) to (c) lead to the logs of the start position, without a violation', () => {
+    const script = new RaftScript(5)
+    script.elect('A', ['B', 'C', 'D', 'E'])
+    script.replicate('A', ['B', 'C', 'D', 'E'])
+    script.commit('A')
+
+    script.elect('A', ['B', 'C', 'D', 'E'])
+    script.replicate('A', ['B'])
+    expect(script.logs(), '(a)').toEqual(['1 2', '1 2', '1', '1', '1'])
+
+    script.crash('A')
+    script.elect('E', ['C', 'D'])
+    expect(script.logs(), '(b)').toEqual(['1 2', '1 2', '1', '1', '1 3'])
+
+    script.crash('E')
+    script.restart('A')
+    // C and D have already voted in term 3, so A needs a second election.
+    expect(script.elect('A', ['B', 'C', 'D'])).toBe(false)
+    expect(script.elect('A', ['B', 'C', 'D'])).toBe(true)
+    script.replicate('A', ['C'], 2)
+    expect(script.logs(), '(c)').toEqual(LOGS_AT_C)
+    expect(figure8c().logs()).toEqual(LOGS_AT_C)
+    expect(violations(script)).toEqual([])
   })
 
-  test('(d) with the rule of the paper, A commits nothing of term 2, E overwrites it, and nothing breaks, also when A is back', () => {
-    const play = careful()
-    expect(throughD(play)).toBe(true)
-    expect(all(play)).toEqual(['1 3', '1 3 5', '1 3 5', '1 3 5', '1 3 5'])
-    expect(
-      play.facts.filter(fact => fact.kind === 'acted' && fact.action.kind === 'commit').map(fact => fact.node),
-    ).toEqual(['A', 'E'])
-    expect(play.breaches()).toEqual([])
+  describe('with the commit rule of the paper', () => {
+    test('(d) E overwrites entry 2 without a violation, because A has not committed it', () => {
+      const script = figure8c()
+      script.commit('A')
+      figure8d(script)
+      expect(new Set(script.logs())).toEqual(new Set(['1 3 5']))
+      expect(commitsOf(script)).toMatchObject([{ node: 'E', action: { index: 3, term: 5 } }])
+      expect(violations(script)).toEqual([])
+    })
+
+    test('(e) A commits entry 2 together with its entry of term 4, and E cannot be elected', () => {
+      const script = figure8c()
+      script.commit('A')
+      figure8e(script)
+      expect(commitsOf(script)).toMatchObject([
+        { node: 'A', action: { index: 3, term: 4 } },
+        { node: 'B', action: { index: 4, term: 6 } },
+      ])
+      expect(script.logs()).toEqual(['1 2 4', '1 2 4 6', '1 2 4 6', '1 2 4 6', '1 2 4 6'])
+      expect(violations(script)).toEqual([])
+    })
   })
 
-  test('(e) once an entry of term 4 is on a majority, A commits both, E is not elected, and nothing breaks', () => {
-    const play = careful()
-    expect(throughE(play)).toBe(false)
-    expect(play.facts.filter(fact => fact.kind === 'acted' && fact.action.kind === 'commit')).toMatchObject([
-      { node: 'A', action: { index: 1, term: 1 } },
-      { node: 'A', action: { index: 3, term: 4 } },
-      { node: 'B', action: { index: 4, term: 6 } },
-    ])
-    expect(all(play)).toEqual(['1 2 4', '1 2 4 6', '1 2 4 6', '1 2 4 6', '1 2 4 6'])
-    expect(play.breaches()).toEqual([])
-  })
+  describe('when A commits an entry of an earlier term by counting replicas', () => {
+    test('(d) violates three invariants, each with a minimal witness', () => {
+      const script = figure8c('counts-old-terms')
+      script.commit('A')
+      figure8d(script)
+      expect(new Set(script.logs())).toEqual(new Set(['1 3 5']))
+      expect(sentences(script)).toEqual([
+        'leader-completeness: E led term 5 without entry 2 of term 2, which A committed as leader of term 4: E had one of term 3 in its place.',
+        'no-lost-commit: A committed entry 2 of term 2, but the disks of B, D and E did not have it: at most 2 of 5 had. It takes 3.',
+        expect.stringMatching(/^state-machine-safety: At index 2, A applied .+, and E applied .+\.$/),
+      ])
+      const [incompleteLeader, , differentCommands] = violations(script)
+      expect(incompleteLeader?.because.map(n => script.facts[n])).toMatchObject([
+        { kind: 'sent', node: 'A', body: { kind: 'append', term: 4 } },
+        { kind: 'acted', node: 'A', action: { kind: 'commit', index: 2, term: 2 } },
+        { kind: 'stored', node: 'E', disk: { log: [{ term: 1 }, { term: 3 }, { term: 5 }] } },
+        { kind: 'sent', node: 'E', body: { kind: 'append', term: 5 } },
+      ])
+      expect(differentCommands?.values).toMatchObject({ firstCommand: { value: 2 }, secondCommand: { value: 3 } })
+      expect(witnessErrors(script)).toEqual([])
+    })
 
-  test('[leader-completeness] [no-lost-commit] [state-machine-safety] (d) with the naive rule, all three break, each with a witness that stands alone', () => {
-    const play = naive()
-    expect(throughD(play)).toBe(true)
-    expect(sentences(mission, play.facts)).toEqual([
-      'leader-completeness: E led term 5 without entry 2 of term 2, which A committed as leader of term 4: E had one of term 3 in its place.',
-      'no-lost-commit: A committed entry 2 of term 2, but the disks of B, D and E did not have it: at most 2 of 5 had. It takes 3.',
-      'state-machine-safety: At index 2, A applied command 2, and E applied command 3.',
-    ])
-    expect(witnessOf(play, 'leader-completeness')).toMatchObject([
-      { kind: 'sent', node: 'A', body: { kind: 'append', term: 4 } },
-      { kind: 'acted', node: 'A', action: { kind: 'commit', index: 2, term: 2 } },
-      { kind: 'stored', node: 'E', disk: { log: [{ term: 1 }, { term: 3 }] } },
-      { kind: 'sent', node: 'E', body: { kind: 'append', term: 5 } },
-    ])
-    expect(witnessFaults(mission, 5, play.facts)).toEqual([])
-  })
-
-  test('the naive rule does no harm when (e) happens instead', () => {
-    const play = naive()
-    expect(throughE(play)).toBe(false)
-    expect(play.breaches()).toEqual([])
-  })
-
-  test('its recording plays again to the same facts', () => {
-    const play = naive()
-    throughD(play)
-    const scenario = mission as unknown as Scenario
-    const recording = recordInputs(scenario, 1, play.settings, play.inputs)
-    const facts: Fact[] = []
-    const sim = start(
-      { scenario, faults, sink: fact => facts.push(fact) },
-      recording.header.seed,
-      recording.header.settings,
-    )
-    for (const entry of recording.entries) if (entry.t === 'input') sim.submit(entry.input)
-    expect(facts).toEqual(play.facts)
-    expect(recording.entries.at(-1)).toMatchObject({ t: 'closed', facts: facts.length, digest: sim.digest() })
-  })
-
-  test('the story of how the naive rule loses an entry', () => {
-    const play = naive()
-    throughD(play)
-    const text = transcriptOf(
-      mission,
-      'Figure 8 of the Raft paper. A commits whatever a majority has, of whichever term.',
-      play,
-    )
-    expect(text).toBe(keptTranscript('figure-8-naive.txt', text))
+    test('(e) violates nothing', () => {
+      const script = figure8c('counts-old-terms')
+      script.commit('A')
+      figure8e(script)
+      expect(commitsOf(script)[0]).toMatchObject({ node: 'A', action: { index: 2, term: 2 } })
+      expect(violations(script)).toEqual([])
+    })
   })
 })

@@ -1,49 +1,43 @@
 import { describe, expect, test } from 'vitest'
 import { court } from '../../scenarios/court.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { FactNo } from '../../../../shared/sim/model/types.ts'
-import { raftLog } from './raft-log/index.ts'
-import { rehearse } from './raft-log/rehearse.ts'
-import type { Rehearsal } from './raft-log/rehearse.ts'
-import { sentences, witnessFaults } from './raft-log/said.ts'
+import { mission, sentences, violations, witnessErrors } from './raft-mission.ts'
+import { RaftScript } from './raft-script.ts'
 
-const mission = raftLog()
-const others = ['B', 'C', 'D', 'E']
+const FOLLOWERS = ['B', 'C', 'D', 'E']
 
-/** A leads term 1, and an entry of it is on all five disks and committed. */
-function begin(): Rehearsal {
-  const play = rehearse(mission, 5)
-  play.elect('A', others)
-  play.write('A', 1)
-  for (const to of others) play.repair('A', to)
-  play.commit('A')
-  return play
+/** All five nodes have entry 1, which is committed. A has just won term 2, and only A has its entry 2. */
+function secondTerm(): RaftScript {
+  const script = new RaftScript(5)
+  script.elect('A', FOLLOWERS)
+  script.replicate('A', FOLLOWERS)
+  script.commit('A')
+  script.elect('A', FOLLOWERS)
+  return script
 }
 
 describe('no-lost-commit', () => {
-  test('breaks when a leader commits what only two of five have', () => {
-    const play = begin()
-    play.write('A', 2)
-    play.repair('A', 'B')
-    play.click('A', { kind: 'commit', index: 2, term: 1 })
-    expect(sentences(mission, play.facts)).toEqual([
-      'no-lost-commit: A committed entry 2 of term 1, but the disks of C, D and E did not have it: at most 2 of 5 had. It takes 3.',
+  test('is violated when a leader commits an entry that only two of five nodes have', () => {
+    const script = secondTerm()
+    script.replicate('A', ['B'])
+    script.act('A', { kind: 'commit', index: 2 })
+    expect(sentences(script)).toEqual([
+      'no-lost-commit: A committed entry 2 of term 2, but the disks of C, D and E did not have it: at most 2 of 5 had. It takes 3.',
     ])
-    expect(witnessFaults(mission, 5, play.facts)).toEqual([])
+    expect(witnessErrors(script)).toEqual([])
   })
 
-  test('names no more disks than it takes', () => {
-    const play = begin()
-    play.write('A', 2)
-    play.click('A', { kind: 'commit', index: 2, term: 1 })
-    expect(sentences(mission, play.facts)).toEqual([
-      'no-lost-commit: A committed entry 2 of term 1, but the disks of B, C and D did not have it: at most 2 of 5 had. It takes 3.',
+  test('names no more disks than the violation needs', () => {
+    const script = secondTerm()
+    script.act('A', { kind: 'commit', index: 2 })
+    expect(sentences(script)).toEqual([
+      'no-lost-commit: A committed entry 2 of term 2, but the disks of B, C and D did not have it: at most 2 of 5 had. It takes 3.',
     ])
-    expect(witnessFaults(mission, 5, play.facts)).toEqual([])
+    expect(witnessErrors(script)).toEqual([])
   })
 
   test('an entry that was committed stays so when its leader says less again', () => {
-    const one = court(mission as unknown as Scenario, 'no-lost-commit', 3)
+    const one = court(mission, 'no-lost-commit', 3)
     one.does(0, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
     one.does(0, 'A', { kind: 'commit', index: 1, term: 1 } as { kind: string })
     for (const node of ['B', 'C'])
@@ -57,80 +51,63 @@ describe('no-lost-commit', () => {
     expect(one.verdicts.map(verdict => verdict.key)).toEqual(['entry 2 term 1'])
   })
 
-  test('holds when three have it', () => {
-    const play = begin()
-    play.write('A', 2)
-    for (const to of ['B', 'C']) play.repair('A', to)
-    play.click('A', { kind: 'commit', index: 2, term: 1 })
-    expect(play.breaches()).toEqual([])
+  test('holds when three of five nodes have the entry', () => {
+    const script = secondTerm()
+    script.replicate('A', ['B', 'C'])
+    script.act('A', { kind: 'commit', index: 2 })
+    expect(violations(script)).toEqual([])
   })
 
-  /** B and C accept an entry, and lose power in the same millisecond. */
-  function powerCuts(durable: boolean): Rehearsal {
-    const play = rehearse(mission, 3)
-    play.elect('A', ['B', 'C'])
-    play.write('A', 1)
+  /** B and C accept entry 1 and lose power in the same millisecond. Then A commits what they have acknowledged. */
+  function commitAfterPowerFailures({ durable }: { durable: boolean }): RaftScript {
+    const script = new RaftScript(3)
+    script.elect('A', ['B', 'C'])
     for (const node of ['B', 'C']) {
-      play.click('A', { kind: 'replicate', to: node })
-      play.pass(1_000)
-      play.click(node, { kind: 'accept', letter: play.letter(node, 'A', 'append'), durable }, 0)
-      play.powerCut(node)
+      script.act(node, { kind: 'take', letter: script.messageId(node, 'A', 'append'), durable }, 0)
+      script.powerFailure(node)
     }
-    play.pass(1_000)
-    return play
+    script.wait()
+    script.commit('A')
+    return script
   }
 
-  test('breaks when acknowledgements leave before the disk has the entry: it is committed, and on one disk of three', () => {
-    const play = powerCuts(false)
-    for (const from of ['B', 'C']) play.click('A', { kind: 'note-ack', letter: play.letter('A', from, 'append-ack') })
-    play.commit('A')
-    expect(sentences(mission, play.facts)).toEqual([
+  test('is violated when followers acknowledge an entry before they persist it, and lose power', () => {
+    const script = commitAfterPowerFailures({ durable: false })
+    expect(sentences(script)).toEqual([
       'no-lost-commit: A committed entry 1 of term 1, but the disks of B and C did not have it: at most 1 of 3 had. It takes 2.',
     ])
-    expect(witnessFaults(mission, 3, play.facts)).toEqual([])
+    expect(witnessErrors(script)).toEqual([])
   })
 
-  test('holds when they wait for the disk: the power cut takes them too, and nothing is committed', () => {
-    const play = powerCuts(true)
-    play.commit('A')
-    expect(play.self('A').memory.committed).toBe(0)
-    expect(play.breaches()).toEqual([])
+  test('holds when acknowledgements wait for the disk, because none is sent and nothing is committed', () => {
+    const script = commitAfterPowerFailures({ durable: true })
+    expect(script.self('A').memory.commit).toBe(0)
+    expect(violations(script)).toEqual([])
   })
 
-  test('holds when a node outside the majority takes the entry of an earlier leader in the place of a committed one', () => {
-    const play = begin()
-    // Entry 2 of term 2 is on A and D.
-    play.elect('A', others)
-    play.write('A', 2)
-    play.repair('A', 'D')
-    // E leads term 3. Its entry is under way to D, who does not look at its letters.
-    play.crash('A')
-    play.elect('E', ['B', 'C'])
-    play.write('E', 3)
-    play.click('E', { kind: 'replicate', to: 'D' })
-    play.pass(1_000)
-    play.click('D', { kind: 'reject', letter: play.letter('D', 'E', 'append') })
-    play.pass(1_000)
-    play.click('E', { kind: 'note-ack', letter: play.letter('E', 'D', 'append-ack') })
-    play.click('E', { kind: 'replicate', to: 'D' })
-    play.pass(1_000)
-    play.crash('E')
-    // A leads term 4. Entry 2 comes to B and C with one of term 4, and both are committed.
-    play.restart('A')
-    play.elect('A', ['B', 'C'])
-    play.elect('A', ['B', 'C'])
-    play.write('A', 4)
-    for (const to of ['B', 'C']) play.repair('A', to)
-    play.commit('A')
-    expect(play.self('A').memory.committed).toBe(3)
-    // Only now D looks at the letter of term 3, the highest term that it knows of.
-    play.click('D', { kind: 'accept', letter: 'E>D append 3.1.1 #1' })
-    expect(play.self('D').disk.log.map(entry => entry.term)).toEqual([1, 3])
-    expect(play.breaches()).toEqual([])
+  test('holds when a node outside the majority replaces a committed entry with one from an earlier leader', () => {
+    const script = secondTerm()
+    script.replicate('A', ['D'])
+    // E wins term 3. D receives its entry, but does not process it yet, and hears nothing of later terms.
+    script.crash('A')
+    script.elect('E', ['B', 'C'])
+    script.isolate('D')
+    script.crash('E')
+    // A loses term 3, wins term 4, and commits entry 2 together with entry 3.
+    script.restart('A')
+    script.elect('A', ['B', 'C'])
+    script.elect('A', ['B', 'C'])
+    script.replicate('A', ['B', 'C'])
+    script.commit('A')
+    expect(script.self('A').memory.commit).toBe(3)
+    expect(script.logs()[3]).toBe('1 2')
+    script.answerAppend('D', 'E')
+    expect(script.logs()[3]).toBe('1 3')
+    expect(violations(script)).toEqual([])
   })
 
   test('breaks when another entry is committed at the same index, and names both leaders', () => {
-    const one = court(mission as unknown as Scenario, 'no-lost-commit')
+    const one = court(mission, 'no-lost-commit')
     const first = one.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
     one.does(1_500, 'B', { kind: 'commit', index: 2, term: 2 } as { kind: string })
     const second = one.does(2_000, 'E', { kind: 'commit', index: 2, term: 3 } as { kind: string })
@@ -143,7 +120,7 @@ describe('no-lost-commit', () => {
   })
 
   test('breaks when a lower entry is committed than one that is, and no majority has it', () => {
-    const one = court(mission as unknown as Scenario, 'no-lost-commit', 3)
+    const one = court(mission, 'no-lost-commit', 3)
     const stores = (node: string, ...terms: number[]): FactNo =>
       one.lay(0, {
         kind: 'stored',
@@ -166,7 +143,7 @@ describe('no-lost-commit', () => {
   })
 
   test('says nothing of disks that no fact has shown', () => {
-    const one = court(mission as unknown as Scenario, 'no-lost-commit')
+    const one = court(mission, 'no-lost-commit')
     one.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
     expect(one.verdicts).toEqual([])
   })

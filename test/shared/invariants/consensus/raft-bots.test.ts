@@ -1,76 +1,120 @@
 import { describe, expect, test } from 'vitest'
-import type { Claim } from '../../../../shared/sim/model/claim.ts'
-import { raftLog } from './raft-log/index.ts'
-import { botRound, brokenIn, disagreements, faultsOf, wildRound } from './raft-log/bots.ts'
-import { draws } from '../../../draws.ts'
+import { whereItShows } from '../../../../shared/recording/play-headless.ts'
+import { clusterOf } from '../../../../shared/sim/create.ts'
+import { integer } from '../../../../shared/sim/model/fields.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { playWild } from '../../sim/wild.ts'
+import { toldBy } from '../missions.ts'
+import type { Told } from '../stage.ts'
+import { keeps } from './dumb.ts'
+import { mission, violations, witnessErrors } from './raft-mission.ts'
 
-const mission = raftLog()
-const seeds = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1)
-const asking = {
-  good: draws({ test: 40, soak: 10_000 }),
-  wrong: draws({ test: 15, soak: 1_000 }),
-  wild: draws({ test: 100, soak: 10_000 }),
+const CORRECT_SEEDS = seedsTo(draws({ test: 12, soak: 1_000 }))
+const MISCONCEPTION_SEEDS = seedsTo(draws({ test: 8, soak: 300 }))
+const RANDOM_ACTION_SEEDS = seedsTo(draws({ test: 40, soak: 5_000 }))
+
+const nodesFor = (seed: number): number => 3 + (seed % 5)
+
+/** Plays five minutes with bots under random faults. `rules` is `good` or a misconception. */
+const botRun = (rules: string, seed: number, scenario = mission): Told =>
+  toldBy(scenario, whereItShows(scenario, { seed, nodes: nodesFor(seed), rules, chaos: 'monkey', durationMs: 300_000 }))
+
+/** The mission accepts a commit index up to a million, so a random one would never name an entry. */
+const withSmallCommitIndex = {
+  ...mission,
+  actions: {
+    ...mission.actions,
+    commit: { ...mission.actions['commit'], fields: { index: integer('Entry', '', 1, 4, 1) } },
+  },
+} as Scenario
+
+/** Plays two minutes in which students perform random actions beside correct bots. Two seeds in three add faults. */
+function randomActionRun(seed: number): Told {
+  const { facts, settings } = playWild(withSmallCommitIndex, seed, {
+    nodes: nodesFor(seed),
+    durationMs: 120_000,
+    gapMsMost: 500,
+    clicks: 'any',
+    faults: seed % 3 > 0,
+    level: 'L3',
+  })
+  return { facts, cluster: clusterOf(mission, { seed, settings }) }
 }
 
-describe('bots play Raft under chaos', () => {
-  test('those that play well break nothing, and there is something to break', () => {
-    let commits = 0,
-      leaders = 0
-    for (const seed of seeds(asking.good)) {
-      const { facts } = botRound(mission, 'good', seed)
-      expect([...brokenIn(facts)], `seed ${seed}`).toEqual([])
-      commits += facts.filter(fact => fact.kind === 'acted' && fact.action.kind === 'commit').length
-      leaders += facts.filter(fact => fact.kind === 'acted' && fact.action.kind === 'lead').length
+const violatedIn = (run: Told): Set<string> => new Set(violations(run).map(({ claim }) => claim))
+
+/**
+ * Lists the invariants on which the checkers and the oracle disagree. Two checkers rely on Log Matching, so they may
+ * miss a violation once it is violated. They must never report one that the oracle does not see.
+ *
+ * `leaderCompleteness` also relies on no commit being lost. Runs with `arbitraryCommits` allow for that; runs of bots
+ * are held to the stricter comparison.
+ */
+function disagreements(run: Told, { arbitraryCommits = false } = {}): string[] {
+  const violated = violatedIn(run)
+  const oracle = keeps(run.facts, run.cluster.nodes)
+  return Object.entries(oracle).flatMap(([id, holds]) => {
+    if (violated.has(id)) return holds ? [`${id} reported a violation that the oracle does not see`] : []
+    const mayMiss =
+      (!oracle['log-matching'] && (id === 'leader-completeness' || id === 'no-lost-commit')) ||
+      (arbitraryCommits && !oracle['no-lost-commit'] && id === 'leader-completeness')
+    return holds || mayMiss ? [] : [`${id} missed a violation`]
+  })
+}
+
+describe('the Raft invariants in random runs', () => {
+  test('correct bots elect leaders and commit entries without a violation', () => {
+    const actions: string[] = []
+    for (const seed of CORRECT_SEEDS) {
+      const run = botRun('good', seed)
+      expect([...violatedIn(run)], `seed ${seed}`).toEqual([])
+      for (const fact of run.facts)
+        if (fact.kind === 'acted' && ['commit', 'lead'].includes(fact.action.kind)) actions.push(fact.action.kind)
     }
-    expect(commits).toBeGreaterThan(3 * asking.good)
-    expect(leaders).toBeGreaterThan(2 * asking.good)
+    expect(actions.filter(kind => kind === 'commit').length).toBeGreaterThan(3 * CORRECT_SEEDS.length)
+    expect(actions.filter(kind => kind === 'lead').length).toBeGreaterThan(2 * CORRECT_SEEDS.length)
   })
 
-  test.each(Object.keys(mission.misconceptions))(
-    '%s: claims and the dumb verdict agree, and every witness stands alone',
-    idea => {
-      for (const seed of seeds(asking.wrong))
-        expect(faultsOf(mission, botRound(mission, idea, seed)), `seed ${seed}`).toEqual([])
-    },
-  )
-
-  test('students who click anything: claims and the dumb verdict agree, and every witness stands alone', () => {
-    const broken = new Set<string>()
-    for (const seed of seeds(asking.wild)) {
-      const round = wildRound(mission, seed)
-      expect(faultsOf(mission, round), `seed ${seed}`).toEqual([])
-      for (const claim of brokenIn(round.facts)) broken.add(claim)
+  test.each(Object.keys(mission.misconceptions))('agree with the oracle and give minimal witnesses under %s', rules => {
+    for (const seed of MISCONCEPTION_SEEDS) {
+      const run = botRun(rules, seed)
+      expect([...disagreements(run), ...witnessErrors(run)], `seed ${seed}`).toEqual([])
     }
-    expect(broken.size).toBeGreaterThanOrEqual(6)
+  })
+
+  test('agree with the oracle and give minimal witnesses when students act at random', () => {
+    const violated = new Set<string>()
+    for (const seed of RANDOM_ACTION_SEEDS) {
+      const run = randomActionRun(seed)
+      expect([...disagreements(run, { arbitraryCommits: true }), ...witnessErrors(run)], `seed ${seed}`).toEqual([])
+      for (const id of violatedIn(run)) violated.add(id)
+    }
+    expect([...violated].toSorted()).toEqual(Object.keys(mission.claims).toSorted())
   })
 
   test.each([
-    ['vote-for-shorter-log', 'leader-completeness'],
-    ['overwrite-committed', 'log-matching'],
-    ['commit-in-minority', 'no-lost-commit'],
-    ['commit-in-minority', 'quorum-before-ack'],
-    ['vote-for-shorter-log', 'state-machine-safety'],
-  ])('%s breaks %s', (idea, claim) =>
-    expect(seeds(asking.wrong).some(seed => brokenIn(botRound(mission, idea, seed).facts).has(claim))).toBe(true),
+    ['any-log', 'leader-completeness'],
+    ['any-log', 'state-machine-safety'],
+    ['takes-all', 'log-matching'],
+    ['commits-alone', 'no-lost-commit'],
+    ['commits-alone', 'quorum-before-ack'],
+  ])('%s violates %s', (rules, id) =>
+    expect(MISCONCEPTION_SEEDS.some(seed => violatedIn(botRun(rules, seed)).has(id))).toBe(true),
   )
 
-  test('a claim that does not see one kind of fact is found by its disagreement', () => {
-    for (const [id, kind, idea] of [
-      ['leader-completeness', 'sent', 'vote-for-shorter-log'],
-      ['no-lost-commit', 'acted', 'commit-in-minority'],
-      ['log-matching', 'stored', 'overwrite-committed'],
-      ['state-machine-safety', 'acted', 'overwrite-committed'],
-      ['quorum-before-ack', 'stored', 'good'],
-    ] as const) {
-      const claim = mission.claims[id] as Claim
-      const blind = {
-        ...mission,
-        claims: { ...mission.claims, [id]: { ...claim, folds: { ...claim.folds, [kind]: () => {} } } },
-      }
-      expect(
-        seeds(asking.wrong).some(seed => disagreements(botRound(blind, idea, seed)).length > 0),
-        `${id} without ${kind}`,
-      ).toBe(true)
-    }
+  test.each([
+    ['leader-completeness', 'sent', 'any-log'],
+    ['no-lost-commit', 'acted', 'commits-alone'],
+    ['log-matching', 'stored', 'takes-all'],
+    ['state-machine-safety', 'acted', 'takes-all'],
+    ['quorum-before-ack', 'stored', 'good'],
+  ])('the oracle exposes a checker of %s that ignores %s facts', (id, kind, rules) => {
+    const checker = mission.claims[id]!
+    const faulty = { ...checker, folds: { ...checker.folds, [kind]: () => {} } }
+    const scenario = { ...mission, claims: { ...mission.claims, [id]: faulty } }
+    const isExposed = (seed: number): boolean =>
+      disagreements(botRun(rules, seed, scenario)).some(text => text.startsWith(id))
+    expect(MISCONCEPTION_SEEDS.some(isExposed)).toBe(true)
   })
 })

@@ -1,23 +1,25 @@
 import { describe, expect, test } from 'vitest'
-import type { FactNo } from '../../../../shared/sim/model/types.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { LogEntry } from '../../../../shared/invariants/consensus/logs.ts'
+import type { Acted, Command } from '../../../../shared/scenarios/replicated-log/types.ts'
+import type { FactNo, Json } from '../../../../shared/sim/model/types.ts'
 import { court as courtOf } from '../../scenarios/court.ts'
 import type { Court } from '../../scenarios/court.ts'
-import { raftLog } from './raft-log/index.ts'
-import type { RaftLog } from './raft-log/types.ts'
+import { mission } from './raft-mission.ts'
 
 /** What no round of the mission gives in a few lines: events in an unusual order, and disks made by hand. */
-const court = (id: string): Court => courtOf(raftLog() as unknown as Scenario, id)
-type Entry = RaftLog['disk']['log'][number]
+const court = (id: string): Court => courtOf(mission, id)
+type Entry = Pick<LogEntry, 'term' | 'command' | 'written'>
 
 /** Entries of these terms. `written` goes on from `from`; a command is 10 times its term, plus its index. */
 const entries = (terms: readonly number[], from = 1): Entry[] =>
   terms.map((term, at) => ({ term, command: term * 10 + at + 1, written: from + at }))
 const stores = (one: Court, node: string, log: readonly Entry[]): FactNo =>
-  one.lay(0, { kind: 'stored', node, disk: { term: 1, votedFor: null, log, writes: 0 }, before: [], because: [] })
+  one.lay(0, { kind: 'stored', node, disk: { log }, before: [], because: [] })
 const leads = (one: Court, node: string, term: number): FactNo =>
   one.says(0, node, 'Z', { kind: 'append', term } as { kind: string })
-const does = (one: Court, node: string, action: RaftLog['action']): FactNo => one.does(0, node, action)
+const does = (one: Court, node: string, action: Acted): FactNo => one.does(0, node, action)
+const applies = (one: Court, node: string, index: number, command: Json): FactNo =>
+  does(one, node, { kind: 'apply', after: index - 1, commands: [command as Command] })
 
 describe('log-matching', () => {
   test('breaks when two leaders write different commands under one index and term, and names both', () => {
@@ -203,11 +205,11 @@ describe('leader-completeness', () => {
 describe('state-machine-safety', () => {
   test('breaks when one node applies another command after a crash', () => {
     const one = court('state-machine-safety')
-    const first = does(one, 'A', { kind: 'apply', index: 1, command: 5 })
+    const first = applies(one, 'A', 1, 5)
     one.crashes(0, 'A')
     one.restarts(0, 'A')
-    does(one, 'A', { kind: 'apply', index: 2, command: 6 })
-    const second = does(one, 'A', { kind: 'apply', index: 1, command: 6 })
+    applies(one, 'A', 2, 6)
+    const second = applies(one, 'A', 1, 6)
     expect(one.verdicts).toMatchObject([
       { witness: [first, second], sentence: 'At index 1, A applied command 5, and later command 6.' },
     ])
@@ -215,16 +217,15 @@ describe('state-machine-safety', () => {
 
   test('spells no long command out', () => {
     const one = court('state-machine-safety')
-    does(one, 'A', { kind: 'apply', index: 1, command: 5 })
-    does(one, 'B', { kind: 'apply', index: 1, command: 'x'.repeat(100) as unknown as number })
+    applies(one, 'A', 1, 5)
+    applies(one, 'B', 1, 'x'.repeat(100))
     expect(one.verdicts[0]?.sentence).toBe('At index 1, A applied command 5, and B applied a long command.')
   })
 
   test('holds when all apply the same, again and again, and one lags behind', () => {
     const one = court('state-machine-safety')
-    for (const node of ['A', 'B', 'A'])
-      for (const index of [1, 2, 3]) does(one, node, { kind: 'apply', index, command: index * 7 })
-    does(one, 'C', { kind: 'apply', index: 1, command: 7 })
+    for (const node of ['A', 'B', 'A']) for (const index of [1, 2, 3]) applies(one, node, index, index * 7)
+    applies(one, 'C', 1, 7)
     expect(one.verdicts).toEqual([])
   })
 })

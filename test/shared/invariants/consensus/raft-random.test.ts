@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { leaderCompleteness, noLostCommit } from '../../../../shared/invariants/index.ts'
+import type { Acted } from '../../../../shared/scenarios/replicated-log/types.ts'
 import type { Claim } from '../../../../shared/sim/model/claim.ts'
 import { nodeIds } from '../../../../shared/sim/create.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import { chanceOf } from '../../sim/wild.ts'
 import { judged } from '../contract.ts'
-import { keeps } from './raft-log/dumb.ts'
-import { claims } from './raft-log/index.ts'
-import { commits, disks, leads } from './raft-log/shown.ts'
+import { keeps } from './dumb.ts'
+import { mission } from './raft-mission.ts'
 
 /** An entry of the one tree in which all logs of a round are paths: so logs match, and nothing else is sure. */
 interface Place {
@@ -106,23 +105,28 @@ function parts(
 }
 
 const SEEDS = 6_000
-const hidden = {
-  acted: (fact: Parameters<NonNullable<typeof commits.acted>>[0]) => {
-    const commit = commits.acted?.(fact) ?? null
-    return commit?.index === 2 ? null : commit
-  },
-}
 
-describe.each([
-  ['leader-completeness', leaderCompleteness(disks, leads, hidden)],
-  ['no-lost-commit', noLostCommit(disks, hidden)],
-] as const)('%s, before facts that no protocol gives', (id, deaf) => {
+/** Plants a bug in a checker: it ignores commits of index 2. */
+const ignoringIndex2 = (checker: Claim): Claim => ({
+  ...checker,
+  folds: {
+    ...checker.folds,
+    acted(state, fact, judge, info) {
+      const action = fact.action as Acted
+      if (action.kind !== 'commit' || action.index !== 2) checker.folds.acted?.(state, fact, judge, info)
+    },
+  },
+})
+
+describe.each(['leader-completeness', 'no-lost-commit'] as const)('%s, before facts that no protocol gives', id => {
+  const checker = mission.claims[id]!
+
   test('says what its definition says', () => {
-    const { seed, broken } = parts(id, claims[id] as Claim, SEEDS)
+    const { seed, broken } = parts(id, checker, SEEDS)
     expect(seed).toBeNull()
     expect(broken).toBeGreaterThan(100)
     expect(broken).toBeLessThan(SEEDS * 0.9)
   })
   test('and does not when it is told of fewer commits', () =>
-    expect(parts(id, deaf as unknown as Claim, SEEDS).seed).not.toBeNull())
+    expect(parts(id, ignoringIndex2(checker), SEEDS).seed).not.toBeNull())
 })

@@ -2,70 +2,48 @@ import { describe, expect, test } from 'vitest'
 import { quorumBeforeAck } from '../../../../shared/invariants/index.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { court } from '../../scenarios/court.ts'
-import { raftLog } from '../consensus/raft-log/index.ts'
-import { rehearse } from '../consensus/raft-log/rehearse.ts'
-import type { Rehearsal } from '../consensus/raft-log/rehearse.ts'
-import { sentences, witnessFaults } from '../consensus/raft-log/said.ts'
+import { mission, sentences, violations, witnessErrors } from '../consensus/raft-mission.ts'
+import { pendingRequest } from '../consensus/raft-script.ts'
 
-const mission = raftLog()
-
-/** A leads three nodes and takes a customer's command into its log. */
-function asked(): { play: Rehearsal; request: string } {
-  const play = rehearse(mission, 3, {}, { customers: true })
-  play.elect('A', ['B', 'C'])
-  for (let tries = 0; play.self('A').requests.length === 0; tries++) {
-    if (tries > 60) throw new Error('no customer came to A')
-    play.pass(500)
-  }
-  const fact = play.facts.findLast(one => one.kind === 'requested' && one.node === 'A')
-  const request = fact?.kind === 'requested' ? fact.request : ''
-  play.click('A', { kind: 'append', request })
-  return { play, request }
-}
+const ONLY_ON_LEADER =
+  'quorum-before-ack: A answered a customer when 1 of 3 disks had taken request 1 of client 1: A. It takes 2.'
 
 describe('quorum-before-ack', () => {
-  test('breaks when a leader answers while only its own disk has the command', () => {
-    const { play, request } = asked()
-    play.click('A', { kind: 'answer', request })
-    expect(sentences(mission, play.facts)).toEqual([
-      'quorum-before-ack: A answered a customer when 1 of 3 disks had taken entry 1 of term 1: A. It takes 2.',
-    ])
-    expect(witnessFaults(mission, 3, play.facts)).toEqual([])
+  test('is violated when a leader answers while only its own disk has the command', () => {
+    const { script, request } = pendingRequest()
+    script.act('A', { kind: 'answer', request })
+    expect(sentences(script)).toEqual([ONLY_ON_LEADER])
+    expect(witnessErrors(script)).toEqual([])
   })
 
-  test('holds when it answers after one of two others has it on disk', () => {
-    const { play, request } = asked()
-    play.repair('A', 'B')
-    play.commit('A')
-    play.click('A', { kind: 'answer', request })
-    expect(play.facts.filter(fact => fact.kind === 'replied')).toHaveLength(1)
-    expect(play.breaches()).toEqual([])
+  test('holds when the leader answers after one of two followers has persisted the command', () => {
+    const { script, request } = pendingRequest()
+    script.answerAppend('B', 'A')
+    script.commit('A')
+    script.act('A', { kind: 'answer', request })
+    expect(script.facts.filter(fact => fact.kind === 'replied')).toHaveLength(1)
+    expect(violations(script)).toEqual([])
   })
 
-  test('holds when one that had it on disk has crashed before the answer', () => {
-    const { play, request } = asked()
-    play.repair('A', 'B')
-    play.commit('A')
-    play.powerCut('B')
-    play.click('A', { kind: 'answer', request })
-    expect(play.breaches()).toEqual([])
+  test('holds when that follower has crashed before the answer', () => {
+    const { script, request } = pendingRequest()
+    script.answerAppend('B', 'A')
+    script.commit('A')
+    script.powerFailure('B')
+    script.act('A', { kind: 'answer', request })
+    expect(violations(script)).toEqual([])
   })
 
-  test('breaks when the other only said so: its disk had not taken the command when it lost power', () => {
-    const { play, request } = asked()
-    play.click('A', { kind: 'replicate', to: 'B' })
-    play.pass(1_000)
-    // Acceptance and power cut fall into the same millisecond.
-    play.click('B', { kind: 'accept', letter: play.letter('B', 'A', 'append'), durable: false }, 0)
-    play.powerCut('B')
-    play.pass(1_000)
-    play.click('A', { kind: 'note-ack', letter: play.letter('A', 'B', 'append-ack') })
-    play.commit('A')
-    play.click('A', { kind: 'answer', request })
-    expect(sentences(mission, play.facts)).toContain(
-      'quorum-before-ack: A answered a customer when 1 of 3 disks had taken entry 1 of term 1: A. It takes 2.',
-    )
-    expect(witnessFaults(mission, 3, play.facts)).toEqual([])
+  test('is violated when the follower acknowledged the command but lost power before persisting it', () => {
+    const { script, request } = pendingRequest()
+    script.act('B', { kind: 'take', letter: script.messageId('B', 'A', 'append'), durable: false }, 0)
+    script.powerFailure('B')
+    script.wait()
+    script.commit('A')
+    expect(script.self('A').memory.commit).toBe(2)
+    script.act('A', { kind: 'answer', request })
+    expect(sentences(script)).toContain(ONLY_ON_LEADER)
+    expect(witnessErrors(script)).toEqual([])
   })
 
   test('an entry may be called what every object has, and a disk that took it and lost it has taken it', () => {

@@ -1,13 +1,21 @@
-import type { LogEntry } from '../../../../../shared/invariants/consensus/logs.ts'
-import type { Fact } from '../../../../../shared/sim/model/facts.ts'
-import type { NodeId } from '../../../../../shared/sim/model/types.ts'
-import type { Message, RaftLog } from './types.ts'
+import type { LogEntry } from '../../../../shared/invariants/consensus/logs.ts'
+import type {
+  Acted,
+  Command,
+  Disk,
+  Message,
+  Operation,
+  Reply,
+} from '../../../../shared/scenarios/replicated-log/types.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { NodeId } from '../../../../shared/sim/model/types.ts'
 
 /**
- * The claims of Raft a second time, as plainly as the paper says them and from all facts of a round at once: every log
- * against every other, every commit against every leader. Deliberately slow, and shares no code with the claims.
+ * The oracle for the Raft invariants: true where one holds. It follows the paper's definitions literally and looks at
+ * all facts of a run at once, comparing every log with every other and every commit with every leader. It is
+ * deliberately slow, and shares no code with the checkers.
  */
-export interface DumbVerdict {
+interface DumbVerdict {
   'one-vote': boolean
   'election-safety': boolean
   'quorum-to-lead': boolean
@@ -21,7 +29,8 @@ export interface DumbVerdict {
 type Log = readonly LogEntry[]
 interface Commit {
   node: NodeId
-  led: number
+  /** The latest term in which the node has sent AppendEntries; null if it has not yet acted as a leader. */
+  led: number | null
   index: number
   term: number
 }
@@ -47,8 +56,8 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
   const disks = new Map<NodeId, Log>()
   const leaders: { node: NodeId; term: number; log: Log | undefined }[] = []
   const commits: Commit[] = []
-  const applied: { index: number; command: number }[] = []
-  const stored: { node: NodeId; index: number; term: number }[] = []
+  const applied: { index: number; command: Command }[] = []
+  const stored: { node: NodeId; operation: Operation }[] = []
   const enough = (holders: number): boolean => holders * 2 > nodes.length
   const votes: { node: NodeId; term: number; to: NodeId }[] = []
   const heard: { node: NodeId; term: number; from: NodeId }[] = []
@@ -63,10 +72,10 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
   }
   for (const fact of facts) {
     if (fact.kind === 'stored') {
-      const { log } = fact.disk as RaftLog['disk']
+      const { log } = fact.disk as Disk
       logs.push(log)
       disks.set(fact.node, log)
-      for (const [at, { term }] of log.entries()) stored.push({ node: fact.node, index: at + 1, term })
+      for (const { command } of log) if (command !== null) stored.push({ node: fact.node, operation: command })
       look()
     } else if (fact.kind === 'sent') {
       const message = fact.body as Message
@@ -87,21 +96,21 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
       if (message.kind === 'vote' && message.granted)
         heard.push({ node: fact.node, term: message.term, from: fact.from })
     } else if (fact.kind === 'acted') {
-      const action = fact.action as RaftLog['action']
-      if (action.kind === 'apply') applied.push(action)
+      const action = fact.action as Acted
+      if (action.kind === 'apply')
+        applied.push(...action.commands.map((command, at) => ({ index: action.after + at + 1, command })))
       if (action.kind !== 'commit') continue
       commits.push({
         node: fact.node,
-        led: Math.max(...leaders.filter(one => one.node === fact.node).map(one => one.term)),
+        led: leaders.findLast(one => one.node === fact.node)?.term ?? null,
         index: action.index,
         term: action.term,
       })
       look()
     } else if (fact.kind === 'replied') {
-      const reply = fact.reply as RaftLog['reply']
-      quorum &&= enough(
-        new Set(stored.filter(one => one.index === reply.index && one.term === reply.term).map(one => one.node)).size,
-      )
+      const { customer, number } = (fact.reply as Reply).operation
+      const replicas = stored.filter(({ operation }) => operation.customer === customer && operation.number === number)
+      quorum &&= enough(new Set(replicas.map(one => one.node)).size)
     }
   }
   return {
@@ -110,10 +119,14 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
     'quorum-to-lead': led.every(one => enough(one.voters)),
     'log-matching': matching(logs),
     'leader-completeness': commits.every(commit =>
-      leaders.every(one => one.term <= commit.led || one.log === undefined || has(one.log, commit)),
+      leaders.every(
+        one => commit.led === null || one.term <= commit.led || one.log === undefined || has(one.log, commit),
+      ),
     ),
     'no-lost-commit': kept && commits.every(a => commits.every(b => a.index !== b.index || a.term === b.term)),
-    'state-machine-safety': applied.every(a => applied.every(b => a.index !== b.index || a.command === b.command)),
+    'state-machine-safety': applied.every(a =>
+      applied.every(b => a.index !== b.index || JSON.stringify(a.command) === JSON.stringify(b.command)),
+    ),
     'quorum-before-ack': quorum,
   }
 }
