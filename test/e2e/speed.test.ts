@@ -12,7 +12,7 @@ import { annAt, back, inRound, seatOf } from './student/ann.ts'
 
 /**
  * How soon a page does what it must, as a browser does it. These have the machine to themselves; nothing else of a page
- * is judged by the clock. `test/server/socket/back.test.ts` has forty that come back at once.
+ * is judged by the clock. `test/server/socket/back.integration.test.ts` reconnects forty.
  */
 
 const SEAT_MS = 5_000,
