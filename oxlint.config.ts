@@ -139,6 +139,8 @@ export default defineConfig({
   },
   overrides: [
     ...importRules,
+    // Each English catalogue loads its translation, which imports the catalogue's type in return.
+    { files: ['client/texts/**'], rules: { 'import/no-cycle': ['error', { ignoreTypes: true }] } },
     {
       files: PURE.map(directory => `${directory}/**`),
       rules: {

@@ -1,5 +1,16 @@
-import { texts as english } from './en/boot.ts'
 import { texts as spanish } from './es/boot.ts'
 import { language } from './language.ts'
+
+/** What a page says when it cannot run, or fails. Both languages come with every page: nothing else may load. */
+export const english = {
+  lacks: (names: string): string => `This browser lacks what Netsplit needs: ${names}.`,
+  take: (chrome: number, firefox: number, safari: number): string =>
+    `Take Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or a newer one.`,
+  failed:
+    'Something on this page has failed. Load it anew: you keep your seat or your class. If it fails again, report this:',
+  missing: 'A file of this page did not arrive. Check your network, then load the page anew.',
+  reload: 'Load anew',
+  close: 'Close',
+}
 
 export const texts = language === 'en' ? english : spanish

@@ -1,5 +1,10 @@
-import { texts as english } from './en/card-links.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** What stands before links to concept cards, on pages that load nothing else of them. */
+export const english = {
+  glossary: 'Glossary',
+  cards: (count: number): string => (count === 1 ? 'Concept card:' : 'Concept cards:'),
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/card-links.ts')).texts

@@ -1,5 +1,56 @@
-import { texts as english } from './en/cards.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** What stands around the concept cards: the lecturer's notes, their page, the reading list, the glossary. */
+export const english = {
+  pageTitle: 'Netsplit: concept cards',
+  title: 'Concept cards',
+  lead: 'One idea, one picture, one question. Choose a card, then go on with Space.',
+  views: { all: 'Cards', reading: 'To read', terms: 'Glossary' },
+  viewsLabel: 'Parts of this page',
+  parts: { basics: 'What it is', further: 'Further on' },
+  minutes: (minutes: number) => `${minutes} min`,
+  notes: {
+    title: 'Notes for the lecturer',
+    say: 'Say',
+    ask: 'Ask, then count to ten',
+    answer: 'Answer',
+    heard: 'If you hear',
+    quoted: (said: string) => `“${said}”`,
+    sources: 'Sources',
+  },
+  themes: { light: 'Light', dark: 'Dark' },
+  one: {
+    place: (number: number, all: number) => `Card ${number} of ${all}`,
+    notes: 'Notes',
+    showAnswer: 'Show the answer',
+    hideAnswer: 'Hide the answer',
+    fill: 'Full screen',
+    before: 'Back',
+    next: 'Next card',
+    last: 'All cards',
+    isLast: 'This is the last card.',
+    space: 'Space',
+    keys: 'Arrows: back and on. A: answer. N: notes. F: full screen.',
+  },
+  print: {
+    slides: 'Print, or save as PDF',
+    withNotes: 'The same with notes',
+    how: 'One card a page. For a file of slides, choose “Save as PDF” as the printer.',
+  },
+  unknown: (asked: string) => `There is no card “${asked}”. Here are all of them.`,
+  reading: {
+    lead: 'Minutes are for a reader whose second language is English. After each text you can answer its question.',
+    ofPart: (part: string) => `To read: ${part}`,
+  },
+  terms: {
+    search: 'Look up a term',
+    found: (count: number) => (count === 1 ? '1 term' : `${count} terms`),
+    none: (asked: string) => `No term has “${asked}” in it. Try a shorter word.`,
+    inMissions: (names: string) => `In ${names}.`,
+    loading: 'The terms of the missions are on their way.',
+    failed: 'The terms of the missions did not load. Check your network, and load the page again.',
+  },
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/cards.ts')).texts

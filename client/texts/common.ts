@@ -1,5 +1,126 @@
-import { texts as english } from './en/common.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+const timesText = (times: number): string => (times === 1 ? 'once' : times === 2 ? 'twice' : `${times} times`)
+
+/** Words of what several pages share: the components, and the line to the server. */
+export const english = {
+  onDisk: 'on disk',
+  inMemory: 'in memory',
+  sum: {
+    right: (right: number): string => `${right} ${right === 1 ? 'point' : 'points'}`,
+    wrong: (cost: number, count: number): string =>
+      `${cost} for ${count === 1 ? 'a broken guarantee' : `${count} broken guarantees`}`,
+    degraded: (cost: number): string => `${cost} for poorer answers`,
+    idle: (cost: number): string => `${cost} by bots`,
+  },
+  pays: (isAsked: boolean, costs: number): string =>
+    `${isAsked ? 'Each customer served right earns 1' : 'Right beliefs earn up to 100'}. A severe mistake costs ${costs}. While a bot stands in for you, your share does not count.`,
+  leaving: (cost: number): string => `A customer who leaves without an answer costs ${cost}.`,
+  degraded: (cost: number): string => `Refused, marked or missing answers cost ${cost}.`,
+  forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle or absent students.`,
+  /** Why the server cannot show a round. */
+  readback: {
+    reading: 'The round is being read from its recording.',
+    'no-room':
+      'The server has no memory for this round now. Nothing is lost: it is back when there is room, and has its replay once it is ended.',
+    unreadable: 'This version of Netsplit cannot work out the results of this round. Its replay is kept.',
+  },
+  /** Help levels, by what is left to the student's hand. */
+  levels: { L0: 'L0 Manual', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },
+  /** What became of a guarantee. */
+  lamp: {
+    kept: (times: number): string => `kept ${timesText(times)}`,
+    broken: (times: number): string => `broken ${timesText(times)}`,
+    due: 'not due yet',
+    dueIn: (time: string): string => `due in ${time}`,
+    untried: 'not tried',
+  },
+  untilHealed: 'until healed',
+  stop: (title: string): string => `Stop: ${title}`,
+  network: {
+    fine: 'Your network is fine',
+    slow: 'Your network is slow',
+    gone: 'Your network is gone',
+    blocked: 'Your network blocks the game',
+  },
+  met: 'met',
+  missed: 'missed',
+  atMost: (value: string): string => `at most ${value}`,
+  atLeast: (value: string): string => `at least ${value}`,
+  secondsLeft: 's left',
+  codeFor: (text: string): string => `Code for ${text}`,
+  timeline: 'Timeline',
+  andMore: (label: string, more: number): string => `${label}, and ${more} more`,
+  missing: {
+    title: 'There is nothing here.',
+    note: 'No page has this address. The code of a class has six letters and figures; type it on the start page.',
+    start: 'To the start page',
+  },
+  close: 'Close',
+  copyLink: { copy: 'Copy', copied: 'Copied.', select: 'Marked. Press Ctrl and C.' },
+  /** Above the classes whose keys this browser holds. */
+  keyNotKept:
+    'This browser keeps nothing: are cookies blocked? The key of your class stays in the address bar. Bookmark that page, and do not project it. Reports will have no names.',
+  heldHere: 'Opened in this browser',
+  rounds: {
+    round: (n: number): string => `Round ${n}`,
+    replay: 'Replay',
+    report: 'Report',
+    replayOf: (cluster: string, n: number): string => `Replay of ${cluster}, round ${n}`,
+    reportOf: (cluster: string, n: number): string => `Report on ${cluster}, round ${n}`,
+    silent: 'The server does not tell which rounds were played.',
+    again: 'Try again',
+    deleted: 'This class and its rounds were deleted.',
+  },
+  packets: { beat: 'beat', ask: 'ask', answer: 'answer', order: 'order', bot: 'bot' },
+  stage: {
+    cluster: 'The cluster',
+    asList: (label: string): string => `${label}, as a list`,
+    failed: 'The picture did not load. The list below says the same. Reload the page to try again.',
+    own: (node: string): string => `${node}, you`,
+    bot: 'bot',
+    leads: 'leads',
+    cut: 'cut',
+    unknown: 'greyed out: not known',
+    states: { silent: 'never heard', idle: 'idle', suspected: 'suspected', crashed: 'crashed', paused: 'paused' },
+    cutWords: (one: string, other: string, oneWay: boolean): string => `Cut: ${one} ${oneWay ? 'to' : 'from'} ${other}`,
+  },
+  /** Why a page cannot come back by itself, and what a line that does not answer means. */
+  link: {
+    noClass: 'This code has no class. Check the wall.',
+    replaced: 'This seat was opened in another tab, and is played there now.',
+    removed: 'Your instructor took you out of this class.',
+    ended: 'The class is over.',
+    badToken: 'This class does not know your seat any more. Join again with a name.',
+    refused: 'The class did not let you in.',
+    noAnswer: 'The server does not answer.',
+    noAnswerTry: 'The server does not answer. Check your network, then try again.',
+    tooMuch: 'Too much is waiting for your network. Nothing was sent.',
+    left: 'You left the class.',
+  },
+  proxy: {
+    changesHost: (own: string, seen: string): string =>
+      `A proxy changes the address ${own} to ${seen}, so the server refuses this page. Ask whoever runs the server to pass the Host header on as it came.`,
+    noServer: (status: number): string =>
+      `A proxy answers (${status}), but the server behind it does not. If this lasts, tell whoever runs the server.`,
+    inItsPlace: (status: number): string =>
+      `A proxy or a filter answers in place of the server (${status}). Log in to the network, or ask whoever runs it.`,
+  },
+  /** Pages arrive, and the game does not. */
+  blocked: {
+    title: 'This network blocks the game.',
+    why: 'Pages arrive from the server, but the WebSocket connection that the game needs does not open. A proxy or a filter stops it. If this laptop uses a VPN, switch it off first.',
+    ask: {
+      student: 'If that does not help, show this to your instructor, or to whoever runs the network:',
+      instructor: 'If that does not help, hand this on to whoever runs the network:',
+    },
+    request: (host: string): string => `Please allow WebSocket connections to ${host}.`,
+    waits: 'Leave this page open. It comes in by itself as soon as it can.',
+    test: 'Test this laptop',
+    short: (host: string): string =>
+      `This network blocks the game. Ask whoever runs it to allow WebSocket connections to ${host}. This page tries again by itself.`,
+  },
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/common.ts')).texts

@@ -1,5 +1,43 @@
-import { texts as english } from './en/course.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** What the map of the course says, in the cockpit and in practice. */
+export const english = {
+  title: 'Map of the course',
+  parts: {
+    replication: 'Copies and shards',
+    consistency: 'Consistency and CAP',
+    time: 'Logical time',
+    failure: 'Failure',
+    coordination: 'Coordination',
+    observability: 'Observing',
+  },
+  minutes: (minutes: number) => `${minutes} min`,
+  played: 'played',
+  isNext: 'Next in your course.',
+  legend: { played: 'your class has played it', next: 'next in your course', ahead: 'still in the fog' },
+  ready: 'Ready courses',
+  courses: {
+    hour: { name: 'One hour', about: 'A first lesson: copies, and what a cut does to them.' },
+    weeks: { name: 'Three weeks', about: 'That lesson, then the core. Up to three classes a week.' },
+    term: { name: 'A term', about: 'All of it, one a week, each after what it needs.' },
+  },
+  missions: (count: number) => (count === 1 ? '1 mission' : `${count} missions`),
+  playedOf: (played: number, all: number) => `${played} of ${all} played`,
+  beginWith: (name: string) => `Begin here: ${name}.`,
+  next: (name: string) => `Next: ${name}.`,
+  through: 'Your course is complete.',
+  and: ' and ',
+  needsNothing: 'It needs no other mission.',
+  needsPlayed: (names: string) => `It builds on ${names}, which you have played.`,
+  needsFirst: (names: string) => `It is easier after ${names}.`,
+  plans: {
+    lesson: (minutes: number) => `A lesson of ${minutes} min: ideas and play in turns.`,
+    game: (minutes: number) => `A class of ${minutes} min: two rounds and a replay.`,
+  },
+  anyTime: '“Session” in the bar has the steps. You can play any mission at any time.',
+  take: 'Play this next',
+  unknown: 'The server does not say what this class has played.',
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/course.ts')).texts

@@ -1,5 +1,71 @@
-import { texts as english } from './en/homework.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** The page on which a student solves homework, and the list of it on their play page. */
+export const english = {
+  pageTitle: 'Homework, Netsplit',
+  title: 'Homework',
+  unopened: {
+    title: 'This homework does not open.',
+    address: 'This address names no homework. Open the whole link that your instructor gave you.',
+    mission: 'This server no longer has its mission. Tell your instructor.',
+    files: 'Some files of the page did not arrive. Check your network.',
+    again: 'Try again',
+  },
+  steps: 'Parts of the homework',
+  round: 'The round',
+  sheet: (n: number) => `Worksheet ${n}`,
+  due: 'Hand in by',
+  overdue: 'That is past. You can still hand it in: it shows as late.',
+  roundIs: (minutes: number, bots: number) => `${minutes} minutes, with ${bots} bots. You can pause.`,
+  offline:
+    'From here on you need no network, as long as this page stays open. Without one you hand in by a code. Your work is kept in this browser.',
+  keepsNothing: 'This browser keeps nothing. Finish and hand in before you close or reload this page.',
+  outdated: 'The game was updated. Your earlier tries cannot be handed in any more: play the round again.',
+  name: 'Your name',
+  nameNote: 'Only your instructor sees your work. Did you play in class? The browser that you used there knows you.',
+  youAre: 'You hand in as',
+  notYou: 'Not you? Open this address in a private window.',
+  start: 'Start the round',
+  again: 'Play it again',
+  triesNote: 'Try as often as you like: the network is the same each time. You choose which try you hand in.',
+  whichTry: 'The try that you hand in',
+  earned: (earned: number, par: number | null) =>
+    par === null ? `Earned ${earned}.` : `Earned ${earned}, par is ${par}.`,
+  goOn: { sheets: 'Go on to the worksheets', handIn: 'Go on to hand in' },
+  handIn: 'Hand in',
+  handInAgain: 'Hand in again',
+  getCode: 'No network? Get a code',
+  playFirst: 'Play the round first.',
+  nameFirst: 'Type your name first, beside the round.',
+  sending: 'Handing in …',
+  notHandedIn: 'Not handed in yet.',
+  arrived: 'Handed in.',
+  handedIn: (when: string, earned: number) => `Handed in: ${when}. That try earned ${earned}.`,
+  wasLate: 'It was late.',
+  changedSince: 'You have changed something since.',
+  wouldBeLate: 'A change that you hand in now is late.',
+  blankSheets: (count: number) => (count === 1 ? 'One worksheet is empty.' : `${count} worksheets are empty.`),
+  otherPage: 'Another page of yours handed in at the same moment.',
+  code: {
+    title: 'Hand in by code',
+    notSent: 'It is not handed in yet.',
+    send: 'Send this code to your instructor by mail or chat, or send the file. Or come back with a network and press Hand in.',
+    label: (length: number) => `Your code: ${length} characters`,
+    copy: 'Copy the code',
+    save: 'Save as a file',
+    longer: 'The code is long because your worksheets are in it too.',
+    tooLongForChats: 'A chat may cut it off, so better send the file.',
+    private: 'It holds your name and your work: give it to nobody else.',
+    close: 'Close',
+  },
+  open: {
+    title: 'Homework and marks',
+    withLine: 'with a line from your instructor',
+    due: (when: string) => `by ${when}`,
+    overdue: 'late',
+    done: 'handed in',
+  },
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/homework.ts')).texts

@@ -1,5 +1,44 @@
-import { texts as english } from './en/join.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** What the join page says. It is the first that a student waits for, so it carries no other page's words. */
+export const english = {
+  joinPageTitle: 'Netsplit: join a class',
+  joinTitle: 'You are one machine of five.',
+  joinLead: 'Keep a promise together, on a network that delays, drops and splits.',
+  codeLabel: 'Code on the wall',
+  lookAlike: (letters: string) =>
+    `No code has ${[...letters].join(' or ')}. Codes leave out 0, O, 1, I and L, which look alike.`,
+  otherScript: (letters: string) =>
+    `Your keyboard writes another script (${letters}). Switch it to the letters A to Z.`,
+  codeHint: 'Six letters and figures. Your instructor shows them.',
+  looking: 'Looking for this class.',
+  soon: 'You go in as soon as it is found.',
+  noClass: 'This code has no class. Check the wall.',
+  noAnswer: 'The server does not answer. Check your network; this page tries again.',
+  classOver: 'This class is over.',
+  found: (here: number) =>
+    here === 0 ? 'Nobody is here yet.' : here === 1 ? 'One student is here.' : `${here} students are here.`,
+  nameLabel: 'Your name for today',
+  nameNote: 'made up for you, or type your own',
+  anotherName: 'Another name',
+  join: 'Join the class',
+  needCode: 'Type the code from the wall first.',
+  back: (name: string) => `Back to your seat, ${name}`,
+  backNote: (name: string) => `This browser holds the seat of ${name}.`,
+  somebodyElse: 'I am somebody else',
+  teach: 'I teach: open a class',
+  lab: 'The lab',
+  privacy: 'Privacy',
+  solo: 'Practise alone',
+  teachTitle: 'What do you call your class?',
+  teachHint: 'For example: Distributed systems, day 1',
+  teachOpen: 'Open a class',
+  teachOpening: 'Opening the class',
+  teachNeedsTitle: 'Give the class a name first.',
+  student: 'I am a student: join a class',
+  practise: 'Play the 90 seconds',
+  ownRounds: 'Your rounds',
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/join.ts')).texts

@@ -1,5 +1,101 @@
-import { texts as english } from './en/preflight.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** Words of `/preflight`, which says whether the game works on a laptop, and whom to ask for what if not. */
+export const english = {
+  pageTitle: 'Test this laptop, Netsplit',
+  title: 'Does the game work here?',
+  lead: 'This page joins as a student does, and tries the connection, the picture and the clock of this laptop. Keep it in front until it is done.',
+  left: (seconds: string): string => `${seconds} s left`,
+  overall: {
+    good: 'This laptop is ready.',
+    fair: 'The game works here, but not at its best.',
+    untested: 'Not everything could be tested.',
+    bad: 'The game does not work here yet.',
+  },
+  parts: { line: 'Connection', join: 'Joining', picture: 'Picture', clock: 'Clock' },
+  verdicts: {
+    measuring: 'testing',
+    good: 'good',
+    fair: 'could be better',
+    untested: 'not tested',
+    bad: 'does not work',
+  },
+  again: 'Test again',
+  start: 'To the start page',
+  sample: 'A piece of the game, drawn to see how fast this laptop is.',
+  copy: 'Copy the result',
+  report: 'The result as text, for whoever helps you',
+  reportTitle: 'Netsplit, test of a laptop',
+  browser: 'Browser',
+  join: {
+    joining: 'This page joins as a student does.',
+    good: 'This browser can join a class.',
+    failed: 'The game fails in this browser.',
+    proxy: 'A proxy keeps this laptop from joining.',
+    noLine: 'Joining needs the connection.',
+    late: 'The test was over before this page had joined. Test again.',
+    unreached: 'The server can be reached, but joining fails.',
+    askUnreached: 'Test again. If it fails again, send this result to whoever runs the server.',
+    keepsNothing: 'This browser can join, but it keeps nothing: a closed tab loses its seat or its class.',
+    askKeeps: 'Allow this site to keep data, or bookmark your page after you have joined.',
+  },
+  line: {
+    opening: 'The connection is being opened.',
+    figures: (median: string, worst: string): string => `${median} ms there and back, ${worst} ms at worst`,
+    silent: 'The server does not answer.',
+    askSilent: (host: string): string =>
+      `Check that this laptop is on the right network and has no VPN on. If it is, ask your instructor whether the server runs at ${host}.`,
+    shut: 'Pages arrive, but this network blocks the WebSocket connection that the game needs.',
+    askShut: (host: string): string =>
+      `Ask your network's administrator to allow WebSocket connections to ${host}. If this laptop uses a VPN, switch it off first.`,
+    cut: (seconds: string): string => `The connection opened, and was cut after ${seconds} s.`,
+    askCut: (host: string): string =>
+      `Ask your network's administrator to let WebSocket connections to ${host} stay open for two hours.`,
+    tryingAgain: (seconds: string): string =>
+      `The connection was cut after ${seconds} s. It is being opened once more.`,
+    back: (seconds: string): string =>
+      `The connection was lost once, after ${seconds} s, and came back: the server restarted, or the network was away for a moment.`,
+    askBack: 'The game comes back by itself after this. If it happens again and again, tell your instructor.',
+    mute: 'The connection opened, but nothing comes back through it.',
+    askMute: (host: string): string =>
+      `Ask your network's administrator to let the messages of WebSocket connections to ${host} through, not only their beginning.`,
+    busy: 'Too many laptops are being tested at this moment.',
+    askBusy: 'Wait a minute, then test again.',
+    stalls: (seconds: string): string => `Answers stood still for up to ${seconds} s.`,
+    slow: 'The network is slow.',
+    askBetter:
+      "Sit nearer to the wireless access point, or take a cable. If others see this too, tell your network's administrator.",
+    open: 'The connection is open. Does it stay open?',
+    good: 'The connection opened and stayed open.',
+  },
+  picture: {
+    loading: 'The picture is being loaded.',
+    counting: 'The picture moves. Its frames are being counted.',
+    figures: (frames: string, how: string): string => `${frames} frames a second, ${how}`,
+    how: { webgl: 'by the graphics card (WebGL)', canvas: 'without the graphics card (Canvas)' },
+    failed: 'The picture of the game cannot be drawn.',
+    askFailed: 'Take a current Chrome, Edge, Firefox or Safari. If this is one, reload the page.',
+    late: 'The picture was still being loaded when the test ended.',
+    askLate: 'Test again. If it takes as long, the network is slow.',
+    slow: 'The picture jerks.',
+    askSlow: 'Close other programs and tabs, and plug the laptop in. Everything can still be played.',
+    good: 'The picture moves smoothly.',
+  },
+  clock: {
+    watching: 'The clock is being watched.',
+    figures: (seconds: string): string => `${seconds} s from the server's clock`,
+    unknown: "not compared with the server's clock",
+    away: 'This page was not in front all the time, so some of this may be wrong.',
+    askAway: 'Test again, and keep this page in front.',
+    heldUp: (seconds: string): string => `The browser held this page up for ${seconds} s.`,
+    askHeldUp: 'Close other programs and tabs, plug the laptop in, and switch its energy saver off.',
+    jumped: (seconds: string): string => `The clock jumped by ${seconds} s, or the laptop slept.`,
+    askJumped: 'Keep the laptop open and plugged in during class.',
+    wrong: 'The clock of this laptop is wrong.',
+    askWrong: 'Let the laptop set its clock by itself, in its settings. The game works all the same.',
+    good: 'The clock is right and runs evenly.',
+  },
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/preflight.ts')).texts

@@ -1,5 +1,120 @@
-import { texts as english } from './en/reveal.ts'
+import { and } from '../../shared/i18n/format.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** What is said when the fog lifts: on a laptop, and on the wall. */
+export const english = {
+  lifting: 'The fog lifts.',
+  headline: {
+    nearly: 'Not all was as you thought.',
+    alone: ['They were not gone.', 'You were.'],
+    unheard: ['They could reach you.', 'You reached nobody.'],
+    hidden: (nodes: readonly string[]): string => `${and(nodes)} ${nodes.length > 1 ? 'were' : 'was'} alive.`,
+    behindCut: 'The network was cut.',
+    trusted: (nodes: readonly string[]): string => `${and(nodes)} seemed alive.`,
+    dead: (nodes: readonly string[]): string => `${and(nodes)} had crashed.`,
+    none: 'It was as you thought.',
+    stopped: 'Your node did not run.',
+  },
+  sight: {
+    at: (time: string): string => `At ${time} you knew least of what was true.`,
+    scene: (time: string, caption: string): string => `At ${time}: ${caption}`,
+    atEnd: 'Your last map, and the truth.',
+    cut: (since: string, lost: number): string =>
+      lost === 0
+        ? `Since ${since} the network had stopped messages.`
+        : `Since ${since} a cut had lost ${lost} messages to or from you.`,
+    post: (sent: number, lost: number): string => `Messages to you in this round: ${sent}. Lost: ${lost}.`,
+    showEnd: 'Show the end',
+    showAt: (time: string): string => `Show ${time}`,
+    never: (node: string): string => `Nothing from ${node} since your last start.`,
+    heard: (node: string, time: string): string => `You heard ${node} ${time} before.`,
+    suspected: (node: string, time: string): string => `You suspected ${node}: silent for ${time}.`,
+    ok: (node: string): string => `${node} was alive.`,
+    crashed: (node: string): string => `${node} had crashed.`,
+    paused: (node: string): string => `${node} was paused.`,
+    cutOff: (node: string): string => `${node} was alive, beyond the cut.`,
+    deaf: (node: string): string => `${node} could not hear you.`,
+  },
+  verdict: {
+    good: 'Well played.',
+    unknowable: 'You could not know.',
+    luck: 'That was luck.',
+    mistake: 'A mistake.',
+  },
+  moment: {
+    byRule: 'Your rules did this for you.',
+    slump: (until: string, points: number): string => `From here to ${until} your cluster lost ${points} against par.`,
+    unserved: (count: number, here: number): string =>
+      `Customers who left in that time: ${count}. At your node: ${here}.`,
+    title: 'The moments that counted most',
+    none: 'You made no decision in this round.',
+    passed: (what: string): string => `You let this wait for 10 s: “${what}”`,
+    key: (key: string): string => `The rules asked for “${key}”.`,
+    left: (command: string): string => `A customer left without an answer: ${command}.`,
+    knew: (hold: string): string => `Your screen said: “${hold}”`,
+    noted: (hold: string): string => `Your node’s last note: “${hold}”`,
+    paused: 'Your node was paused.',
+    broke: 'That broke a guarantee.',
+    promise: (words: string): string => `The guarantee: “${words}”`,
+    cost: (points: number): string => `Cost: ${points}.`,
+    watch: (time: string): string => `Watch ${time} from above`,
+    doubtful: 'Worth another look',
+    more: (count: number): string => `And ${count} more.`,
+    faults: 'faults',
+    course: 'Your cluster, above or below par',
+  },
+  number: {
+    own: (count: number): string => `You broke ${count}.`,
+    par: (par: number): string => `par ${par}`,
+    reckoning: 'par …',
+    before: (earned: number): string => `before: ${earned}`,
+    served: (count: number): string => `Customers whom your cluster served: ${count}.`,
+    figure: (title: string, value: number): string => `${title} in your cluster: ${value}%.`,
+    wrong: (count: number, price: number): string => `Broken guarantees: ${count}. Each costs ${price}.`,
+    forfeited: (points: number): string => `${points} not counted: a bot stood in.`,
+    parIs: 'Par is what good bots get here.',
+    missedBy: (title: string, value: string, objective: string): string => `${title}, ${value} (${objective})`,
+    missed: (titles: readonly string[]): string => `Target missed: ${and(titles)}.`,
+  },
+  keys: {
+    again: 'The same network once more',
+    beat: (points: number): string => `alone, with bots: beat ${Math.max(0, points)}`,
+    above: 'See it from above',
+    whole: 'the whole round',
+    whatIf: (time: string): string => `What if, from ${time}?`,
+    change: 'change one thing',
+    futures: (broken: number, of: number): string => `${broken} of ${of} tries from there break a guarantee`,
+    more: 'More, below',
+    back: 'Back to the class',
+  },
+  bets: {
+    title: 'Your bets',
+    won: (won: number, of: number): string => `bets: ${won} of ${of} right`,
+    right: (answer: string): string => `“${answer}” was right.`,
+    wrong: (answer: string, right: string): string => `You said “${answer}”. Right was “${right}”.`,
+    open: 'The round ended before this was settled.',
+  },
+  wall: {
+    at: (time: string): string => `at ${time}`,
+    clustersOf: (some: number, all: number): string => `${some} of ${all} clusters:`,
+    broke: 'A guarantee broke',
+    askBreach: 'How could this happen? Look at the marked nodes.',
+    leaderless: (time: string): string => `${time} without a leader`,
+    askLeaderless: 'No guarantee broke. What did the wait cost?',
+    waited: (since: string, unserved: number, sent: number): string =>
+      `From ${since} on, customers who left: ${unserved}. Messages sent: ${sent}. A safe cluster may still stand still.`,
+    blind: 'No guarantee broke',
+    askBlind: (node: string): string => `You are ${node}. What can you not know at this moment?`,
+    against: (count: number): string => (count === 1 ? 'One cluster, against par' : `${count} clusters, against par`),
+    luck: 'Par: what good bots get. Inside the dots, the difference is luck.',
+    parComes: 'Bots are playing the same round, to find par. One moment.',
+    par: 'par',
+    toAnswer: 'The answer',
+    toClusters: 'Each cluster',
+    toMoment: 'The moment',
+    space: 'press Space',
+  },
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/reveal.ts')).texts

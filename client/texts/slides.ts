@@ -1,5 +1,52 @@
-import { texts as english } from './en/slides.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** What a class is shown between rounds, beside the concept cards. */
+export const english = {
+  join: (host: string): string => `Join at ${host} with`,
+  blank: 'The wall is blank.',
+  sheet: {
+    kicker: 'Worksheet',
+    onScreen: 'It is on your screen.',
+    question: (n: number): string => `Answer question ${n}.`,
+    left: 'left',
+    over: 'Time is up. Hand in what you have.',
+    handedIn: (count: number): string => `${count} handed in`,
+    open: 'Open the sheet',
+    saved: 'It opens in a new tab. What you type is saved.',
+  },
+  sentences: {
+    title: 'To take with you',
+    all: [
+      'You pay for each promise with time, money or work.',
+      'Copies survive a dead node; shards make room.',
+      'CAP asks only in a cut: which requests go on?',
+      'Counters keep causes before effects; clocks cannot.',
+      'The slowest answers decide how a service feels.',
+    ],
+  },
+  terms: {
+    title: 'Which word is not clear yet?',
+    more: 'All terms are on your screen.',
+    open: 'Look up a term',
+    /** As the glossary spells them. */
+    key: ['quorum', 'lease', 'replication', 'shard', 'partial failure', 'eventual consistency'],
+  },
+  home: {
+    title: 'For home',
+    nothing: 'Nothing today. Thank you for playing.',
+    where: (address: string): string => `On your screen, and later at ${address}`,
+    keep: 'Open each sheet now and keep its address. At home, use the same browser.',
+  },
+  demo: {
+    title: 'A cluster of bots',
+    note: 'You see everything. Each node sees only what reaches it.',
+  },
+  student: {
+    label: 'From your instructor',
+    hide: 'Back to my page',
+    show: 'Back to the lesson',
+  },
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/slides.ts')).texts

@@ -1,5 +1,67 @@
-import { texts as english } from './en/survey.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** Words around the questions before and after a course. The questions stand in `shared/lesson/survey/words`. */
+export const english = {
+  close: 'Close',
+  times: { before: 'Before the course', after: 'After the course' },
+  student: {
+    title: (count: number): string => `${count} questions`,
+    private: 'No name, no mark: your instructor sees only sums of the whole class. Take your time.',
+    place: (n: number, count: number): string => `Question ${n} of ${count}`,
+    unknown: 'I do not know.',
+    back: 'Back',
+    next: 'Next',
+    choose: 'Choose an answer first.',
+    later: 'Later',
+    ready: 'You have answered all. After you send them, you cannot change them.',
+    send: 'Send my answers',
+    sending: 'Your answers are on their way.',
+    counted: 'Thank you. Your answers are counted.',
+    solution: 'You see the right answers at the end of the course.',
+    solved: 'The right answers',
+  },
+  host: {
+    words:
+      'The same eight questions at the beginning and at the end of the course, without names. Students answer at their own pace, between rounds or at home, for as long as you leave them open.',
+    notBegun: 'Not begun.',
+    open: (answered: number): string => `Open. Answers so far: ${answered}.`,
+    closed: (answered: number): string => `Closed. Answers: ${answered}.`,
+    tooFew: (least: number): string => `Sums are shown once it is closed, with ${least} answers or more.`,
+    start: 'Open',
+    reopen: 'Open again',
+    end: 'Close it',
+    sure: { before: 'Close it, and see the sums?', after: 'Close it for good, and show students the right answers?' },
+    yes: 'Yes, close it',
+    no: 'Leave it open',
+    results: 'See the results',
+  },
+  results: {
+    start: 'You open and close them in the cockpit: Ask, then Before and after.',
+    before: 'Before',
+    after: 'After',
+    right: (percent: number): string => `${percent}% right`,
+    gain: 'Gain',
+    gainWords: 'The part of what there was to learn that the class has learnt: (after − before) / (1 − before).',
+    bands: 'Hake (1998) calls a gain below 0.3 low, and one from 0.7 high.',
+    noGain: 'All answers were right before, so there was nothing to gain.',
+    notYet: 'It needs the sums of both times.',
+    others: (before: number, after: number): string =>
+      `${before} students answered before, and ${after} after. Shares are compared. A part of a change may come from who took part.`,
+    misconceptions: 'Misconceptions',
+    idea: 'Misconception, and the answer that shows it',
+    fate: 'What became of it',
+    fates: { stayed: 'Stayed', came: 'Came', shrank: 'Shrank', went: 'Went', rare: 'Rare' },
+    fateWords: (oneIn: number): string =>
+      `A class holds a misconception when more than 1 in ${oneIn} chooses it. “Shrank”: it is still held, by half the share or less.`,
+    card: 'Card that treats it',
+    share: (count: number, of: number): string => `${count} of ${of}`,
+    percent: (percent: number): string => `${percent}%`,
+    hidden: 'not shown',
+    questions: 'Right answers',
+    question: 'Question, and its right answer',
+    unknown: (count: number): string => `“I do not know”: ${count}`,
+  },
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/survey.ts')).texts

@@ -1,5 +1,15 @@
-import { texts as english } from './en/tables.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** Words for saving tables as files, on whichever page. */
+export const english = {
+  title: 'Tables for a spreadsheet',
+  close: 'Close',
+  oneEach: 'Each table is one CSV file.',
+  numbers: 'My spreadsheet writes numbers as',
+  dialects: { point: '1.5', comma: '1,5', swiss: '1.5 (Switzerland)' },
+  separators: { ',': 'Commas stand between the columns.', ';': 'Semicolons stand between the columns.' },
+  hint: 'If everything lands in one column, choose another one here.',
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/tables.ts')).texts

@@ -1,5 +1,108 @@
-import { texts as english } from './en/term.ts'
+import { termWords } from '../../shared/lesson/term/words.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** The tab with the table of the term. */
+export const english = {
+  words: termWords,
+  title: 'Table of the term',
+  empty: 'Nothing yet. Rounds that are over, and all that is handed in, will stand here.',
+  noStudents: 'This class has no names, so it has no table.',
+  columns: { label: 'Columns', all: 'All', work: 'Sheets and homework', rounds: 'Rounds' },
+  measures: { label: 'Rounds show', quality: 'Decision quality', par: 'Cluster against par', played: 'Time played' },
+  explained: {
+    quality:
+      'Decision quality: how many decisions were as good as those of a node that plays well and knows the same. It counts the student’s own decisions alone.',
+    par: 'What the whole cluster earned, above or below good bots under the same faults. It is not one student’s result. ≈: the difference may be luck.',
+    played: 'How much of the round the student played. For the rest a bot stood in.',
+  },
+  absentIsNoZero: 'Absent is not zero: it is in no mean.',
+  keys: 'Arrow keys move in the table. Enter sorts a column, or opens a cell.',
+  of: (count: number, all: number): string => `${count} of ${all}`,
+  noDecisions: 'no decisions',
+  notJudged: 'not judged',
+  noPar: 'no par',
+  toMark: 'to mark',
+  changed: 'changed',
+  againstPar: (earned: number, par: number): string => `${earned}, par ${par}`,
+  seat: (cluster: string, node: string): string => `${cluster}, node ${node}`,
+  decisions: (agreed: number, offered: number): string => `${agreed} of ${offered} decisions were good`,
+  watch: 'Watch the replay',
+  progress: {
+    figures: (done: number, all: number): string => `Playing the rounds again: ${done} of ${all} recordings.`,
+    pars: (done: number, all: number): string => `Working out par: ${done} of ${all} recordings.`,
+  },
+  unreadable: (count: number): string =>
+    `${count === 1 ? 'One recording' : `${count} recordings`} could not be read. Who played there is not counted as absent.`,
+  print: 'Print',
+  csv: 'CSV',
+  tables: {
+    students: { title: 'Students', note: 'One row a student: points, and decision quality in each round.' },
+    rounds: { title: 'Rounds', note: 'One row for each student and round, with cluster and par.' },
+    work: { title: 'Sheets and homework', note: 'One row for each student and piece of work, with your line back.' },
+    withoutPar: 'Par is not complete yet: some of its cells stay empty.',
+  },
+  close: 'Close',
+  points: {
+    title: 'Points',
+    words: 'Each mark becomes points, the same for every sheet and homework. Rounds in class give no points.',
+    rule: 'What is not handed in, or not marked, has no points. It is not 0.',
+    byQuality: 'A homework round gets its level from decision quality',
+    from: (level: string): string => `${level} from (%)`,
+    early:
+      'Who skips the rest of a round lets its decisions pass, and they count. Late work is flagged, and loses nothing.',
+    kept: 'This browser remembers your numbers for this class.',
+    wrong: (most: number): string => `Type a number from 0 to ${most}, with two decimals at most.`,
+    usual: 'Back to the usual numbers',
+  },
+  gradebook: {
+    title: 'Gradebook',
+    why: 'Your learning platform knows students by its own ids. Export its list as CSV, and drop that file here.',
+    private: 'The list stays in this page. It is not sent to the server, and not stored.',
+    platforms: { moodle: 'Moodle', canvas: 'Canvas', brightspace: 'Brightspace' },
+    exportAt: {
+      moodle: 'Grades, Export, Plain text file.',
+      canvas: 'Grades, Export, Export Entire Gradebook.',
+      brightspace: 'Grades, Enter Grades, Export, with first and last name.',
+    },
+    importAt: {
+      moodle:
+        'In Moodle: Grades, Import, CSV file. Identify users by e-mail address. Map each column of points to a grade item, or to a new one.',
+      canvas: 'In Canvas: Grades, Import. The first time, choose “A new assignment” for each column.',
+      brightspace:
+        'In Brightspace: Grades, Enter Grades, Import. The first time, let it create new grade items, and set their maximum points.',
+    },
+    choose: 'Choose the list',
+    another: 'Another list',
+    refused: {
+      'too-large': 'This file is too large for the list of a course: at most 5 MB and 2,000 people.',
+      'not-text': 'This is a workbook. Export the list as CSV, or save it as CSV from your spreadsheet.',
+      unknown: 'No column of this file says who a student is. It needs names, and e-mail addresses or ids.',
+      empty: 'This file has no students. It needs a row of headings, and a row for each student.',
+      unreadable: 'This file could not be read. Choose it again.',
+    },
+    found: (platform: string, people: number): string => `A list for ${platform}. People in it: ${people}.`,
+    matched: (count: number, all: number): string =>
+      `Matched: ${count} of ${all}. The others are left out of the file.`,
+    allMatched: 'Every student is matched.',
+    takeGuesses: (count: number): string => (count === 1 ? 'The guess is right' : `All ${count} guesses are right`),
+    here: 'Name in this class',
+    there: 'Person in the list',
+    how: 'Match',
+    personFor: (name: string): string => `Who is ${name}?`,
+    pick: 'Choose …',
+    nobody: 'Nobody: leave out',
+    fitting: 'The name fits',
+    others: 'All others',
+    matches: { same: 'same name', chosen: 'your choice', guess: 'a guess', open: 'open' },
+    right: 'Right',
+    twice: 'joined twice: the better mark counts',
+    without: (names: string): string => `In the list, without a match here: ${names}.`,
+    withRounds: 'Add a column with one point for each round taken part in',
+    nothingMarked: 'Nothing is marked yet.',
+    nobodyMatched: 'Nobody is matched yet.',
+    save: (platform: string): string => `Save the file for ${platform}`,
+  },
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/term.ts')).texts

@@ -1,5 +1,36 @@
-import { texts as english } from './en/vote.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** Words of a vote's result, on all screens, and those with which an instructor leads through it. */
+export const english = {
+  result: 'What the class thinks',
+  first: 'First vote',
+  second: 'After the talk',
+  right: 'Right answer',
+  why: 'Why',
+  own: 'your answer',
+  percent: (percent: number): string => `${percent}%`,
+  sure: (percent: number): string => `${percent}% sure`,
+  advice: {
+    show: (percent: number): string => `${percent}% are right. Show the answer.`,
+    talk: (percent: number): string => `${percent}% are right. Let them talk to a neighbour, then vote again.`,
+    explain: (percent: number): string => `${percent}% are right. Explain it again.`,
+    unmarked: 'Mark the right answer to get advice.',
+  },
+  sees: {
+    nothing: 'Only you see this.',
+    votes: 'The class sees the votes.',
+    answer: 'The class sees the votes and the right answer.',
+  },
+  none: 'None',
+  stop: 'End the vote',
+  again: 'Talk, then vote again',
+  more: 'More choices',
+  reveal: 'Show the answer',
+  unmarked: 'Mark the right answer first.',
+  key: 'Ask',
+  keyAsked: 'Vote',
+  kinds: { label: 'What to ask', one: 'One question', survey: 'Before and after' },
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/vote.ts')).texts

@@ -1,5 +1,48 @@
-import { texts as english } from './en/wall.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
+
+/** What the wall says. No name of a student may stand here. */
+export const english = {
+  pageTitle: 'The wall, Netsplit',
+  open: (host: string): [string, string, string] => ['Open', host, 'and type'],
+  here: (here: number, seats: number): [string, string] => [String(here), here <= seats ? `of ${seats} here` : 'here'],
+  noAccount: 'No account, no email. You get a made-up name.',
+  join: 'join:',
+  round: (n: number): string => `round ${n}`,
+  nextRound: (n: number): string => `before round ${n}`,
+  briefing: 'Your mission',
+  earned: 'earned',
+  earnedBesidePar: (par: number): string => `earned, par ${par}`,
+  howEarned: 'Each right answer earns 1, mistakes cost. Par: what good bots earn.',
+  howEarnedAlone: 'Being right earns up to 100, mistakes cost. Par: what good bots earn.',
+  inTime: 'answered in time',
+  noneAnswered: 'No customer has been answered.',
+  slowest: (seconds: string): string => `The slowest answer took ${seconds} s`,
+  p99: (seconds: string): string => `99 of 100 answers came within ${seconds} s`,
+  fog: 'The fog lifts when the round ends.',
+  lifted: 'The fog has lifted. Watch your round from above.',
+  stopped: 'The world stands still.',
+  answered: 'answered',
+  ranOut: 'ran out',
+  wrong: 'wrong',
+  broke: 'a guarantee broke',
+  lastTen: 'The last 10 customers:',
+  lastCustomers: 'The last customers, oldest first',
+  nothingBroke: 'No guarantee broke.',
+  untried: 'Nothing tried a guarantee.',
+  more: (count: number): string => `and ${count} more`,
+  asked: (answered: number, asked: number): string => `${answered} of ${asked} have answered`,
+  talk: 'Talk to your neighbour. Then vote again.',
+  voteOver: 'The vote has ended.',
+  over: 'The class is over.',
+  overNote: 'Thank you for playing. Replays stay where they are.',
+  connecting: 'Looking for the class.',
+  noKey: 'This page needs the key of its class.',
+  noKeyNote: 'Open the wall from the cockpit: Share, then Open the wall.',
+  wrongKey: 'This key does not open the wall of this class.',
+  noClass: 'There is no class with this code any more.',
+  tooMany: 'Too many wrong keys came from this network. This page tries again by itself.',
+  lost: 'The server does not answer. What you see may be old.',
+}
 
 export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/wall.ts')).texts

@@ -18,6 +18,8 @@ const commandsIn = (text: string): string[] =>
     [...code.matchAll(/^ *npm run -s netsplit -- (.*)$/gm)].map(([, command = '']) => command),
   )
 
+const isSearch = (command: string): boolean => command.includes('--seeds')
+
 let folder = ''
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-docs-'))
@@ -30,15 +32,12 @@ beforeEach(() => {
 test.each(documents.filter(({ text }) => commandsIn(text).length > 0))(
   'the commands of $path run in order',
   async ({ text }) => {
-    for (const command of commandsIn(text)) {
+    // A search of many seeds takes too long, so only its arguments are checked.
+    for (const command of commandsIn(text).filter(isSearch))
+      expect(requestOf(command.split(/ +/).slice(1))?.seeds, command).toBeGreaterThan(1)
+    for (const command of commandsIn(text).filter(command => !isSearch(command))) {
       const [line = '', outputFile] = command.split(' > ')
-      const args = line.split(/ +/)
-      // A search of many seeds takes too long, so only its arguments are checked.
-      if (args.includes('--seeds')) {
-        expect(requestOf(args.slice(1))?.seeds, command).toBeGreaterThan(1)
-        continue
-      }
-      const { status, out, err } = await netsplit(args, folder)
+      const { status, out, err } = await netsplit(line.split(/ +/), folder)
       // Exit code 1 reports a violation, which some examples are meant to show.
       expect([status === 0 || status === 1, err, out !== ''], command).toEqual([true, '', true])
       if (outputFile !== undefined) writeFileSync(join(folder, outputFile), out)

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { addressOfSeat } from '../../client/link/storage/seats.ts'
-import { texts as english } from '../../client/texts/en/privacy.ts'
+import { english } from '../../client/texts/privacy.ts'
 import { texts as spanish } from '../../client/texts/es/privacy.ts'
 import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
 import { about, ask, namesIn, playedClass } from '../server/harness/shared-class.ts'

@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/card-links.ts'
+import type { english } from '../card-links.ts'
 import type { Words } from '../language.ts'
 
 export const texts: Words<typeof english> = {

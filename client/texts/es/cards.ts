@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/cards.ts'
+import type { english } from '../cards.ts'
 import type { Words } from '../language.ts'
 
 export const texts: Words<typeof english> = {

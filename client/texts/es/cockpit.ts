@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/cockpit.ts'
+import type { english } from '../cockpit.ts'
 import type { Words } from '../language.ts'
 
 const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`

@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/common.ts'
+import type { english } from '../common.ts'
 import type { Words } from '../language.ts'
 
 const timesText = (times: number): string => (times === 1 ? 'una vez' : `${times} veces`)

@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/direct.ts'
+import type { english } from '../direct.ts'
 import type { Words } from '../language.ts'
 
 export const texts: Words<typeof english> = {

@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/host.ts'
+import type { english } from '../host.ts'
 import type { Words } from '../language.ts'
 
 export const texts: Words<typeof english> = {

@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/replay.ts'
+import type { english } from '../replay.ts'
 import type { Words } from '../language.ts'
 
 const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+(?!\d))/g, '.')

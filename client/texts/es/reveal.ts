@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/reveal.ts'
+import type { english } from '../reveal.ts'
 import type { Words } from '../language.ts'
 import { and } from '../../../shared/i18n/format.ts'
 

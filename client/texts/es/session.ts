@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/session.ts'
+import type { english } from '../session.ts'
 import type { Words } from '../language.ts'
 
 export const texts: Words<typeof english> = {

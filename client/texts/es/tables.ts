@@ -1,4 +1,4 @@
-import type { texts as english } from '../en/tables.ts'
+import type { english } from '../tables.ts'
 import type { Words } from '../language.ts'
 
 export const texts: Words<typeof english> = {

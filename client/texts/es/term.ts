@@ -1,5 +1,5 @@
 import { termWords } from '../../../shared/lesson/term/words-es.ts'
-import type { texts as english } from '../en/term.ts'
+import type { english } from '../term.ts'
 import type { Words } from '../language.ts'
 
 export const texts: Words<typeof english> = {
