@@ -4,7 +4,7 @@ import type { HelloSelf } from './tutorial-mission.ts'
 
 /** The steps of the practice, in order. */
 export const STEPS = ['send', 'wait', 'other', 'silence', 'doubt', 'late', 'trust', 'asked', 'answer', 'done'] as const
-export type Step = (typeof STEPS)[number]
+type Step = (typeof STEPS)[number]
 
 /** Where the student is: the step, who was greeted first, and the other one, who will be slow. */
 export interface Progress {

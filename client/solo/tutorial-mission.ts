@@ -24,7 +24,7 @@ export interface Hello {
   refusal: never
 }
 /** `askedAtMs`: of a hello that has no answer yet; `greeted`: one was ever sent. */
-export interface Known {
+interface Known {
   belief: 'alive' | 'suspected'
   heardAtMs: ClockMs | null
   askedAtMs: ClockMs | null

@@ -4,8 +4,8 @@ import type { Spot, StagePacket } from './scene.ts'
 export const departShownMs = 900,
   arriveShownMs = 420
 /** A leaving packet fades here, whatever becomes of it; a lost one ends here. Shares of the way. */
-export const fadeShare = 0.55,
-  arriveFromShare = 0.8
+export const fadeShare = 0.55
+const arriveFromShare = 0.8
 
 const WHOLE = [0, 1] as const
 

@@ -11,7 +11,7 @@ export interface Clearing {
 }
 
 /** How many dot sizes there are. Few enough that one path a size is drawn. */
-export const fogSteps = 9
+const fogSteps = 9
 const pitchPx = 11,
   radiusPxMax = 7.2,
   tiltRadians = 0.35

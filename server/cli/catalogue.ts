@@ -18,7 +18,7 @@ function fieldWords(field: FaultField): string {
 }
 
 /** What a fault does, told by its first preset. */
-export function exampleOf(type: string, fault: Fault): string {
+function exampleOf(type: string, fault: Fault): string {
   return stepSentence({ do: 'fault', atMs: 0, type, params: fault.presets[0]?.params ?? {}, durationMs: null })
 }
 

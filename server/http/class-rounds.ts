@@ -67,11 +67,7 @@ function withSeats(
  * An instructor is told every cluster of every round, and a student those in which they had a seat. `record`: null when
  * nothing personal is left of the class.
  */
-export function roundsFor(
-  recordings: readonly NewRecording[],
-  record: ClassRecord | null,
-  asker: Asker,
-): PlayedRound[] {
+function roundsFor(recordings: readonly NewRecording[], record: ClassRecord | null, asker: Asker): PlayedRound[] {
   const satIn = ({ round, cluster }: NewRecording, id: string): boolean =>
     record !== null && seatingOf(record, round)?.clusters[cluster]?.includes(id) === true
   const rounds = new Map<number, PlayedRound>()

@@ -12,7 +12,7 @@ import type { Store } from '../store/types.ts'
  * of nothing as its own.
  */
 
-export const LEASE_MS = 5_000
+const LEASE_MS = 5_000
 const RENEW_MS = 1_000
 /** Two machines' clocks run at slightly different paces. */
 const MARGIN_MS = 100

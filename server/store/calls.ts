@@ -11,8 +11,8 @@ import type {
 } from './types.ts'
 
 /** The store's calls as they travel to a database: JSON as text, so that no thread copies trees. */
-export type WithText<T, K extends keyof T> = Omit<T, K> & { readonly [P in K]: string }
-export type ClassText = WithText<NewClass, 'body'>
+type WithText<T, K extends keyof T> = Omit<T, K> & { readonly [P in K]: string }
+type ClassText = WithText<NewClass, 'body'>
 export type ClassRowText = ClassText & { readonly closedAtMs: number | null }
 export type RecordText = WithText<NewRecord, 'body'>
 export type StoredText = RecordText & { readonly seq: number }

@@ -75,7 +75,7 @@ export interface Share {
  * A server on a database that several share. Its lease is on all of its classes at once; each class has its epoch as a
  * fencing token besides.
  */
-export interface LeaseHolder {
+interface LeaseHolder {
   readonly serverId: string
   /** Where the other servers reach it: `http://10.0.0.5:2567`. */
   readonly address: string
@@ -109,7 +109,7 @@ export interface SeenDates {
 }
 
 /** Which classes were not used for long: closed ones not since `closedBeforeMs`, open ones not since `openBeforeMs`. */
-export interface Unused {
+interface Unused {
   readonly nowMs: number
   readonly closedBeforeMs: number
   readonly openBeforeMs: number
@@ -118,7 +118,7 @@ export interface Unused {
 }
 
 /** Which classes are to be deleted: those in the bin since before `binnedBeforeMs`. */
-export interface Binned {
+interface Binned {
   readonly nowMs: number
   readonly binnedBeforeMs: number
 }

@@ -6,7 +6,7 @@ import type { Item, ItemKind } from '../../shared/wire/work.ts'
 import { checkRound } from './homework.ts'
 
 /** What is about to be handed in. Its size and depth are within the bounds; what it says nobody has looked at yet. */
-export interface Offer {
+interface Offer {
   readonly record: ClassRecord
   readonly item: Item
   readonly content: Json
@@ -15,7 +15,7 @@ export interface Offer {
 }
 
 /** `found` stands in every list beside the piece: a few hundred bytes. `reason`: a sentence for who handed it in. */
-export type Checked = { ok: true; found: Json } | { ok: false; reason: string }
+type Checked = { ok: true; found: Json } | { ok: false; reason: string }
 
 /** Runs before anything is stored. */
 export type Check = (offer: Offer) => Checked | Promise<Checked>

@@ -18,7 +18,7 @@ export const SAFETY_COST: { readonly [S in Severity]: number } = { severe: 12, l
  * needed, mostly a majority, without a break, for this share of the time the request had. No cluster can serve a
  * customer whose node is cut off (Gilbert and Lynch, 2002); a served request counts in any case.
  */
-export const REACHABLE_SHARE = 0.5
+const REACHABLE_SHARE = 0.5
 /** Of fewer answers the 99th percentile is the slowest, and is called that. */
 export const P99_ANSWERS_LEAST = 100
 

@@ -103,7 +103,7 @@ export interface Playing {
   clusters: readonly PlayingCluster[]
 }
 
-export interface PlayingCluster {
+interface PlayingCluster {
   recordingId: string
   seed: Seed
   name: string

@@ -213,5 +213,9 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
   }
 }
 
-/** Facts in English, as recordings are told on the command line. */
+/**
+ * Describes facts in English.
+ *
+ * @public client/localized/fact-words.ts uses this module as a whole, which knip cannot follow.
+ */
 export const { factWords, breachSentence, faultTitle } = tellingIn(english, faults, refusals)

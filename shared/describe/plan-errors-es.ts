@@ -40,7 +40,7 @@ const found: PlanErrorWords['found'] = {
 }
 
 /** What is wrong with a plan, in Spanish. */
-export const spanish: PlanErrorWords = {
+const spanish: PlanErrorWords = {
   expected,
   found,
   errors: {

@@ -50,7 +50,7 @@ const found: PlanErrorWords['found'] = {
 /** What a field of a plan must do or be, after `must`. */
 export const expectedWords = (what: PlanExpected): string => sentenceIn(expected, what) ?? ''
 
-export const english: PlanErrorWords = {
+const english: PlanErrorWords = {
   expected,
   found,
   errors: {

@@ -25,7 +25,7 @@ export interface Choice {
  * The text in parts, made as they are asked for, so that a long round never is one string; or why it cannot be written
  * so, in a sentence.
  */
-export type Written = { ok: true; parts: Iterable<string> } | { ok: false; error: string }
+type Written = { ok: true; parts: Iterable<string> } | { ok: false; error: string }
 
 /**
  * A form that other tools read: one file, and one line in the registry `formats`. No part holds a control character but

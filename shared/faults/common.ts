@@ -50,9 +50,9 @@ export const ppm = (params: FaultParams, name: string): number => whole(params, 
 export const includes = (value: unknown, node: NodeId): boolean => list(value).includes(node)
 
 /** Most faults end by themselves within ten minutes, or stay until healed. */
-export const DURATION_MS_MAX = 600_000
+const DURATION_MS_MAX = 600_000
 /** How long a fault lasts when nothing else is said. */
-export const DURATION_MS_USUAL = 30_000
+const DURATION_MS_USUAL = 30_000
 /** Most faults end by themselves or stay until healed. */
 export const lasting = {
   durationMsUsual: DURATION_MS_USUAL,

@@ -47,5 +47,9 @@ export const faults = {
 } as const satisfies FaultRegistry
 export type FaultId = keyof typeof faults
 
-/** The same for who is given an id as text: what it leads to may be undefined. */
+/**
+ * The same faults, typed for look-up by any string: the result may be undefined.
+ *
+ * @alias
+ */
 export const registry: FaultRegistry = faults

@@ -48,7 +48,7 @@ export function counted({ of, any, claims }: Shares, broken: readonly string[]):
 }
 
 /** From this share on, in percent, nothing that anybody could still do was likely to help. */
-export const NO_RETURN_PERCENT = 95
+const NO_RETURN_PERCENT = 95
 
 /**
  * The point of no return: the first fork time from which on a claim's share stays at 95% or more; null where it never

@@ -56,7 +56,7 @@ export function originOf(
 /**
  * `replaced`: others play the seat. `withdrawn`: by the fork itself. `refused`: `why` is what physics had against it.
  */
-export interface Dropped {
+interface Dropped {
   input: InputNo
   cause: 'replaced' | 'withdrawn' | 'refused'
   why: Refusal | null

@@ -17,7 +17,7 @@ import { worthShowing } from '../analysis/worst-first.ts'
 /** The one moment of a round that a whole class looks at. It names no cluster and no student. */
 
 /** A message that belongs to the moment, and when it counted. */
-export interface Arrow {
+interface Arrow {
   from: NodeId
   to: NodeId
   body: Shape['message']

@@ -18,7 +18,7 @@ import { watchQuality } from '../analysis/decisions/decision-quality.ts'
  * the case. So luck is called luck, and a sound decision that went wrong is no mistake.
  */
 
-export type Verdict = 'good' | 'unknowable' | 'luck' | 'mistake'
+type Verdict = 'good' | 'unknowable' | 'luck' | 'mistake'
 
 export type Moment = {
   atMs: SimMs

@@ -17,7 +17,7 @@ const FELT_MS = 10_000
 const ERROR_WEIGHT = 20
 
 /** What the node did not know: in the words of its mission, or one of the things that every mission has. */
-export type Blindness =
+type Blindness =
   | ({ kind: 'mission' } & Surprise)
   /** Nobody reached it; it reached nobody; a cut hid living peers; a peer that it took for alive had crashed. */
   | { kind: 'alone' | 'unheard' | 'hidden' | 'dead'; nodes: readonly NodeId[]; weight: number }

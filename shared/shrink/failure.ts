@@ -120,7 +120,7 @@ function figureShown(scenario: Scenario, round: Round, id: string): Shown | null
 }
 
 /** The same round with no misconception in it. */
-export const believingNothing = (round: Round): Round => ({ ...round, settings: { ...round.settings, beliefs: {} } })
+const believingNothing = (round: Round): Round => ({ ...round, settings: { ...round.settings, beliefs: {} } })
 
 /**
  * Where a failure first shows in a round; null when it does not. Throws `AssertionFailed` where the simulation does.

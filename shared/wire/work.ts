@@ -7,7 +7,7 @@ import type { Json } from '../sim/model/types.ts'
  */
 
 /** A worksheet, or a round that was played as homework. */
-export const ITEM_KINDS = ['sheet', 'round'] as const
+const ITEM_KINDS = ['sheet', 'round'] as const
 export type ItemKind = (typeof ITEM_KINDS)[number]
 
 /**

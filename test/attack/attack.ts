@@ -1,7 +1,7 @@
 import type { Victim } from './victim.ts'
 
 /** What an attack may use. */
-export interface Field {
+interface Field {
   /** The server under attack. A class plays there all the while. */
   victim: Victim
   /**

@@ -69,7 +69,7 @@ let ours: Promise<Browser> | null = null
  * The browser that all test files of this process share; each page is as on another laptop all the same. Nobody closes
  * it: it ends with the process.
  */
-export async function sharedBrowser(): Promise<Browser> {
+async function sharedBrowser(): Promise<Browser> {
   if (ours !== null && !(await ours).isConnected()) ours = null
   ours ??= chromium.launch({ executablePath: usualBrowser(), args: [...FLAGS, ...SHORT_LIVED_FLAGS] })
   return ours

@@ -52,7 +52,7 @@ export function rounds(): Round[] {
 }
 
 /** What a recording says of its own history. Throws when it has no end. */
-export function historyTold(recording: Recording): History {
+function historyTold(recording: Recording): History {
   const end = recording.entries.find(entry => entry.t === 'closed')
   if (end === undefined) throw new Error('the recording has no end')
   return {

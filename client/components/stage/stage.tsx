@@ -18,7 +18,7 @@ export interface StageProps {
 }
 
 /** What a screen reader hears of a node: its letter, its state in words, and the labels. */
-export function nodeWords(node: StageNode): string {
+function nodeWords(node: StageNode): string {
   const state = node.state === 'ok' ? null : texts.stage.states[node.state]
   return [
     node.own ? texts.stage.own(node.id) : node.id,

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 
-export interface ChartSeries {
+interface ChartSeries {
   label: string
   values: readonly (number | null)[]
   /** A dash tells lines apart without colour; absent: solid. */

@@ -14,12 +14,12 @@ import { texts } from '../../texts/common.ts'
 import { inOwnWords } from '../../texts/said.ts'
 import { onWake } from './wake-events.ts'
 
-export { glance, openClass } from '../api/classes.ts'
+export { openClass } from '../api/classes.ts'
 export { elapsedAt, leftAt } from './lobby-view.ts'
 export type { LobbyView } from './lobby-view.ts'
 
 /** `lost`: comes back by itself. `refused`: does not; `refusal` says why. */
-export type LinkState = 'connecting' | 'live' | 'lost' | 'refused'
+type LinkState = 'connecting' | 'live' | 'lost' | 'refused'
 
 export interface Link {
   readonly state: ReadonlySignal<LinkState>

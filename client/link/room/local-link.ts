@@ -45,7 +45,7 @@ export interface PlayedSoFar {
 }
 
 /** An input without its time: it happens now. */
-export type Now = Input extends infer One ? (One extends Input ? Omit<One, 'atMs'> : never) : never
+type Now = Input extends infer One ? (One extends Input ? Omit<One, 'atMs'> : never) : never
 
 export interface LocalLink extends Link {
   readonly sim: Simulation

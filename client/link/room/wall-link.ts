@@ -24,10 +24,10 @@ export interface WallKey {
  * `wrong`, `deleted`: asking again helps nothing. `tooMany`, `lost`: it is tried again. `gone`: the class is over, and
  * may still be deleted.
  */
-export type WallState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'gone' | 'deleted'
+type WallState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'gone' | 'deleted'
 
 /** `#CODE.KEY`; null for anything else. */
-export function readWallHash(hash: string): WallKey | null {
+function readWallHash(hash: string): WallKey | null {
   const [code = '', key = ''] = hash.replace(/^#/, '').split('.')
   return isCode(code.toUpperCase()) && key !== '' ? { code: code.toUpperCase(), key } : null
 }

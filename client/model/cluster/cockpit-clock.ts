@@ -6,7 +6,7 @@ import type { SimMs } from '../../../shared/sim/model/types.ts'
  */
 export const AHEAD_MS_MAX = 1_500
 /** A step back smaller than this, in simulated ms, is the network's jitter and is not shown. */
-export const JITTER_MS_MAX = 1_000
+const JITTER_MS_MAX = 1_000
 
 /**
  * A cluster's simulated time between two words from the room. The caller hands in its wall clock, in ms, so that it can

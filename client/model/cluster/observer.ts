@@ -10,8 +10,6 @@ import type { CutSpan } from './observed-faults.ts'
 import type { FaultSeen, Measured } from './fault-effects.ts'
 import { flights } from './messages-in-flight.ts'
 
-export type { FaultSeen } from './fault-effects.ts'
-
 /** A broken claim, as the judge reported it. The sentence is the claim's own, made of `values`. */
 export interface BreachSeen {
   n: FactNo
@@ -78,7 +76,7 @@ interface PowerChange {
 }
 
 /** Breaches kept: more than anybody reads in one round. */
-export const BREACHES_KEPT_MAX = 500
+const BREACHES_KEPT_MAX = 500
 /** The ring round a node is its student: full when they act, empty after so long. */
 const ACTED_MS = 60_000
 /** Words of a scene change at most this often. */

@@ -7,13 +7,13 @@ import type { Point } from '../../../shared/sim/model/shown/drawing.ts'
  * it needs. Lengths are in cells, counted from the upper left corner.
  */
 
-export interface Cell {
+interface Cell {
   stop: Stop
   column: number
   row: number
 }
 
-export interface Band {
+interface Band {
   part: Part
   row: number
   rows: number

@@ -30,7 +30,7 @@ export interface Placed {
   seat: number
 }
 /** A node that was down, with the places of its ends. */
-export interface PlacedDown extends Down {
+interface PlacedDown extends Down {
   at: number
   until: number
   seat: number

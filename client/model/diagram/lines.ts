@@ -8,7 +8,7 @@ import type { Round } from '../replay/replay.ts'
  * kept back on its way, or took longer than the mission's network takes while nothing is wrong with it. `open`: the
  * round ended before it did, or it goes on as another leg.
  */
-export type Fate = 'delivered' | 'late' | 'lost' | 'open'
+type Fate = 'delivered' | 'late' | 'lost' | 'open'
 
 /** One copy of a message on the diagram, or one leg of a copy that was kept back. */
 export interface Line {

@@ -18,7 +18,7 @@ const durationsMs: readonly number[] = [
 /** Of a fault that lasts long nobody wants less than this, in ms. */
 const leastOfLongMs = 5_000
 
-export const isNodes = (field: FaultField): field is Extract<FaultField, { type: 'nodes' | 'node' }> =>
+const isNodes = (field: FaultField): field is Extract<FaultField, { type: 'nodes' | 'node' }> =>
   field.type === 'nodes' || field.type === 'node'
 
 /** How long the fault may last: numbers in ms, null for until healed. */

@@ -25,7 +25,7 @@ export interface Coming {
 }
 
 /** A step is moved so far, in ms, by an arrow, and with Shift. */
-export const MOVE_MS = 1_000
+const MOVE_MS = 1_000
 export const MOVE_FAR_MS = 10_000
 
 const keyOf = ({ plan, id, atMs }: StepToCome): string => `${plan.name} ${plan.fromMs} ${id} ${atMs}`

@@ -16,7 +16,7 @@ const WAKING_MS = 6_000
 /** A bet that has stood for so long gives way to the next decision. */
 const STALE_MS = 8_000
 
-export interface AskedBet {
+interface AskedBet {
   bet: string
   values: readonly number[]
   askedMs: SimMs

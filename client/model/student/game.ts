@@ -21,7 +21,7 @@ import { texts } from '../../texts/play.ts'
 import { keepInEntry, showAddress } from '../../link/page/history-entry.ts'
 import { keepInTab } from '../../link/storage/tab.ts'
 
-export interface OwnPlace {
+interface OwnPlace {
   cluster: string
   node: string
   seats: LobbyCluster['seats']

@@ -17,9 +17,9 @@ import type { Crash, Did, Outcome, Said, Seat, Student } from './known.ts'
 import { nodeClock } from './node-clock.ts'
 import { inOwnWords } from '../../texts/said.ts'
 
-export const OUTCOMES_KEPT = 6,
-  OPERATIONS_KEPT = 64,
-  ANSWERED_KEPT = 64
+export const OUTCOMES_KEPT = 6
+const OPERATIONS_KEPT = 64
+const ANSWERED_KEPT = 64
 
 /**
  * All a student's page knows, folded from what the room sends. `now`: page time in ms. `onGap` is called when a step

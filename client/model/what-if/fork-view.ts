@@ -33,7 +33,7 @@ export interface Beside {
 }
 
 /** What a what-if changed, and what had no place in it. */
-export interface Forking {
+interface Forking {
   label: string
   atMs: SimMs
   kept: number

@@ -19,7 +19,7 @@ const width = 480,
 const linesMost = 5
 
 /** Round numbers from 0 on, a handful of them, the last one not below the most. */
-export function ticksTo(most: number): number[] {
+function ticksTo(most: number): number[] {
   const rough = Math.max(most, 1e-6) / linesMost,
     unit = 10 ** Math.floor(Math.log10(rough))
   const step = [1, 2, 2.5, 5, 10].map(one => one * unit).find(one => one >= rough) ?? rough

@@ -140,7 +140,7 @@ export const lineNeedsMs = ({ state, openMs, cutAfterMs }: LineSeen): number =>
   cutAfterMs === null || (state !== 'open' && state !== 'opening') ? 0 : cutAfterMs + cutMarginMs - openMs
 
 /** `line`: what was found of the connection. Where that fails, it says why, and joining has nothing to add. */
-export function joinFinding({ state, why, lacks, keepsNothing }: JoinSeen, line: Finding, done: boolean): Finding {
+function joinFinding({ state, why, lacks, keepsNothing }: JoinSeen, line: Finding, done: boolean): Finding {
   const words = texts.join,
     another = boot.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari)
   if (lacks.length > 0) return finding('bad', boot.lacks(lacks.join(', ')), another)

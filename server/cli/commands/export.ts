@@ -10,7 +10,7 @@ import { localeOf, oneOf, parse, UsageError } from '../usage.ts'
 
 const names = Object.keys(formats) as FormatName[]
 
-export const exportHelp = `netsplit export FILE --format FORMAT [--key KEY] [--out FILE] [--locale TAG]
+const exportHelp = `netsplit export FILE --format FORMAT [--key KEY] [--out FILE] [--locale TAG]
 
 Runs a recording again and writes what happened in a form that other tools read. No student's name is in it.
 

@@ -8,7 +8,7 @@ const SECONDS_MAX = 100_000_000
 /** Seconds for each point of the curve beside the one that was asked for. */
 const CURVE_SECONDS = 20_000
 
-export const labHelp = `netsplit lab heartbeat [options]
+const labHelp = `netsplit lab heartbeat [options]
 
 Nodes beat, now and then late; an observer polls them and suspects whoever has been silent for longer than the timeout. How often is it wrong,
 and how soon does it notice a crash? The long run, beside what calculus says, and a curve over other timeouts. All times in seconds.

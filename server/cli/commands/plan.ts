@@ -15,7 +15,7 @@ import { MINUTES_MAX, missionNamed } from '../sim-request.ts'
 import { parse, UsageError, whole } from '../usage.ts'
 import { clockText, inSeconds } from '../../../shared/i18n/format.ts'
 
-export const planHelp = `netsplit plan FILE [--json]
+const planHelp = `netsplit plan FILE [--json]
 netsplit plan --monkey SEED [options] > FILE
 netsplit plan --faults
 

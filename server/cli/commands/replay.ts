@@ -10,7 +10,7 @@ import { count, figureText, grouped } from '../print.ts'
 import { parse, UsageError } from '../usage.ts'
 import { clockText } from '../../../shared/i18n/format.ts'
 
-export const replayHelp = `netsplit replay FILE [--json]
+const replayHelp = `netsplit replay FILE [--json]
 
 Runs a recording again, compares its digests on the way, and lists the broken claims with their witnesses, and the figures
 that missed their objectives.
@@ -23,7 +23,7 @@ Exit status: 0 no claim broke and every digest agrees, 1 a claim broke, a digest
 2 bad arguments or no recording.`
 
 /** What `replay --json` prints. */
-export interface ReplayReport {
+interface ReplayReport {
   scenario: string
   cluster: string
   round: number

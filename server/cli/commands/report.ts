@@ -16,7 +16,7 @@ import { clockText } from '../../../shared/i18n/format.ts'
 
 const forms = ['text', 'json', 'csv'] as const
 
-export const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--table NAME] [--locale TAG]
+const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--table NAME] [--locale TAG]
 
 Runs a recording again and reports on the round and on each node: what customers got and how soon, errors by cause, queues, replication
 lag, missed heartbeats, clocks, time without a leader, the mission's figures, breaches, and how good the decisions were that students took.

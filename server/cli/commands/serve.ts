@@ -1,7 +1,7 @@
 import { fromWhereTheUserIs } from '../files.ts'
 import { parse, whole } from '../usage.ts'
 
-export const serveHelp = `netsplit serve [options]
+const serveHelp = `netsplit serve [options]
 
 Serves everything on one port, as npm start does, and prints the addresses to open.
 

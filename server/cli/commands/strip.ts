@@ -5,7 +5,7 @@ import { fromWhereTheUserIs, readText, writeText } from '../files.ts'
 import { count } from '../print.ts'
 import { parse, UsageError } from '../usage.ts'
 
-export const stripHelp = `netsplit strip FILE [--out FILE]
+const stripHelp = `netsplit strip FILE [--out FILE]
 
 Writes a recording again without what people typed into it. A recording holds no student's name of its own, but an instructor's question, its
 answers, or a note at a marked moment may name somebody. A question is called by its number from then on, and so are its answers; a note is gone.

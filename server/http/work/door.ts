@@ -24,7 +24,7 @@ const BODY_BYTES_MAX = Math.max(...Object.values(CONTENT_BYTES_MAX)) + 4_096
 const readJson = express.json({ limit: BODY_BYTES_MAX, type: 'application/json', strict: true })
 
 /** A request that was let in. `item` and `body` throw `WorkRefused` for what cannot be read. */
-export interface Admitted<A extends Asker> {
+interface Admitted<A extends Asker> {
   visit: Visit
   asker: A
   /** Of the path's `:student` and `:exercise`. */

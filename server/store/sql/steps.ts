@@ -8,7 +8,7 @@ import type { CallName, Calls } from '../calls.ts'
  */
 export type Value = string | number | Uint8Array | null
 /** One statement, to be run once for each list of values. */
-export interface Statement {
+interface Statement {
   readonly text: string
   readonly runs: readonly (readonly Value[])[]
 }

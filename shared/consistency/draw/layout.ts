@@ -49,7 +49,7 @@ export interface Bar {
   lane: number
 }
 
-export interface Row {
+interface Row {
   client: number
   bars: Bar[]
   lanes: number

@@ -30,7 +30,7 @@ export interface Problem {
 }
 
 /** Unanswered operations by their kinds, which come in the order of their first calls. */
-export interface Unanswered {
+interface Unanswered {
   count: number
   /** The kind of each group. */
   kind: Int32Array

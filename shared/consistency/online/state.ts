@@ -92,7 +92,7 @@ export interface Beginning {
 }
 
 /** What a witness is found in. */
-export interface Kept {
+interface Kept {
   since: Beginning
   /** Operations worked off since then, in the order of their answers. */
   past: Operation[]

@@ -28,7 +28,7 @@ export interface Planned {
 }
 
 /** `after`: for each of its operations which client asked for it, and how many answers that one had had. */
-export interface Group {
+interface Group {
   kind: number
   partition: number
   after: readonly { client: number; answers: number }[]

@@ -8,7 +8,7 @@ const SHAPES = ['constant', 'uniform', 'normal', 'exponential', 'log-normal', 'p
 type Shape = (typeof SHAPES)[number]
 
 /** The shape of the extra travel time: `spreadMs` on either side of the median, or how far above it 84% stay. */
-export function shapeOf(params: FaultParams): LatencyShape {
+function shapeOf(params: FaultParams): LatencyShape {
   const medianMs = whole(params, 'extraMs'),
     spreadMs = whole(params, 'spreadMs')
   const shape = SHAPES.find(one => one === params['shape']) ?? ('constant' satisfies Shape)

@@ -8,7 +8,7 @@ export const IDEA_LENGTH_MAX = 48
 export const ASK_LENGTH_MAX = 72
 
 /** A card's question as one that the class can vote on. */
-export interface Vote {
+interface Vote {
   /** Two to four. */
   options: readonly string[]
   /** The place of the right one among them; null where each can be defended. */

@@ -16,7 +16,7 @@ export interface CardPlace {
   es: CardPlaceWords
 }
 
-export interface CardPlaceWords {
+interface CardPlaceWords {
   title: string
   /** The terms that it explains, as the glossary of a mission or of the lesson spells them. */
   terms: readonly string[]

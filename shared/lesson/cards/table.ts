@@ -13,7 +13,7 @@ export const columnX = (column: number): number => TABLE.edge + TABLE.group + TA
 export type TableCell = string | readonly [columns: number, words: string]
 
 /** Rows under one name. A row that is alone in its group has no name of its own. */
-export interface TableGroup {
+interface TableGroup {
   name: string
   rows: readonly { name?: string; cells: readonly TableCell[] }[]
 }

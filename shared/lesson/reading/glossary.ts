@@ -4,7 +4,7 @@ import { cardPlaces, cardsOfTerm } from '../cards/registry.ts'
 type Language = 'en' | 'es'
 
 /** What a term means, and the missions that use it so, by id; none where it is the lesson's own meaning. */
-export interface Meaning {
+interface Meaning {
   text: string
   missions: readonly string[]
 }

@@ -15,7 +15,7 @@ export const minutesOf = ({ steps }: Pick<SessionPlan, 'steps'>): number => sum(
  * What is left of a step that is shortened, in whole minutes. Rounds and sheets have their own minutes; the other cues
  * share the rest evenly, and a short one takes half of its share.
  */
-export function shortenedMinutes({ minutes, cues }: SessionStep): number {
+function shortenedMinutes({ minutes, cues }: SessionStep): number {
   const timed = cues.flatMap(cue => ('minutes' in cue ? [cue.minutes] : [])),
     share = Math.max(0, minutes - sum(timed)) / Math.max(1, cues.length - timed.length)
   const saved = cues.map(cue => {

@@ -10,7 +10,6 @@ export const typed = (charsMax: number): z.ZodString => z.string().max(charsMax)
 export const whole = (most: number): z.ZodNumber => z.number().int().min(0).max(most)
 
 export const nodeId: z.ZodType<string> = z.enum(NODE_IDS)
-export const nodeIds = z.array(nodeId).max(NODE_IDS.length)
 
 /** A moment of a round or a length of time, in ms: at most a day. */
 export const timeMs = whole(86_400_000)

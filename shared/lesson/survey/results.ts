@@ -13,13 +13,13 @@ export interface Share {
   of: number
 }
 /** Null for a time whose sums are not shown. */
-export interface Shares {
+interface Shares {
   before: Share | null
   after: Share | null
 }
 
 /** What became of a misconception, the most pressing first. */
-export const FATES = ['stayed', 'came', 'shrank', 'went', 'rare'] as const
+const FATES = ['stayed', 'came', 'shrank', 'went', 'rare'] as const
 export type Fate = (typeof FATES)[number]
 
 export interface SurveyResults {

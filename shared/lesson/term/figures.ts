@@ -18,7 +18,7 @@ export interface RoundFigures {
 }
 
 /** Of the last student who had a seat. */
-export interface SeatFigures {
+interface SeatFigures {
   node: NodeId
   /** How much of the round they played it themselves, in percent, rounded up: 0 only if they never did. */
   played: number

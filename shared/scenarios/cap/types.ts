@@ -32,7 +32,7 @@ export interface Post {
   depth: number
 }
 /** A post as an entry of the list of the node that took it. */
-export interface Posted extends Post {
+interface Posted extends Post {
   node: NodeId
   entry: number
 }
@@ -70,7 +70,7 @@ export interface Cap {
 }
 
 /** How long a balance waits to be sure, and how much is paid beyond the own part when no loan can be had. */
-export interface Policy {
+interface Policy {
   patienceMs: number
   credit: number
 }

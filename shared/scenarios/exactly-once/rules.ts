@@ -19,7 +19,7 @@ const isAbout = (event: Event, { request, tries }: Payment): boolean =>
     : event.on !== 'message' || tries.keys.includes(event.letter.message.key)
 
 /** Payments of an event that have waited for as long as the till's backoff says. */
-export const overdue = (self: Self, event: Event): Payment[] =>
+const overdue = (self: Self, event: Event): Payment[] =>
   unanswered(self).filter(one => isAbout(event, one) && self.clockMs >= dueMs(self, one.tries))
 const booked = (self: Self, event: Event): Payment[] =>
   payments(self).filter(one => one.tries.booked !== null && isAbout(event, one))

@@ -14,7 +14,7 @@ const letterOf = (event: Event): number => (event.on === 'message' ? event.lette
 const inDoubt = (event: Event): NodeId | null => (event.on === 'alarm' ? doubted(event.name) : null)
 
 /** Whether the timeout of the peer that an alarm names has run out, and it is still believed alive. */
-export function ranOut(self: Self, event: Event): boolean {
+function ranOut(self: Self, event: Event): boolean {
   const peer = inDoubt(event),
     dueMs = peer === null ? null : doubtAtMs(self, peer)
   return dueMs !== null && self.clockMs >= dueMs

@@ -1,6 +1,6 @@
 import type { ClockMs, NodeId, Self as AnySelf } from '../../sim/model/types.ts'
 
-export type Belief = 'alive' | 'suspected'
+type Belief = 'alive' | 'suspected'
 
 export interface Heartbeat {
   /** Only numbers that were set by hand outlast a crash: what was heard is worth nothing when a node wakes. */

@@ -34,7 +34,7 @@ export const pageOf = (self: Self, { n }: Request): Page | undefined => self.mem
 export const requestOf = (self: Self, n: number): Request | undefined => self.requests.find(one => one.n === n)
 
 /** The part that a letter is about, while its customer waits and it has not come. */
-export function awaited(self: Self, { request, part }: Wanted): Fetch | undefined {
+function awaited(self: Self, { request, part }: Wanted): Fetch | undefined {
   const fetch = requestOf(self, request) && self.memory.pages[request]?.[part]
   return fetch?.got === null ? fetch : undefined
 }

@@ -42,7 +42,7 @@ export interface Wanted {
   page: number
   part: Part
 }
-export type Errand = Wanted & { from: NodeId }
+type Errand = Wanted & { from: NodeId }
 
 export type Message = ({ kind: 'get' } & Wanted) | ({ kind: 'part' } & Wanted) | ({ kind: 'busy' } & Wanted)
 

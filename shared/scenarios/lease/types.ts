@@ -49,7 +49,7 @@ export interface Lease {
 }
 
 /** A worker's wish for the lock. `ask` names it, and stays the same when it is sent again; `askedMs` does not. */
-export interface Ask {
+interface Ask {
   ask: number
   /** When this copy left, by the worker's clock. The grant brings it back, and the lease counts from it. */
   askedMs: ClockMs
@@ -70,7 +70,7 @@ export interface Grant extends Asker {
 }
 
 /** `cut`: whose lease still ran, and for how long. */
-export interface Granted {
+interface Granted {
   token: number
   node: NodeId
   cut: { node: NodeId; leftMs: number } | null

@@ -5,7 +5,7 @@ import type { Brought, Entry, LogicalClocks, Operation, Relation, Self, Stamp, V
 /** Durations in ms. What was not acknowledged is sent again every `repeatMs`, until a node sets another time. */
 export const timings = (level: Level): Timings => ({ repeatMs: level === 'L0' ? 16_000 : 8_000 })
 
-export const zero = (nodes: number): Stamp => [0, ...Array.from({ length: nodes }, () => 0)]
+const zero = (nodes: number): Stamp => [0, ...Array.from({ length: nodes }, () => 0)]
 /** The book is on disk. `sentAtMs`: when this node woke up, until it sends again. */
 export const state = (
   _id: NodeId,

@@ -49,7 +49,7 @@ export type Notes = {
   guessed: Gate | null
 }
 
-export type Memory = {
+type Memory = {
   /** Of the latest flights. */
   notes: { [flight: number]: Notes }
   /** Drawn at each start. The jitter of every rest is made from it, whether a rule or a student began the rest. */

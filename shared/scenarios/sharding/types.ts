@@ -4,7 +4,7 @@ import type { ClockMs, NodeId, Self as AnySelf } from '../../sim/model/types.ts'
 /** One of the ten parts of the key space, 0 to 9: the first digit of its keys. */
 export type Range = number
 /** What was written; every other key is 0. */
-export type Values = { [key: string]: number }
+type Values = { [key: string]: number }
 
 /** The data of a range. Its epoch begins at 1 and grows by one with each move. */
 export interface Shard {
@@ -20,7 +20,7 @@ export interface RangeMap {
 }
 
 /** A range that was given away, and of which the new owner has not said yet that it has it. */
-export interface Leaving {
+interface Leaving {
   shard: Shard
   to: NodeId
   /** The giver goes on serving from its old copy, against the rules. */

@@ -79,7 +79,7 @@ export interface Turn {
   phase: number
 }
 
-export type FaultFields = { readonly [name: string]: FaultField }
+type FaultFields = { readonly [name: string]: FaultField }
 export type FaultField =
   | Exclude<Field, { type: 'letter' | 'request' | 'peer' | 'stamp' | 'durable' }>
   /** A set of nodes: at least one, and not all where `proper` is set. */

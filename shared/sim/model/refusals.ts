@@ -19,7 +19,7 @@ export type Expected =
   | { code: 'nodes'; nodes: readonly NodeId[]; proper: boolean }
 
 /** A field or a parameter, by its name, that is not what it must be. */
-export interface WrongValue {
+interface WrongValue {
   code: 'must-be'
   name: string
   expected: Expected

@@ -16,7 +16,6 @@ import type {
   NodeId,
   OpenRequest,
   Self,
-  Settings,
   Shape,
   Timings,
   Trigger,
@@ -189,7 +188,7 @@ export interface Workload<S extends Shape> {
  * What an answer was worth to its customer. An error is no answer (Gilbert and Lynch, 2002); `unknown`: one that says
  * that it failed, though it may have been done.
  */
-export type Outcome = 'served' | 'refused' | 'unknown'
+type Outcome = 'served' | 'refused' | 'unknown'
 
 /**
  * What random plans may do in a mission: the faults that are keys, each with how long and with which parameters; what
@@ -394,5 +393,3 @@ export interface Scenario<S extends Shape = Shape> {
   /** Choices a well-playing node could have made at `event`; `nothing` is to let it pass. */
   allows(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): boolean
 }
-
-export type { Settings }

@@ -91,7 +91,7 @@ export interface NodeWorld {
   boots: number
 }
 
-export interface Barrier {
+interface Barrier {
   disk: Shape['disk']
   out: Outgoing[]
 }

@@ -11,7 +11,7 @@ import type { Burst } from '../model/fault.ts'
  */
 
 /** A second of a link's channel, in ms. */
-export const CHANNEL_MS = 1_000
+const CHANNEL_MS = 1_000
 const MILLION = 1_000_000
 
 /** Whether an unsigned 32-bit draw falls within a share in millionths. */

@@ -22,7 +22,7 @@ export function handOver(run: Run, seat: number, one: Held): void {
 }
 
 /** Handles one thing now. */
-export function handle(run: Run, seat: number, one: Held): void {
+function handle(run: Run, seat: number, one: Held): void {
   switch (one.kind) {
     // It reached the machine before or during the wait: a cut that began since does not call it back.
     case 'deliver':

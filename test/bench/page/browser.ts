@@ -7,7 +7,7 @@ import { browserPath } from '../../needs.ts'
  * down.
  */
 
-export const VIEWPORT = { width: 1366, height: 768 }
+const VIEWPORT = { width: 1366, height: 768 }
 const FLAGS = [
   '--no-sandbox',
   '--disable-quic',

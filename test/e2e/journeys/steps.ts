@@ -5,7 +5,7 @@ import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import type { Site } from '../browser.ts'
 
-export const CLASS_TITLE = 'Distributed systems, day 1'
+const CLASS_TITLE = 'Distributed systems, day 1'
 const NODES = 3
 
 export interface OpenClass {

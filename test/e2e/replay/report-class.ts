@@ -8,7 +8,7 @@ import { play } from '../../shared/analysis/decisions.ts'
  * A round of a class of three clusters, as the server would answer for it. In each a student sits at A, and bots at the
  * others.
  */
-export const CLUSTERS = [
+const CLUSTERS = [
   ['heron', 'Heron', 'eager', 4],
   ['osprey', 'Osprey', 'overconfident', 4],
   ['plover', 'Plover', 'idle', 1],
@@ -44,7 +44,7 @@ export function classTexts(): { readonly [id: string]: string } {
 }
 
 /** What the server tells one who asks. A student is told all that is theirs: the name of A. */
-export function aboutOf(id: string, viewer: AboutViewer): RecordingAbout {
+function aboutOf(id: string, viewer: AboutViewer): RecordingAbout {
   const name = viewer === 'anyone' ? null : (NAMES[id] ?? null)
   return {
     viewer,

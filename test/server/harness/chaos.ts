@@ -29,7 +29,7 @@ export const begunIn = (host: TestPage, cluster = 0): FactOf<'fault-started'>[] 
   factsOf(host, cluster).filter(fact => fact.kind === 'fault-started')
 export const endedIn = (host: TestPage, cluster = 0): string[] =>
   factsOf(host, cluster).flatMap(fact => (fact.kind === 'fault-ended' ? [fact.fault] : []))
-export const nowOf = (host: TestPage): number => Math.max(0, ...(host.all('times').at(-1)?.nowMs ?? []))
+const nowOf = (host: TestPage): number => Math.max(0, ...(host.all('times').at(-1)?.nowMs ?? []))
 export const passed = (host: TestPage, atMs: number): Promise<true> => until(`${atMs} ms`, () => nowOf(host) >= atMs)
 export const refused = (reason: string | RegExp): Answer => ({
   ok: false,

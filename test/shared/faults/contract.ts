@@ -20,7 +20,7 @@ import type { Struck } from './traffic.ts'
 export const IDS = nodeIds(NODES)
 const LASTS_MS = 20_000
 const lastsMs = (definition: Definition): number => definition.lastsMs ?? LASTS_MS
-export const struckBy = (type: string, definition: Definition, ending: Struck['ending']): Struck => ({
+const struckBy = (type: string, definition: Definition, ending: Struck['ending']): Struck => ({
   type,
   params: definition.sample,
   lastsMs: lastsMs(definition),

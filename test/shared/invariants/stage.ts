@@ -86,7 +86,7 @@ const textsOf = (steps: readonly Step[]): string[] => [
 const read = (text: string): Json => JSON.parse(text) as Json
 
 /** The puppets' mission for one script, judged by these claims. */
-export function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[], stage: Stage = {}): Scenario {
+function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[], stage: Stage = {}): Scenario {
   const { asks = [], timings = {}, latencyMs = 100 } = stage
   const text = choice('Text', textsOf(steps))
   const mission: Scenario<Puppet> = {

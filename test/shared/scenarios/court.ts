@@ -5,7 +5,7 @@ import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { FactNo, Json, NodeId, Shape, SimMs } from '../../../shared/sim/model/types.ts'
 import { ofBreach } from '../invariants/contract.ts'
 
-export interface Verdict {
+interface Verdict {
   claim: string
   key: string
   atMs: SimMs

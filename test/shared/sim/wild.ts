@@ -72,7 +72,7 @@ type Spec = ActionSpec<Shape, Shape['action']>
 const specsOf = (scenario: Scenario): [string, Spec][] => Object.entries(scenario.actions as { [kind: string]: Spec })
 
 /** A click that the page offers at this node now; null when there is none. */
-export function legalClick(scenario: Scenario, node: NodeWorld, chance: Chance): RecordedAction | null {
+function legalClick(scenario: Scenario, node: NodeWorld, chance: Chance): RecordedAction | null {
   const { self } = node
   // Who is down has a screen without keys.
   if (!node.up) return null
@@ -102,7 +102,7 @@ export function legalClick(scenario: Scenario, node: NodeWorld, chance: Chance):
  * Any action at all: of the mission with random fields, of another kind, with fields too few, too many or of the wrong
  * sort.
  */
-export function anyClick(scenario: Scenario, node: NodeWorld, chance: Chance): RecordedAction {
+function anyClick(scenario: Scenario, node: NodeWorld, chance: Chance): RecordedAction {
   const [kind, spec] = one(chance, specsOf(scenario))
   const action: RecordedAction = {
     kind: chance(0, 19) === 0 ? one(chance, ['fly', '', 'constructor', '__proto__']) : kind,
@@ -164,7 +164,7 @@ export interface Wild {
 }
 
 /** Settings of a round in which students and bots sit side by side. */
-export function wildSettings(scenario: Scenario, seed: Seed, options: WildOptions): Settings {
+function wildSettings(scenario: Scenario, seed: Seed, options: WildOptions): Settings {
   const chance = chanceOf(seed, 'settings')
   const playedBy = Array.from({ length: options.nodes }, (): PlayedBy => (chance(0, 2) === 0 ? 'bot' : 'student'))
   return {

@@ -12,7 +12,7 @@ import type { Source } from './source.ts'
 import { clockText } from '../../../../shared/i18n/format.ts'
 
 /** An operation of a witness as it is printed. */
-export interface WitnessOperation {
+interface WitnessOperation {
   id: number
   client: number
   f: string

@@ -14,7 +14,7 @@ export const PAIRS: readonly (readonly [first: number, second: number])[] = [
 ]
 
 /** The node of a lane stamps or applies a request, by its place in `verbs`. A request's first event stamps it. */
-export interface HistoryEvent {
+interface HistoryEvent {
   lane: number
   request: number
 }

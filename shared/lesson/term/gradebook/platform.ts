@@ -1,7 +1,7 @@
 import type { Cell } from '../../../export/csv-dialect.ts'
 
 /** Where a platform's list says who a row is, as numbers of columns. */
-export interface Layout {
+interface Layout {
   /** What goes back into the file for the platform, in this order, heading included. */
   identity: readonly number[]
   /** What the platform knows a person by. A row in which all of these are empty is nobody's. */
@@ -11,7 +11,7 @@ export interface Layout {
 }
 
 /** One person's row of a gradebook. `points`: for each column; null where there is no grade. */
-export interface Graded {
+interface Graded {
   identity: readonly string[]
   points: readonly (number | null)[]
 }

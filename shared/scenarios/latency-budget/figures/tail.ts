@@ -14,11 +14,11 @@ export const COLUMN_MS = 2_000,
 /** The latest so many pages are shown: five of them lie beyond the p99. */
 export const PAGES_MAX = 500
 /** Settings that saw fewer pages were only passed on the way to others, and are nothing to compare with. */
-export const PAGES_MIN = 30
+const PAGES_MIN = 30
 /** Of fewer pages the p99 is only the slowest. */
 export const P99_PAGES_MIN = 100
 /** So many earlier settings are remembered. */
-export const TRIED_MAX = 6
+const TRIED_MAX = 6
 
 interface Waited {
   ms: number
@@ -37,7 +37,7 @@ export type Spread = {
   missedBy: { [P in Part]: number }
 }
 /** Settings that a cluster has left, and what came of them. */
-export type Tried = { policy: Policy; pages: number; p99Ms: number }
+type Tried = { policy: Policy; pages: number; p99Ms: number }
 /** `now` and `before` are null where there is no page yet. `tried`: the newest first. */
 export type Tail = { now: Spread | null; before: Spread | null; tried: Tried[] }
 

@@ -133,13 +133,13 @@ export interface SmallTable {
 }
 
 /** One screen: of each rule a bold start and the rest. */
-export interface RuleCard {
+interface RuleCard {
   title: string
   rules: readonly { strong: Timed; rest: Timed }[]
 }
 
 /** A role as its player is told of it. `name`: a word or two. `youAre`: what it is and does, in one sentence. */
-export interface RoleWords {
+interface RoleWords {
   name: string
   youAre: string
   ruleCard: RuleCard

@@ -20,14 +20,12 @@ export interface Definition {
   checks: { readonly [what: string]: Check }
 }
 
-export interface Check {
+interface Check {
   /** Holds what the registry's fault does over 100,000 draws against the definition; throws `Deviation`. */
   holds(registry: FaultRegistry): void
   /** Wrong copies of the fault, by what is wrong with them: `holds` must tell each from the true one. */
   planted: { readonly [wrong: string]: (fault: Fault) => Fault }
 }
-
-export const none: Touched = { nodes: [], links: [] }
 
 /** Every direction of a link between two of the nodes for which `test` holds. */
 export function linksWhere(ids: readonly NodeId[], test: (from: NodeId, to: NodeId) => boolean): Touched {

@@ -44,7 +44,7 @@ const calm: Step[] = [
 ]
 
 const beats: { readonly [hand: string]: string } = { rock: 'scissors', paper: 'rock', scissors: 'paper' }
-export const merges: { readonly [by: string]: Merge } = {
+const merges: { readonly [by: string]: Merge } = {
   maximum: (left, right) => Math.max(Number(left), Number(right)),
   sum: (left, right) => Number(left) + Number(right),
   newcomer: (_left, right) => right,

@@ -28,7 +28,7 @@ export function anyClaim(type: string, init: Json, limits: OnlineLimits = ONLINE
 }
 
 /** The facts that events of a history make up. */
-export function factsOf(events: readonly Event[]): Fact[] {
+function factsOf(events: readonly Event[]): Fact[] {
   return events.map((event, n) => {
     const { id, client, f, key, arg } = event.operation
     const head = {

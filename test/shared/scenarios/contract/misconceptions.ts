@@ -7,7 +7,7 @@ import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import { nodesFor } from './rounds.ts'
 
 /** Seeds within which a misconception must show. */
-export const SEEDS_MAX = 1_000
+const SEEDS_MAX = 1_000
 const DURATION_MS = 300_000
 
 /** Round number `seed` of a misconception: half of them under the mission's own plan, half under random chaos. */
@@ -19,11 +19,6 @@ export function wrongPlan(scenario: Scenario, rules: string, seed: Seed): RoundP
     durationMs: DURATION_MS,
     chaos: seed % 2 === 0 ? 'default' : 'monkey',
   })
-}
-
-export interface Exposed {
-  claim: string
-  facts: Fact[]
 }
 
 /**

@@ -17,7 +17,7 @@ import type { Level } from '../../../../shared/sim/model/types.ts'
 export const mission = scenarios['replicated-log']!
 
 /** A log of empty entries of these terms. */
-export const logOf = (terms: readonly number[]): Entry[] =>
+const logOf = (terms: readonly number[]): Entry[] =>
   terms.map((term, place) => ({ written: place + 1, term, command: null }))
 
 /** A leader's letter of term `term`, with `count` entries of the term `of` after the entry `prev`. */
