@@ -51,6 +51,7 @@ const common: TestUserConfig = {
   // function, which slows simulations by a third.
   server: { deps: { external: [new RegExp(`^${root}/(shared|server)/`)] } },
   env: { LOG_LEVEL: 'warn' },
+  setupFiles: 'test/tools/capture-logs.ts',
   // Timeouts only end a test that hangs. They are long so that a slow or busy machine passes too.
   testTimeout: 300_000,
   hookTimeout: 120_000,

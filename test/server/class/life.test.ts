@@ -291,7 +291,7 @@ describe('the life of a class', () => {
     })
     expect(ada.heard.slice(heard).map(one => one.type)).toEqual(['ack'])
     const snapshots = ben.all('self').length
-    await done(host.command({ kind: 'speed', speed: 10 }))
+    await done(host.command({ kind: 'speed', speed: 4 }))
     await until('the restart', () => ben.all('self').length > snapshots)
     expect(ben.all('self').at(-1)).toMatchObject({ crashed: null, self: { inbox: [], memory: { role: 'follower' } } })
     const woken = await ada.first('step', one => one.seen.some(seen => seen.kind === 'resumed'))
