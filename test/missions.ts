@@ -17,7 +17,8 @@ export const engineMissions: Missions =
   import.meta.env.MODE === 'test' ? only(['election', 'lease', 'replicated-log']) : scenarios
 
 /** The missions for the long searches of the soak: all of them, or only one when `SOAK_SLICE` is set. */
-export const searchedMissions: Missions = only(missionsOfSlice(Object.keys(scenarios)))
+export const searchedMissions: Missions =
+  import.meta.env.MODE === 'soak' ? only(missionsOfSlice(Object.keys(scenarios))) : scenarios
 
 /** A value that a check uses for every mission, and the missions that need another one. */
 interface Threshold<T> {
