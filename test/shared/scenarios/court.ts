@@ -26,7 +26,7 @@ export interface Court {
   wait(untilMs: SimMs): void
   says(atMs: SimMs, from: NodeId, to: NodeId, body: Shape['message'], arrivals?: number[]): FactNo
   hears(atMs: SimMs, node: NodeId, from: NodeId, body: Shape['message']): FactNo
-  does(atMs: SimMs, node: NodeId, action: Shape['action'], on?: { message?: string }): FactNo
+  does<A extends Shape['action']>(atMs: SimMs, node: NodeId, action: A, on?: { message?: string }): FactNo
   answers(atMs: SimMs, node: NodeId, reply: Shape['reply']): FactNo
   crashes(atMs: SimMs, node: NodeId): FactNo
   restarts(atMs: SimMs, node: NodeId): FactNo

@@ -129,9 +129,12 @@ test('rounds of every size and many seeds shrink rightly', () => {
 })
 
 test('rounds in which students click as they like shrink too: their clicks, seats and levels are inputs like faults', () => {
-  // Something breaks in one round of five: the first two are such rounds.
+  // About one round in five has a violation. Which ones do changes with the fault registry, so the test goes on to
+  // further seeds until it has shrunk enough of them.
+  const roundsMin = draws({ test: 2, soak: 26 })
   let tried = 0
-  for (const seed of seedsTo(draws({ test: 0, soak: 24 }), [21, 1])) {
+  for (const [index, seed] of seedsTo(100, [21]).entries()) {
+    if (index >= roundsMin && tried > 5) break
     const { settings, inputs, facts } = playWild(election, seed, {
       nodes: 5,
       durationMs: 120_000,

@@ -44,7 +44,8 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
           return whole.length > 0 && !whole.some(([, long]) => text.includes(long))
         }),
       )
-    expect(wrong).toEqual([])
+    const hint = `A duration that equals one of the mission's timings must be written as: ${differ.map(([, both]) => both).join(', ')}`
+    expect(wrong, hint).toEqual([])
   })
 })
 

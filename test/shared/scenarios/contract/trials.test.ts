@@ -103,7 +103,7 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, scenario)
       expect(brokeUntried(scenario)).toEqual([]))
   test('[TRIALS-2] who touches no key keeps no promise', () => expect(keptAsleep(scenario)).toEqual([]))
   test('[TRIALS-3] good play under the own plan is tried in everything that it promises', () =>
-    expect(neverTried(scenario)).toEqual([]))
+    expect(neverTried(scenario), 'invariants that correct bots never both exercised and kept').toEqual([]))
   test('[TRIALS-4] the simulation never looks at trials, and they change no fact', () => {
     const { facts, digest } = leftBy(scenario),
       before = JSON.stringify(facts)
