@@ -16,7 +16,7 @@ const LAYERS: Record<string, string[][]> = {
     ['seat'],
     ['classroom', 'describe'],
     ['chaos'],
-    ['scenarios'],
+    ['missions'],
     ['invariants'],
     ['consistency', 'faults', 'lab'],
     ['sim'],
@@ -37,7 +37,7 @@ const LAYERS: Record<string, string[][]> = {
 }
 
 /** Directories that must compute the same result in every JavaScript engine: no packages, clock, randomness or I/O. */
-const PURE = ['sim', 'faults', 'consistency', 'invariants', 'scenarios', 'i18n'].map(layer => `shared/${layer}`)
+const PURE = ['sim', 'faults', 'consistency', 'invariants', 'missions', 'i18n'].map(layer => `shared/${layer}`)
 const IMPURE_GLOBALS = 'Date setTimeout setInterval setImmediate queueMicrotask performance process fetch crypto'
 /** `Math.random`, and the functions whose last bit differs between engines. */
 const IMPURE_MATH =
@@ -64,7 +64,7 @@ const layerBoundaries = Object.entries(LAYERS).flatMap(([directory, rows]) =>
 const boundaries: Boundary[] = [
   ...layerBoundaries,
   // Missions name faults by id, so that a fault plan can be read without loading them.
-  { from: 'shared/scenarios', to: 'shared/faults' },
+  { from: 'shared/missions', to: 'shared/faults' },
   { from: 'shared', to: 'server' },
   { from: 'shared', to: 'client' },
   { from: 'server', to: 'client' },

@@ -1,5 +1,5 @@
 // Which missions a test covers in each tier, and the exceptions that single missions need.
-import { scenarios } from '../shared/scenarios/index.ts'
+import { scenarios } from '../shared/missions/index.ts'
 import type { Scenario } from '../shared/sim/model/scenario.ts'
 import { missionsOfSlice } from './tools/soak-slice.ts'
 

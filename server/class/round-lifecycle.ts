@@ -1,7 +1,7 @@
 import { debrief } from '../../shared/classroom/class-phases.ts'
 import type { Playing } from '../../shared/classroom/class-record.ts'
 import { seatOf } from '../../shared/classroom/seats.ts'
-import { scenarios } from '../../shared/scenarios/index.ts'
+import { scenarios } from '../../shared/missions/index.ts'
 import { journal } from '../infra/journal.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { Replayer } from '../round/cluster/cluster.ts'

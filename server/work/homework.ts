@@ -10,7 +10,7 @@ import type { Exercise, WantedExercise } from '../../shared/classroom/exercises.
 import { checkSteps, foundIn } from '../../shared/lesson/homework/check.ts'
 import type { Found } from '../../shared/lesson/homework/result.ts'
 import { isFilledBy, isSheetId } from '../../shared/lesson/sheets/ids.ts'
-import { scenarios } from '../../shared/scenarios/index.ts'
+import { scenarios } from '../../shared/missions/index.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import type { Json } from '../../shared/sim/model/types.ts'
 import { roundItemOf } from '../../shared/wire/homework.ts'

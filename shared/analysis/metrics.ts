@@ -1,5 +1,5 @@
-import { addTime, newSteps, percentileMs } from '../scenarios/percentiles.ts'
-import type { Steps } from '../scenarios/percentiles.ts'
+import { addTime, newSteps, percentileMs } from '../missions/percentiles.ts'
+import type { Steps } from '../missions/percentiles.ts'
 import { beats, behindBy, ERROR_CAUSES, foldLoad, newLoad, PERCENTILES } from './load.ts'
 import type { ErrorCause, LoadState, Measured } from './load.ts'
 import type { Fact } from '../sim/model/facts.ts'

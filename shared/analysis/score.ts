@@ -1,5 +1,5 @@
-import { addTime, newSteps, percentileMs } from '../scenarios/percentiles.ts'
-import type { Steps } from '../scenarios/percentiles.ts'
+import { addTime, newSteps, percentileMs } from '../missions/percentiles.ts'
+import type { Steps } from '../missions/percentiles.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
 import type { Need, Scenario } from '../sim/model/scenario.ts'

@@ -1,5 +1,5 @@
 import type { ChaosPlan } from '../chaos/plan.ts'
-import { scenarios } from '../scenarios/index.ts'
+import { scenarios } from '../missions/index.ts'
 import { wrongChoice } from '../sim/create.ts'
 import type { Seed } from '../sim/model/types.ts'
 import { no, yes } from './class-record.ts'

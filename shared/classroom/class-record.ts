@@ -1,7 +1,7 @@
 import type { ChaosPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
 import type { EarlierSeatings, Seating } from './seatings.ts'
-import { FIRST_MISSION, scenarios } from '../scenarios/index.ts'
+import { FIRST_MISSION, scenarios } from '../missions/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { RunningSession } from './session/plan.ts'

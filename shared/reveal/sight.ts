@@ -7,7 +7,7 @@ import type { TrueMap } from './truth.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'
 import { fail } from '../sim/model/assert.ts'
 import { mapOf, truthOf } from './truth.ts'
-import { nodesWhere } from '../scenarios/from-above.ts'
+import { nodesWhere } from '../missions/from-above.ts'
 
 /** A node's map beside the truth: at the end of a round, and where the two differed most. */
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
 import { registry } from '../../shared/faults/index.ts'
-import { scenarios } from '../../shared/scenarios/index.ts'
+import { scenarios } from '../../shared/missions/index.ts'
 import { readFiles } from '../tidy/sources.ts'
 import { documentAt, documents, tableRows } from './documents.ts'
 

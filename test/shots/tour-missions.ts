@@ -1,4 +1,4 @@
-import { scenarios } from '../../shared/scenarios/index.ts'
+import { scenarios } from '../../shared/missions/index.ts'
 import { clusterOf } from '../../shared/sim/create.ts'
 import type { Scenario } from '../../shared/sim/model/scenario.ts'
 import type { Level, SimMs } from '../../shared/sim/model/types.ts'

@@ -1,4 +1,4 @@
-import { scenarios } from '../../shared/scenarios/index.ts'
+import { scenarios } from '../../shared/missions/index.ts'
 import type { Walk } from './tour-class.ts'
 import type { Recording } from '../../shared/recording/format.ts'
 import type { SimMs } from '../../shared/sim/model/types.ts'

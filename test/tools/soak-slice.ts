@@ -3,7 +3,7 @@
 // A slice therefore holds one search for one mission, and a share of the other files.
 
 export const SEARCHES = ['clicking.test.ts', 'good.test.ts', 'hunt/hunt.test.ts', 'searched/searched.soak.ts'].map(
-  file => `test/shared/scenarios/contract/${file}`,
+  file => `test/shared/missions/contract/${file}`,
 )
 /** Into how many shares the other files are divided. */
 const SHARES = 40

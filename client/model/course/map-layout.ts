@@ -1,5 +1,5 @@
-import { PARTS } from '../../../shared/scenarios/place.ts'
-import type { Part, Stop } from '../../../shared/scenarios/place.ts'
+import { PARTS } from '../../../shared/missions/place.ts'
+import type { Part, Stop } from '../../../shared/missions/place.ts'
 import type { Point } from '../../../shared/sim/model/shown/drawing.ts'
 
 /**

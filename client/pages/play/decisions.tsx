@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { saidAt } from '../../../shared/scenarios/said-at.ts'
+import { saidAt } from '../../../shared/missions/said-at.ts'
 import type { Level, Self, SimMs } from '../../../shared/sim/model/types.ts'
 import type { QualityTold } from '../../../shared/analysis/public-figures.ts'
 import { texts } from '../../texts/play.ts'

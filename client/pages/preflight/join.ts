@@ -1,7 +1,7 @@
 import { texts as common } from '../../texts/common.ts'
 import { dial, DialError, ProxyError } from '../../link/room/join-room.ts'
 import type { Wire } from '../../link/room/join-room.ts'
-import { missions } from '../../../shared/scenarios/registry.ts'
+import { missions } from '../../../shared/missions/registry.ts'
 import type { JoinSeen } from './findings.ts'
 import { TRIAL_PLACE } from '../../../shared/wire/preflight.ts'
 import { cleanName, proposeName } from '../../../shared/classroom/names.ts'

@@ -1,7 +1,7 @@
 import { chosenSteps } from '../../../shared/chaos/repeat-plan.ts'
 import { wrongPlan } from '../../../shared/chaos/validate-plan.ts'
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { ClassRecord, Playing } from '../../../shared/classroom/class-record.ts'
 import { NO_PLAN } from '../../round/cluster/cluster-plans.ts'
 import type { OwnPlan } from '../../round/cluster/cluster-plans.ts'

@@ -6,7 +6,7 @@ import { watchQuality } from '../../../shared/analysis/decisions/decision-qualit
 import type { QualityWatch } from '../../../shared/analysis/decisions/decision-quality.ts'
 import { inputsOf, lengthOf } from '../../../shared/recording/format.ts'
 import type { Entry, Header } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { assert } from '../../../shared/sim/model/assert.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Input } from '../../../shared/sim/model/inputs.ts'

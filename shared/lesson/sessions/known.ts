@@ -1,6 +1,6 @@
 import type { Cue, SessionPlan } from '../../classroom/session/plan.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
-import { stops } from '../../scenarios/registry.ts'
+import { stops } from '../../missions/registry.ts'
 import { CARD_IDS } from '../cards/ids.ts'
 import { SHEET_IDS } from '../sheets/ids.ts'
 

@@ -11,7 +11,7 @@ import type { Cue, CueAt, RunningSession, SessionFaults, SessionPlan } from '../
 import { SENTENCE_COUNT } from '../../classroom/session/shown.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
 import { MINUTES_USUAL } from '../../classroom/round-length.ts'
-import { scenarios } from '../../scenarios/index.ts'
+import { scenarios } from '../../missions/index.ts'
 import { positionOf } from '../../sim/model/shown/position.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
 import {

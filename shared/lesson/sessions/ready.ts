@@ -1,8 +1,8 @@
 import { SESSION_FORMAT } from '../../classroom/session/plan.ts'
 import type { Cue, SessionMission, SessionPlan, SessionStep, WhenLate } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/shown.ts'
-import type { Stop } from '../../scenarios/place.ts'
-import { stops } from '../../scenarios/registry.ts'
+import type { Stop } from '../../missions/place.ts'
+import { stops } from '../../missions/registry.ts'
 import type { CardId } from '../cards/ids.ts'
 import type { SheetId } from '../sheets/ids.ts'
 

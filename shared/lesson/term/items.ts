@@ -1,5 +1,5 @@
 import type { Exercise } from '../../classroom/exercises.ts'
-import { stops } from '../../scenarios/registry.ts'
+import { stops } from '../../missions/registry.ts'
 import { readOccasion } from '../../wire/work.ts'
 import type { HandedPiece, Item } from '../../wire/work.ts'
 import { resultOf } from '../homework/result.ts'

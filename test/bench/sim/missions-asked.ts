@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 
 /**

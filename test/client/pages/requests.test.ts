@@ -6,7 +6,7 @@ import { Keys } from '../../../client/pages/play/round/keys.tsx'
 import { Requests } from '../../../client/pages/play/round/requests.tsx'
 import { runThrough } from '../../../shared/recording/run-steps.ts'
 import { revealSteps } from '../../../shared/reveal/reveal.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { sit } from '../../shared/reveal/students.ts'
 
 const within = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =>

@@ -4,7 +4,7 @@ import { searchOf } from '../../../client/solo/choice-address.ts'
 import { keepRound, resumeRound } from '../../../client/solo/kept-round.ts'
 import { startSolo } from '../../../client/solo/solo-game.ts'
 import type { Solo, SoloChoice } from '../../../client/solo/solo-game.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { firstOf } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 

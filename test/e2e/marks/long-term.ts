@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { encodeRecording } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { SeatedRound } from '../../../shared/wire/rounds.ts'
 import { MARK_LEVELS } from '../../../shared/wire/work.ts'
 import type { ClassWork, Item } from '../../../shared/wire/work.ts'

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { encodeRecording } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { AboutViewer, RecordingAbout } from '../../../shared/wire/about.ts'
 import { play } from '../../shared/analysis/decisions.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { done } from '../../server/harness/classroom.ts'
 import { needs } from '../../needs.ts'
 import { barriers } from '../../shots/axe.ts'

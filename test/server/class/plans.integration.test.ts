@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
 import { readRecording, replay } from '../../../shared/recording/replay.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { FactOf } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { begunIn, cut, endedIn, passed, plan, refused } from '../harness/chaos.ts'

@@ -11,7 +11,7 @@ import { customersOf, refusedMission } from '../../../server/cli/commands/check/
 import { escaped } from '../../../shared/consistency/draw/text.ts'
 import { checks } from '../../../shared/consistency/index.ts'
 import { models } from '../../../shared/consistency/models/index.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { shop, wildRound } from '../../shared/export/shop.ts'
 import { netsplit } from './run.ts'
 

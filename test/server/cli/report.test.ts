@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { readRecording, replay } from '../../../shared/recording/replay.ts'
 import { reportOf } from '../../../shared/report/index.ts'
 import type { Report } from '../../../shared/report/report.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { readCsv } from '../../shared/export/csv-reader.ts'
 import { netsplit } from './run.ts'
 

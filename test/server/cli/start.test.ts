@@ -24,14 +24,14 @@ describe('a command reads what it needs, and starts the sooner', () => {
   test('netsplit reads no command before it knows which', () => {
     expect(
       readFirst('server/cli.ts').filter(path =>
-        /^shared\/(consistency|scenarios)|cli\/(check|export|plan|replay|serve|sim)\.ts$/.test(path),
+        /^shared\/(consistency|missions)|cli\/(check|export|plan|replay|serve|sim)\.ts$/.test(path),
       ),
     ).toEqual([])
   })
   test('netsplit check reads no mission and no simulation unless it is given a recording', () => {
     const read = readFirst('server/cli/commands/check.ts')
     expect(read).toContain('shared/consistency/linearizable/search.ts')
-    expect(read.filter(path => /^shared\/(scenarios|faults|replay\.ts|sim\/simulation\.ts)/.test(path))).toEqual([])
+    expect(read.filter(path => /^shared\/(missions|faults|replay\.ts|sim\/simulation\.ts)/.test(path))).toEqual([])
   })
   test('what is read by a command that plays rounds is seen', () =>
     expect(readFirst('server/cli/commands/sim.ts')).toContain('shared/sim/simulation.ts'))

@@ -12,7 +12,7 @@ import { swarmJson, swarmLines } from '../../../server/cli/swarm/swarm-report.ts
 import { tallyOf, Totals } from '../../../server/cli/swarm/tally.ts'
 import { UsageError } from '../../../server/cli/usage.ts'
 import type { RoundPlan } from '../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { going, netsplit } from './run.ts'
 import type { Going } from './run.ts'

@@ -6,7 +6,7 @@ import type { NewRecord, Store, StoredRecord } from '../../../server/store/types
 import { entriesOf } from '../../../server/class/resources/stored-round.ts'
 import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
 import { missionSteps } from '../../../shared/chaos/mission-plan.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { FactPacker } from '../../../shared/recording/compact-facts.ts'
 import type { PackedFact } from '../../../shared/recording/compact-facts.ts'
 import { isSame } from '../../../shared/sim/engine/disk.ts'

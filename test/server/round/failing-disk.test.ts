@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import { StoreError } from '../../../server/store/types.ts'
 import type { Store, StoreErrorCode } from '../../../server/store/types.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'

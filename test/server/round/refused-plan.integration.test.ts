@@ -7,7 +7,7 @@ import { StoreError } from '../../../server/store/types.ts'
 import type { Store } from '../../../server/store/types.ts'
 import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
 import type { Entry } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { memoryStore } from '../store/memory.ts'
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { unpackedAll } from '../../../shared/recording/compact-facts.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { ActionSpec, Out, Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Shape } from '../../../shared/sim/model/types.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '../../../shared/recording/play-headless.ts'
 import { Knowledge } from '../../../shared/analysis/causality/causal-past.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import { nodeIds } from '../../../shared/sim/create.ts'
 import { drawBetween } from '../../../shared/sim/engine/random.ts'

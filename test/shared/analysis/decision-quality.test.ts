@@ -4,7 +4,7 @@ import type { SeatQuality } from '../../../shared/analysis/decisions/decision-qu
 import type { Decision } from '../../../shared/analysis/decisions/judge-decision.ts'
 import { DECIDE_MS } from '../../../shared/analysis/decisions/offers.ts'
 import { replay } from '../../../shared/recording/replay.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import { play } from './decisions.ts'

@@ -14,12 +14,12 @@ import {
 import type { MetricsState } from '../../../shared/analysis/metrics.ts'
 import { replay } from '../../../shared/recording/replay.ts'
 import { cursorOf } from '../../../shared/recording/cursor.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { nodeIds } from '../../../shared/sim/create.ts'
 import type { Fact, FactOf } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { start } from '../../../shared/sim/simulation.ts'
-import { STEP_MS } from '../../../shared/scenarios/percentiles.ts'
+import { STEP_MS } from '../../../shared/missions/percentiles.ts'
 
 const mission = scenarios['election']!
 

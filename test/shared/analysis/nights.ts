@@ -1,8 +1,8 @@
 import { watchEarned } from '../../../shared/analysis/earned.ts'
 import type { Earned } from '../../../shared/analysis/earned.ts'
 import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
-import { proposing } from '../../../shared/scenarios/paxos/rules.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
+import { proposing } from '../../../shared/missions/paxos/rules.ts'
 import type { Rule, Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Shape } from '../../../shared/sim/model/types.ts'
 

@@ -4,7 +4,7 @@ import { watchLeaders } from '../../../shared/chaos/leaders.ts'
 import { playRound } from '../../../shared/recording/play-headless.ts'
 import { worthShowing } from '../../../shared/analysis/worst-first.ts'
 import type { Played } from '../../../shared/analysis/worst-first.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 
 const calm = (cluster: number, rest: Partial<Played> = {}): Played => ({

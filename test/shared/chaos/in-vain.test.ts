@@ -3,7 +3,7 @@ import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
 import { wrongPlan } from '../../../shared/chaos/validate-plan.ts'
 import { planErrorWords } from '../../../shared/describe/plan-errors.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { PlanCondition, PlanStep } from '../../../shared/sim/model/plan.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { drawnSteps, fittedSteps, missionSteps } from '../../../shared/chaos/mission-plan.ts'
 import { LAP_MS } from '../../../shared/chaos/repeat-plan.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { MissionStep } from '../../../shared/sim/model/plan.ts'
 
 const seeds = Array.from({ length: 200 }, (_, n) => n + 1)

@@ -8,7 +8,7 @@ import type { Change, ClassRecord } from '../../../shared/classroom/class-record
 import { answerAfter, ask, closeQuestion } from '../../../shared/classroom/asking/questions.ts'
 import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '../../../shared/classroom/round-length.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { LEVELS } from '../../../shared/sim/model/types.ts'
 import type { Level } from '../../../shared/sim/model/types.ts'
 import type { ChaosPlan } from '../../../shared/chaos/plan.ts'

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { bodyWords, factWords } from '../../../shared/describe/facts.ts'
 import { playRound } from '../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { possible } from '../scenarios/kinds.ts'
+import { possible } from '../missions/kinds.ts'
 import { draws } from '../../draws.ts'
 
 /** Facts of hostile rounds, by kind. */

@@ -4,11 +4,11 @@ import type { Refusing } from '../../../shared/describe/refusals.ts'
 import * as spanish from '../../../shared/describe/refusals-es.ts'
 import { registry } from '../../../shared/faults/index.ts'
 import { inSpanish as faultsInSpanish } from '../../../shared/faults/spanish.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Refusal } from '../../../shared/sim/model/refusals.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { englishIn, putIn } from '../../english.ts'
-import { inSpanish } from '../scenarios/in-spanish.ts'
+import { inSpanish } from '../missions/in-spanish.ts'
 import { samplesOfActions, samplesOfFaults } from './refusals.ts'
 
 /** Why each mission refuses something itself, with every value that any of its sentences is made of. */

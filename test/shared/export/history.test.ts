@@ -6,7 +6,7 @@ import { historyOf } from '../../../shared/export/history.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { HistorySpec, Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Shape } from '../../../shared/sim/model/types.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { shop, textOf, wildRound } from './shop.ts'
 
 const spec = shop.history as HistorySpec<Shape>

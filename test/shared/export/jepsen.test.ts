@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { historyOf } from '../../../shared/export/history.ts'
 import { formats } from '../../../shared/export/index.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import type { HistorySpec, Scenario } from '../../../shared/sim/model/scenario.ts'
 import type { Json, Shape } from '../../../shared/sim/model/types.ts'

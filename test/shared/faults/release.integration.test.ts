@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { faults } from '../../../shared/faults/index.ts'
 import { settingsFor } from '../../../shared/recording/header.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 import { fork, start } from '../../../shared/sim/simulation.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'

@@ -16,7 +16,7 @@ import { spanish as spanishReading } from '../../../shared/lesson/reading/es.ts'
 import { glossaryOf, lookUp } from '../../../shared/lesson/reading/glossary.ts'
 import { readings } from '../../../shared/lesson/reading/list.ts'
 import { sources } from '../../../shared/lesson/reading/sources.ts'
-import { missions } from '../../../shared/scenarios/registry.ts'
+import { missions } from '../../../shared/missions/registry.ts'
 import { OPTION_LENGTH_MAX } from '../../../shared/wire/question.ts'
 import { top } from '../../tools/top.ts'
 

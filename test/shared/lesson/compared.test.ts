@@ -5,12 +5,12 @@ import { english } from '../../../shared/lesson/cards/deck/compared/en.ts'
 import { spanish } from '../../../shared/lesson/cards/deck/compared/es.ts'
 import { cardPlaces } from '../../../shared/lesson/cards/registry.ts'
 import { playRound } from '../../../shared/recording/play-headless.ts'
-import { missions } from '../../../shared/scenarios/registry.ts'
+import { missions } from '../../../shared/missions/registry.ts'
 import type { PlanStep } from '../../../shared/sim/model/plan.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { usualLimits } from '../../../shared/scenarios/usual/limits.ts'
+import { usualLimits } from '../../../shared/missions/usual/limits.ts'
 import { draws, seedsTo } from '../../draws.ts'
-import { goodPlan, scenarioOf } from '../scenarios/contract/rounds.ts'
+import { goodPlan, scenarioOf } from '../missions/contract/rounds.ts'
 
 /** What the card `compared` says of the missions, tried on the missions themselves. */
 

@@ -5,7 +5,7 @@ import { encodeLine, encodeRecording } from '../../../shared/recording/format.ts
 import type { Entry } from '../../../shared/recording/format.ts'
 import { readRecording, replay } from '../../../shared/recording/replay.ts'
 import { nodeIds } from '../../../shared/sim/create.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { LatencyShape } from '../../../shared/sim/model/types.ts'
 import { runs } from '../../draws.ts'
 

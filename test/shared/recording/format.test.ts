@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { recordRound } from '../../../shared/recording/play-headless.ts'
 import { decodeRecording, encodeLine, encodeRecording, endOf } from '../../../shared/recording/format.ts'
 import type { Decoded } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 
 const recording = recordRound(scenarios['election'] as Scenario, {

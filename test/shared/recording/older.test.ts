@@ -11,9 +11,9 @@ import { fromCache, readFacts } from '../../../shared/recording/cached-facts.ts'
 import { isVouched, missionOf, readRecording, replay } from '../../../shared/recording/replay.ts'
 import type { Replayed } from '../../../shared/recording/replay.ts'
 import type { Recording } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { inSpanish } from '../scenarios/in-spanish.ts'
+import { inSpanish } from '../missions/in-spanish.ts'
 import { eager, keptInSpanish, refusedInSpanish } from './simulation-5/index.ts'
 
 /** Recordings of simulation 5, made by that version itself. */

@@ -6,7 +6,7 @@ import { encodeRecording } from '../../../shared/recording/format.ts'
 import type { Entry, Recording } from '../../../shared/recording/format.ts'
 import { cursorOf } from '../../../shared/recording/cursor.ts'
 import { missionOf, readRecording, replay, replaySteps } from '../../../shared/recording/replay.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Fact } from '../../../shared/sim/model/facts.ts'
 import { start } from '../../../shared/sim/simulation.ts'
 

@@ -9,7 +9,7 @@ import { classJson, namedSeats, nameOf, reportJson } from '../../../shared/repor
 import type { Named } from '../../../shared/report/names.ts'
 import { reportWords as spanish } from '../../../shared/report/words-es.ts'
 import { reportWords as english } from '../../../shared/report/words.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Decision } from '../../../shared/analysis/decisions/judge-decision.ts'
 import type { AboutViewer, RecordingAbout } from '../../../shared/wire/about.ts'
 import { readCsv } from '../export/csv-reader.ts'

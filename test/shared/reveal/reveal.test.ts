@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../shared/scenarios/index.ts'
-import { missions } from '../../../shared/scenarios/registry.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
+import { missions } from '../../../shared/missions/registry.ts'
 import type { Input, PlacedBet } from '../../../shared/sim/model/inputs.ts'
 import type { Json } from '../../../shared/sim/model/json.ts'
 import { NODE_IDS } from '../../../shared/sim/model/types.ts'

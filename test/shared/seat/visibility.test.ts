@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '../../../shared/faults/index.ts'
 import { settingsFor } from '../../../shared/recording/header.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import { clockAt, trueClock } from '../../../shared/sim/engine/clock.ts'
 import type { Fact, FactKind } from '../../../shared/sim/model/facts.ts'
 import type { Input } from '../../../shared/sim/model/inputs.ts'
@@ -11,7 +11,7 @@ import type { NodeId, Settings } from '../../../shared/sim/model/types.ts'
 import { visibleTo } from '../../../shared/seat/visibility.ts'
 import type { Seen } from '../../../shared/seat/visibility.ts'
 import { playWild } from '../sim/wild.ts'
-import { possible } from '../scenarios/kinds.ts'
+import { possible } from '../missions/kinds.ts'
 import { draws } from '../../draws.ts'
 
 /**

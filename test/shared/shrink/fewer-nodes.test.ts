@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { withoutSeats } from '../../../shared/shrink/fewer-nodes.ts'
 import type { Round } from '../../../shared/shrink/failure.ts'
 import { settingsFor } from '../../../shared/recording/header.ts'
-import { scenarios } from '../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
 import type { Input } from '../../../shared/sim/model/inputs.ts'
 import type { Scenario } from '../../../shared/sim/model/scenario.ts'
 

@@ -2,7 +2,7 @@ import { cardsOfMission } from '../../../shared/lesson/cards/registry.ts'
 import { takeUp } from '../../e2e/student/played-so-far.ts'
 import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
 import { sit } from '../../shared/reveal/students.ts'
-import { countedInFigure8, mission } from '../../shared/scenarios/replicated-log/counting.ts'
+import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
 import type { Walk } from '../tour-class.ts'
 
 /** The start positions of `replicated-log`: alone from their start to their end, and one in a class. */

@@ -1,5 +1,5 @@
 import { closes } from '../../../faults/effects.ts'
-import { foldActed, foldCrashed, foldDelivered, newWatch } from '../../../scenarios/heartbeat/claims/watch.ts'
+import { foldActed, foldCrashed, foldDelivered, newWatch } from '../../../missions/heartbeat/claims/watch.ts'
 import type { LinkEffect } from '../../../sim/model/fault.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { watchLinks } from '../link-watch.ts'

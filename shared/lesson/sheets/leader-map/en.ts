@@ -1,4 +1,4 @@
-import type { ClaimId } from '../../../scenarios/election/claims/index.ts'
+import type { ClaimId } from '../../../missions/election/claims/index.ts'
 import type { SheetWords } from '../worksheet.ts'
 import type { Answers, Code, Reign } from './shape.ts'
 

@@ -1,4 +1,4 @@
-import type { ClaimId } from '../../../scenarios/election/claims/index.ts'
+import type { ClaimId } from '../../../missions/election/claims/index.ts'
 import type { LeaderMapWords } from './en.ts'
 
 const claims: { [claim in ClaimId]: string } = {

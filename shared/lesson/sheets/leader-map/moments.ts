@@ -1,6 +1,6 @@
 import { closes } from '../../../faults/effects.ts'
-import { foldRole } from '../../../scenarios/election/claims/roles.ts'
-import type { Roles } from '../../../scenarios/election/claims/roles.ts'
+import { foldRole } from '../../../missions/election/claims/roles.ts'
+import type { Roles } from '../../../missions/election/claims/roles.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { watchLinks } from '../link-watch.ts'
 import type { OwnRound } from '../worksheet.ts'

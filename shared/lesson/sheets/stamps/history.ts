@@ -1,4 +1,4 @@
-import type { Verb } from '../../../scenarios/logical-clocks/types.ts'
+import type { Verb } from '../../../missions/logical-clocks/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 
 export const REQUESTS = 4

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { ORDERS, VERBS } from '../../../scenarios/logical-clocks/types.ts'
+import { ORDERS, VERBS } from '../../../missions/logical-clocks/types.ts'
 import { nodeId, timeMs, typed, whole } from '../shapes.ts'
 import { LANES, PAIRS, REQUESTS } from './history.ts'
 

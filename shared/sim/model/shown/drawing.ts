@@ -4,7 +4,7 @@ import type { Panel } from './screen.ts'
 
 /**
  * A mission's picture of what its node believes, in the middle of the student's stage. It is plain data, so a mission
- * needs no code in the pages; `shared/scenarios/marks.ts` has a short name for each mark.
+ * needs no code in the pages; `shared/missions/marks.ts` has a short name for each mark.
  */
 
 /** The room for a drawing, in px. The page makes it larger where it can; x runs to the right, y down. */

@@ -121,7 +121,7 @@ export interface Badge {
 
 /**
  * A text that may name durations of the round, which differ with the help level. `time` tells one in words, by its name
- * in the mission's `timings`. Read it by `saidAt` of `shared/scenarios/said-at.ts`.
+ * in the mission's `timings`. Read it by `saidAt` of `shared/missions/said-at.ts`.
  */
 export type Timed = string | ((time: Time) => string)
 export type Time = (name: string) => string

@@ -1,6 +1,6 @@
 import { dialectOf } from '../../../../shared/export/csv-dialect.ts'
 import { readRecording, replay } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import { reportCsv } from '../../../../shared/report/csv.ts'
 import { reportOf } from '../../../../shared/report/index.ts'
 import { reportWords } from '../../../../shared/report/words.ts'

@@ -9,7 +9,7 @@ import { everywhere } from '../../../../client/pages/host/faults/fault-commands.
 import { BentClocks } from '../../../../client/pages/host/faults/faults-active.tsx'
 import { playRound } from '../../../../shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { HostCommand } from '../../../../shared/wire/messages.ts'

@@ -4,7 +4,7 @@ import { measuredWords, nowWords } from '../../../../client/model/cluster/fault-
 import { flightAt, queueAt } from '../../../../client/stage/flight.ts'
 import { layoutNodes, tearsOf } from '../../../../client/stage/layout.ts'
 import { linkEffectOf } from '../../../../shared/faults/effects.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import { offsetAt } from '../../../../shared/sim/engine/clock.ts'
 import { start } from '../../../../shared/sim/simulation.ts'

@@ -6,7 +6,7 @@ import { playRound } from '../../../../shared/recording/play-headless.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 
 const election = scenarios['election'] as Scenario
 const ids = ['A', 'B', 'C', 'D', 'E']

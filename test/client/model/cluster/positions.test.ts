@@ -8,11 +8,11 @@ import { firstCause } from '../../../../shared/analysis/worst-first.ts'
 import { awaitedMilestone } from '../../../../shared/chaos/awaited.ts'
 import { registry } from '../../../../shared/faults/index.ts'
 import { replay } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import type { Fault } from '../../../../shared/sim/model/fault.ts'
 import type { Position } from '../../../../shared/sim/model/shown/position.ts'
 import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
-import { countedInFigure8, mission } from '../../../shared/scenarios/replicated-log/counting.ts'
+import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
 
 /** What the cockpit tells of a round from a start position. */
 

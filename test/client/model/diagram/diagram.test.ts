@@ -24,7 +24,7 @@ import { recordRound } from '../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import { Knowledge } from '../../../../shared/analysis/causality/causal-past.ts'
 import { replay } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import type { FactNo } from '../../../../shared/sim/model/types.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
 

@@ -4,7 +4,7 @@ import { already, dueIn, firstSentence, onlyCaused } from '../../../../client/mo
 import type { Due, RunbookEntry } from '../../../../client/model/faults/runbook.ts'
 import { familiesOf } from '../../../../client/components/stage/packet-legend.tsx'
 import { missionSteps } from '../../../../shared/chaos/mission-plan.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 import type { PlanStep } from '../../../../shared/sim/model/plan.ts'
 

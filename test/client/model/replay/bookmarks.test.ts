@@ -17,7 +17,7 @@ import type { Bookmark, Keeping } from '../../../../client/model/replay/bookmark
 import { encodeRecording } from '../../../../shared/recording/format.ts'
 import type { Recording } from '../../../../shared/recording/format.ts'
 import { readRecording, replay } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import type { Input } from '../../../../shared/sim/model/inputs.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 

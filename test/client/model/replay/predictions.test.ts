@@ -6,10 +6,10 @@ import { settingsFor } from '../../../../shared/recording/header.ts'
 import { CRASH_QUESTIONS_FROM } from '../../../../shared/seat/prediction.ts'
 import { replay } from '../../../../shared/recording/replay.ts'
 import { cursorOf } from '../../../../shared/recording/cursor.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import type { Input } from '../../../../shared/sim/model/inputs.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { inSpanish } from '../../../shared/scenarios/in-spanish.ts'
+import { inSpanish } from '../../../shared/missions/in-spanish.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 /** What a student foresees of their own crash: into the recording, and out of it again. */

@@ -16,7 +16,7 @@ import { digestWords, warnings } from '../../../../client/model/replay/replay-wo
 import { recordRound } from '../../../../shared/recording/play-headless.ts'
 import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
 import { replay, REPLAY_FACTS_MAX } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
 import { draws } from '../../../draws.ts'

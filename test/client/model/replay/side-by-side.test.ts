@@ -10,7 +10,7 @@ import { replay } from '../../../../shared/recording/replay.ts'
 import { reportOf } from '../../../../shared/report/index.ts'
 import { valueText } from '../../../../shared/report/lines.ts'
 import type { Report } from '../../../../shared/report/report.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 

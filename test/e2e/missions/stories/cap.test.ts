@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { STEADY_MS } from '../../../../client/model/student/selection.ts'
-import type { Reply } from '../../../../shared/scenarios/cap/types.ts'
+import type { Reply } from '../../../../shared/missions/cap/types.ts'
 import type { FactOf } from '../../../../shared/sim/model/facts.ts'
 import { needs } from '../../../needs.ts'
 import { done, factsOf, joinAt, openAt, until } from '../../../server/harness/classroom.ts'

@@ -6,7 +6,7 @@ import type {
   Message,
   Operation,
   Reply,
-} from '../../../../shared/scenarios/replicated-log/types.ts'
+} from '../../../../shared/missions/replicated-log/types.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { NodeId } from '../../../../shared/sim/model/types.ts'
 

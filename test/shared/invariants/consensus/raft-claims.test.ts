@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { LogEntry } from '../../../../shared/invariants/consensus/logs.ts'
-import type { Acted, Command } from '../../../../shared/scenarios/replicated-log/types.ts'
+import type { Acted, Command } from '../../../../shared/missions/replicated-log/types.ts'
 import type { FactNo, Json } from '../../../../shared/sim/model/types.ts'
-import { court as courtOf } from '../../scenarios/court.ts'
-import type { Court } from '../../scenarios/court.ts'
+import { court as courtOf } from '../../missions/court.ts'
+import type { Court } from '../../missions/court.ts'
 import { mission } from './raft-mission.ts'
 
 /** What no round of the mission gives in a few lines: events in an unusual order, and disks made by hand. */

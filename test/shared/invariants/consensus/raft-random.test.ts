@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Acted } from '../../../../shared/scenarios/replicated-log/types.ts'
+import type { Acted } from '../../../../shared/missions/replicated-log/types.ts'
 import type { Claim } from '../../../../shared/sim/model/claim.ts'
 import { nodeIds } from '../../../../shared/sim/create.ts'
 import type { Fact } from '../../../../shared/sim/model/facts.ts'

@@ -5,9 +5,9 @@
  */
 import { refusalWords } from '../../../../shared/describe/refusals.ts'
 import { faults } from '../../../../shared/faults/index.ts'
-import { replicatedLog } from '../../../../shared/scenarios/replicated-log/index.ts'
-import { answerTo, hasWon } from '../../../../shared/scenarios/replicated-log/state.ts'
-import type { Append, Message, ReplicatedLog, Self } from '../../../../shared/scenarios/replicated-log/types.ts'
+import { replicatedLog } from '../../../../shared/missions/replicated-log/index.ts'
+import { answerTo, hasWon } from '../../../../shared/missions/replicated-log/state.ts'
+import type { Append, Message, ReplicatedLog, Self } from '../../../../shared/missions/replicated-log/types.ts'
 import { clusterOf } from '../../../../shared/sim/create.ts'
 import { LEAST } from '../../../../shared/sim/engine/dice.ts'
 import type { ClusterInfo } from '../../../../shared/sim/model/claim.ts'

@@ -12,7 +12,7 @@ import { adviceOn } from '../../../../shared/lesson/asking/advice.ts'
 import { answers as english } from '../../../../shared/lesson/asking/answers-en.ts'
 import { answers as spanish } from '../../../../shared/lesson/asking/answers-es.ts'
 import { questionsOf } from '../../../../shared/lesson/asking/mission-questions.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import { WHY_LENGTH_MAX } from '../../../../shared/wire/question.ts'
 
 function must(change: Change): ClassRecord {

@@ -11,7 +11,7 @@ import { MOVES_MAX, playSteps } from '../../../../shared/lesson/homework/play.ts
 import { resultOf } from '../../../../shared/lesson/homework/result.ts'
 import { endOf, inputsOf } from '../../../../shared/recording/format.ts'
 import { runThrough } from '../../../../shared/recording/run-steps.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import { drawBetween } from '../../../../shared/sim/engine/random.ts'
 import { assert } from '../../../../shared/sim/model/assert.ts'
 import type { Level } from '../../../../shared/sim/model/types.ts'

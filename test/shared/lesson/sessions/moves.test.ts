@@ -10,8 +10,8 @@ import { beginSession, blank, followClass, goTo, shorten, show } from '../../../
 import { classNumberOf, coursePlans, readyPlans } from '../../../../shared/lesson/sessions/ready.ts'
 import { holdsAt } from '../../../../shared/lesson/sessions/script-cues.ts'
 import { isFilledBy, isSheetId } from '../../../../shared/lesson/sheets/ids.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
-import { stops } from '../../../../shared/scenarios/registry.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { stops } from '../../../../shared/missions/registry.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
 
 const { lesson, game } = readyPlans

@@ -20,7 +20,7 @@ import {
 import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
 import { atLeast } from '../../../../shared/lesson/sheets/worksheet.ts'
 import type { OwnRound } from '../../../../shared/lesson/sheets/worksheet.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import { draws } from '../../../draws.ts'
 import { botsRound } from './bots-round.ts'
 

@@ -6,7 +6,7 @@ import type { Row, State } from '../../../../shared/lesson/sheets/partition-tabl
 import { partitionTable } from '../../../../shared/lesson/sheets/partition-table/sheet.ts'
 import { statesOf } from '../../../../shared/lesson/sheets/partition-table/states.ts'
 import type { OwnRound } from '../../../../shared/lesson/sheets/worksheet.ts'
-import type { Message, Operation, QuorumStore, Reply } from '../../../../shared/scenarios/quorum-store/types.ts'
+import type { Message, Operation, QuorumStore, Reply } from '../../../../shared/missions/quorum-store/types.ts'
 import type { Fact, FactKind, FactOf } from '../../../../shared/sim/model/facts.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { botsRound } from './bots-round.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import { faults } from '../../../../shared/faults/index.ts'
 import { digestHex, mixValue } from '../../../../shared/sim/engine/digest.ts'
 import { settingsFor } from '../../../../shared/recording/header.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { latestOfMajority } from '../../../../shared/scenarios/voting/ballots.ts'
+import { latestOfMajority } from '../../../../shared/missions/voting/ballots.ts'
 import { countAttempt, noAttempts } from '../../../../shared/sim/network/attempts.ts'
 import { diceOf } from '../../../../shared/sim/engine/dice.ts'
 import { mixAction, mixMessage, mixValue } from '../../../../shared/sim/engine/digest.ts'

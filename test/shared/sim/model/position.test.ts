@@ -9,7 +9,7 @@ import type { Fact } from '../../../../shared/sim/model/facts.ts'
 import type { PlanStep } from '../../../../shared/sim/model/plan.ts'
 import { wrongPosition } from '../../../../shared/sim/model/shown/position.ts'
 import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { scenarioOf } from '../../scenarios/contract/rounds.ts'
+import { scenarioOf } from '../../missions/contract/rounds.ts'
 import { madeUp } from './made-up-position.ts'
 
 const election = scenarioOf('election'),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '../../../../shared/faults/index.ts'
 import { settingsFor } from '../../../../shared/recording/header.ts'
-import { scenarios } from '../../../../shared/scenarios/index.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
 import type { Fact, FactOf } from '../../../../shared/sim/model/facts.ts'
 import { CAUGHT_HOW } from '../../../../shared/sim/model/inputs.ts'
 import type { CaughtHow } from '../../../../shared/sim/model/inputs.ts'

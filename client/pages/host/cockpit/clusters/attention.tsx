@@ -1,5 +1,5 @@
 import { and } from '../../../../../shared/i18n/format.ts'
-import { saidAt } from '../../../../../shared/scenarios/said-at.ts'
+import { saidAt } from '../../../../../shared/missions/said-at.ts'
 import type { Scenario } from '../../../../../shared/sim/model/scenario.ts'
 import { positionOf } from '../../../../../shared/sim/model/shown/position.ts'
 import type { IdleSeat } from '../../../../../shared/wire/messages.ts'

@@ -1,4 +1,4 @@
-import { box, labelled } from '../../../../scenarios/marks.ts'
+import { box, labelled } from '../../../../missions/marks.ts'
 import type { Point } from '../../../../sim/model/shown/drawing.ts'
 import { arrow, between, fog, heading, label, LEFT, node, note, packet, RIGHT, slip } from '../../picture.ts'
 import type { Pictures } from '../../card.ts'

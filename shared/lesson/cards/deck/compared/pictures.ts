@@ -1,4 +1,4 @@
-import { box, line, text } from '../../../../scenarios/marks.ts'
+import { box, line, text } from '../../../../missions/marks.ts'
 import type { Pictures } from '../../card.ts'
 import { arrow, note } from '../../picture.ts'
 import type { CardMark } from '../../picture.ts'

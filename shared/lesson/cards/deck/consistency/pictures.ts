@@ -1,4 +1,4 @@
-import { box } from '../../../../scenarios/marks.ts'
+import { box } from '../../../../missions/marks.ts'
 import { heading, label, LEFT, node, rowName, slip, tear } from '../../picture.ts'
 import type { CardMark } from '../../picture.ts'
 import type { Pictures } from '../../card.ts'

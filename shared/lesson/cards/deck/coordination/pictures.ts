@@ -1,4 +1,4 @@
-import { box, labelled, line } from '../../../../scenarios/marks.ts'
+import { box, labelled, line } from '../../../../missions/marks.ts'
 import {
   arrow,
   between,

@@ -1,4 +1,4 @@
-import { line } from '../../../../scenarios/marks.ts'
+import { line } from '../../../../missions/marks.ts'
 import {
   bracket,
   fog,

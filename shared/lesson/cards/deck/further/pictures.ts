@@ -1,4 +1,4 @@
-import { box, labelled, line } from '../../../../scenarios/marks.ts'
+import { box, labelled, line } from '../../../../missions/marks.ts'
 import type { Point } from '../../../../sim/model/shown/drawing.ts'
 import { arrow, heading, label, LEFT, node, note, packet, rowName, slip, tear, timeLine } from '../../picture.ts'
 import type { CardMark } from '../../picture.ts'

@@ -1,4 +1,4 @@
-import { labelled, line } from '../../../../scenarios/marks.ts'
+import { labelled, line } from '../../../../missions/marks.ts'
 import type { LineStyle, Point } from '../../../../sim/model/shown/drawing.ts'
 import {
   arrow,

@@ -1,4 +1,4 @@
-import { box, labelled } from '../../../../scenarios/marks.ts'
+import { box, labelled } from '../../../../missions/marks.ts'
 import { heading, LEFT, node, note } from '../../picture.ts'
 import type { CardMark } from '../../picture.ts'
 import type { Pictures } from '../../card.ts'

@@ -1,4 +1,4 @@
-import { labelled } from '../../../../scenarios/marks.ts'
+import { labelled } from '../../../../missions/marks.ts'
 import type { Point } from '../../../../sim/model/shown/drawing.ts'
 import { arrow, event, heading, icon, lane, LEFT, node, note, slip } from '../../picture.ts'
 import type { CardMark } from '../../picture.ts'

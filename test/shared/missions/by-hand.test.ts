@@ -1,0 +1,144 @@
+import { describe, expect, test } from 'vitest'
+import { dialsOf } from '../../../client/model/student/sliders.ts'
+import type { Dial } from '../../../client/model/student/desk.ts'
+import { faults } from '../../../shared/faults/index.ts'
+import { figureFolds, figureValues, foldFigures } from '../../../shared/analysis/figures.ts'
+import { settingsFor } from '../../../shared/recording/header.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
+import type { Fact } from '../../../shared/sim/model/facts.ts'
+import type { RecordedAction } from '../../../shared/sim/model/inputs.ts'
+import type { ActionSpec, Scenario } from '../../../shared/sim/model/scenario.ts'
+import { start } from '../../../shared/sim/simulation.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
+import type { Shape } from '../../../shared/sim/model/types.ts'
+import { startOf } from '../../../shared/recording/play-headless.ts'
+import { nodeIds } from '../../../shared/sim/create.ts'
+
+const missionOf = (id: string): Scenario => scenarios[id] as Scenario
+const MINUTE_MS = 60_000
+
+/** The smallest cluster of students at L3, where every rule runs and their numbers are all that they have. */
+function atL3(scenario: Scenario, seed = 4, sink: (fact: Fact) => void = () => undefined): Simulation {
+  const sim = start(
+    { scenario, faults, sink },
+    seed,
+    settingsFor(
+      scenario,
+      seed,
+      scenario.nodes.min,
+      20 * MINUTE_MS,
+      'L3',
+      nodeIds(scenario.nodes.min).map(() => 'student'),
+    ),
+  )
+  sim.runUntil(MINUTE_MS)
+  return sim
+}
+
+/** The third of them, who leads no election at first: a leader has no timeout to set. */
+const SEAT = 2
+/** The sliders that their page shows once B is picked. */
+const dials = (scenario: Scenario, sim: Simulation): Dial[] => dialsOf(scenario, sim.self(SEAT), 'B')
+const act = (sim: Simulation, action: object): void =>
+  sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: SEAT, action: action as RecordedAction })
+const move = (sim: Simulation, { name, action }: Dial, value: number): void => act(sim, { ...action, [name]: value })
+/** What the number is now, whether or not it has a slider at the moment. */
+const valueOf = (scenario: Scenario, sim: Simulation, { name, action }: Dial): number | undefined => {
+  const specs: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = scenario.actions
+  return specs[action.kind]?.now?.(sim.self(SEAT), 'B')[name]
+}
+
+describe.each(Object.keys(scenarios))('numbers of %s', id => {
+  const scenario = missionOf(id)
+
+  test('[BY-HAND-1] there are some, and each stays where a student put it: for minutes in which every rule runs, through a crash and a power cut', () => {
+    const ids = dials(scenario, atL3(scenario)).map(dial => dial.id)
+    expect(ids).not.toEqual([])
+    for (const one of ids) {
+      const sim = atL3(scenario),
+        dial = dials(scenario, sim).find(each => each.id === one) as Dial
+      const wanted = Math.min(dial.most, Math.max(dial.least, dial.now > dial.least ? dial.least : dial.most))
+      expect(wanted).not.toBe(dial.now)
+      move(sim, dial, wanted)
+      sim.runUntil(2 * MINUTE_MS)
+      expect([one, valueOf(scenario, sim, dial)]).toEqual([one, wanted])
+      for (const [at, type] of (['crash', 'power-cut'] as const).entries())
+        sim.submit({
+          kind: 'fault',
+          atMs: (at + 2) * MINUTE_MS,
+          id: type,
+          type,
+          params: { nodes: ['C'] },
+          durationMs: 5_000,
+        })
+      sim.runUntil(5 * MINUTE_MS)
+      expect([one, valueOf(scenario, sim, dial)]).toEqual([one, wanted])
+    }
+  })
+})
+
+describe('a number that a rule sets too', () => {
+  /** In the heartbeats' own minute a tuned timeout moves; in an election it is drawn anew each time a node stands. */
+  const cases = [
+    ['heartbeat', 'set-timeout B timeoutMs', 40_000],
+    ['heartbeat', 'set-all timeoutMs', 40_000],
+    ['election', 'set-timeout timeoutMs', 66_000],
+  ] as const
+
+  test.each(cases)(
+    "[BY-HAND-2] of %s (%s) is the rule's until a student takes it, and again once they hand it back",
+    (id, name, wanted) => {
+      const scenario = missionOf(id),
+        sim = atL3(scenario),
+        dial = (): Dial => dials(scenario, sim).find(one => one.id === name) as Dial
+      expect(dial().handBack).toEqual([])
+      move(sim, dial(), wanted)
+      sim.runUntil(3 * MINUTE_MS)
+      const { now, handBack } = dial()
+      expect(now).toBe(wanted)
+      expect(handBack).not.toEqual([])
+      for (const action of handBack ?? []) act(sim, action)
+      sim.runUntil(4 * MINUTE_MS)
+      expect(dial().now).not.toBe(wanted)
+      expect(dial().handBack).toEqual([])
+    },
+  )
+
+  test('[BY-HAND-3] is set for one peer alone: the timeouts of the others go on following their gaps', () => {
+    const scenario = missionOf('heartbeat'),
+      sim = atL3(scenario),
+      dial = dials(scenario, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Dial
+    move(sim, dial, 33_000)
+    const tuned = new Set<number>()
+    for (let minute = 2; minute < 12; minute++) {
+      sim.runUntil(minute * MINUTE_MS)
+      tuned.add(dialsOf(scenario, sim.self(SEAT), 'A')[0]?.now ?? 0)
+      expect(valueOf(scenario, sim, dial)).toBe(33_000)
+    }
+    expect(tuned.size).toBeGreaterThan(1)
+  })
+})
+
+test('[BY-HAND-4] logical-clocks: who sends again more often has it everywhere sooner, and pays with messages', () => {
+  const scenario = missionOf('logical-clocks')
+  const after = (repeatMs: number): { [figure: string]: number | null } => {
+    const folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' })),
+      sim = atL3(scenario, 7, fact => foldFigures(folds, fact))
+    sim.submit({
+      kind: 'fault',
+      atMs: MINUTE_MS,
+      id: 'lossy',
+      type: 'loss',
+      params: { from: ['A', 'B', 'C'], to: ['A', 'B', 'C'], share: 40 },
+      durationMs: null,
+    })
+    for (const seat of [0, 1, 2])
+      sim.submit({ kind: 'act', atMs: MINUTE_MS, seat, action: { kind: 'set-repeat', repeatMs } })
+    sim.runUntil(15 * MINUTE_MS)
+    return figureValues(folds, sim.world.nowMs)
+  }
+  const often = after(2_000),
+    seldom = after(40_000)
+  expect(often['spreading']).toBeLessThan((seldom['spreading'] ?? 0) / 2)
+  expect(often['messages']).toBeGreaterThan((seldom['messages'] ?? 0) * 1.5)
+})

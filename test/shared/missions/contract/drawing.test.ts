@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { box, text } from '../../../../shared/missions/marks.ts'
+import { playRound } from '../../../../shared/recording/play-headless.ts'
+import { CANVASES } from '../../../../shared/sim/model/shown/drawing.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { draws } from '../../../draws.ts'
+import { sit } from '../../reveal/students.ts'
+import { inSpanish } from '../in-spanish.ts'
+import { misfitsIn } from '../misfits.ts'
+
+const ROUNDS = draws({ test: 1, soak: 30 })
+
+/** Of students who slip, and of the largest cluster in a monkey's night: every node, now and then. */
+function misfitsOf(mission: Scenario, seed: number): string[] {
+  const found = new Set<string>()
+  const look = (self: Parameters<Scenario['view']>[0]): void => {
+    for (const canvas of CANVASES) {
+      const { marks, summary } = mission.drawing!(self, canvas, self.requests[0] ?? null)
+      if (!summary.endsWith('.')) found.add(`no summary: ${summary}`)
+      for (const one of misfitsIn(marks, canvas)) found.add(one)
+    }
+  }
+  sit(mission, {
+    seed,
+    seats: [0, 1, 2],
+    slips: 10,
+    onFact(fact, sim) {
+      if (fact.kind === 'acted' && fact.n % 5 === 0) look(sim.self(sim.ids.indexOf(fact.node)))
+    },
+  })
+  for (const nodes of [mission.nodes.min, mission.nodes.max]) {
+    const { sim } = playRound(mission, { seed, nodes, durationMs: 90_000, rules: 'good', chaos: 'monkey' }, () => {})
+    for (const [seat, { up }] of sim.world.nodes.entries()) if (up) look(sim.self(seat))
+  }
+  return [...found].slice(0, 10)
+}
+
+for (const { id, drawing } of Object.values(scenarios)) {
+  if (drawing === undefined) continue
+  test(`[DRAWING-1] ${id}: the drawing fits both canvases in both languages, and no words lie on others`, () => {
+    for (let seed = 1; seed <= ROUNDS; seed++)
+      for (const mission of [scenarios[id]!, inSpanish[id]!]) expect(misfitsOf(mission, seed)).toEqual([])
+  })
+}
+
+test('[DRAWING-2] a box that sticks out is found, and so are words on words', () => {
+  expect(
+    misfitsIn([box([400, 0], 80, 10, 'own'), text([50, 20], 'one thing'), text([90, 25], 'another')], CANVASES[1]),
+  ).toEqual([expect.stringMatching(/^leaves/), expect.stringMatching(/lies on/)])
+})

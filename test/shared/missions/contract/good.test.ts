@@ -1,0 +1,38 @@
+import { describe, expect, test } from 'vitest'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { playGood } from './good.ts'
+import { goodPlan, playWatched } from './rounds.ts'
+import { searchedMissions } from '../../../missions.ts'
+
+const ROUNDS = draws({ test: 12, soak: 10_000 })
+
+describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) => {
+  test(`bots that play well breach nothing in ${ROUNDS} rounds of random chaos, and return in time`, () =>
+    playGood(id, 1, ROUNDS))
+
+  test('in as many rounds somebody is found out who believes what breaks a claim', () => {
+    const isFoundOut = (rules: string): boolean => {
+      try {
+        playGood(id, 1, ROUNDS, rules)
+      } catch {
+        return true
+      }
+      return false
+    }
+    expect(
+      Object.keys(misconceptions).some(rules => misconceptions[rules]!.breaks.length > 0 && isFoundOut(rules)),
+    ).toBe(true)
+  })
+})
+
+describe('the recovery of sharding', () => {
+  const recoveryMs = (seed: number, rules: string) =>
+    playWatched('sharding', { ...goodPlan(scenarios['sharding']!, seed), rules }).figures['recovery']
+
+  test('seed 610: two minutes in which nobody asks for a range do not count', () =>
+    expect(recoveryMs(610, 'good')).toBeLessThan(30_000))
+
+  test('a range that is lost for good does', () =>
+    expect(seedsTo(12).some(seed => (recoveryMs(seed, 'send-once') ?? 0) > 120_000)).toBe(true))
+})

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest'
+import { messageOf, rules } from '../../../../../shared/missions/election/rules.ts'
+import { election } from '../../../../../shared/missions/election/index.ts'
+import type { Rule, Scenario } from '../../../../../shared/sim/model/scenario.ts'
+import type { Election } from '../../../../../shared/missions/election/types.ts'
+import { hunt, huntAll } from './hunt.ts'
+import { draws, seedsTo } from '../../../../draws.ts'
+import { searchedMissions } from '../../../../missions.ts'
+
+const ROUNDS = draws({ test: 10, soak: 10_000 }),
+  /** The first ones break rules that are slightly wrong, which few rounds do. */
+  SEEDS = seedsTo(ROUNDS, [62, 74, 27, 34])
+
+test.each(Object.keys(searchedMissions))(
+  `%s: bots that play well breach nothing in ${ROUNDS} rounds against an adversary who sees everything`,
+  id => huntAll(id, SEEDS),
+)
+
+/**
+ * Rules that are slightly wrong. Thousands of rounds of random faults let them pass: that is what the adversary is for.
+ */
+const grant: Rule<Election> = rules.grant
+const planted: [string, Scenario<Election>][] = [
+  [
+    'votes although it heard a leader a moment ago',
+    {
+      ...election,
+      rules: {
+        ...rules,
+        grant: {
+          ...grant,
+          when(self, event) {
+            const [asked, { term, votedFor }] = [messageOf(event)?.term ?? -1, self.disk]
+            return self.memory.role === 'follower' && (asked > term || (asked === term && votedFor === null))
+          },
+        },
+      },
+    },
+  ],
+  [
+    'counts a lease from when it was acknowledged, not from when the heartbeat was sent',
+    {
+      ...election,
+      actions: {
+        ...election.actions,
+        'note-ack': {
+          ...election.actions['note-ack'],
+          perform(self, action) {
+            const letter = self.inbox.find(one => one.n === action.letter)
+            if (letter !== undefined) self.memory.acks[letter.from] = self.clockMs
+          },
+        },
+      },
+    },
+  ],
+]
+
+test.each(planted)('in as many rounds it finds a node that %s', (_what, wrong) => {
+  const found = new Set<string>()
+  for (const seed of SEEDS) {
+    for (const breach of hunt(wrong as unknown as Scenario, seed)) found.add(breach.claim)
+    if (found.size > 0) break
+  }
+  expect([...found]).toContain('no-stale-serve')
+})

@@ -1,0 +1,164 @@
+import { describe, expect, test } from 'vitest'
+import { watchTrials } from '../../../../shared/analysis/trials.ts'
+import { factWords } from '../../../../shared/describe/facts.ts'
+import { factWords as enEspanol } from '../../../../shared/describe/facts-es.ts'
+import { startOf } from '../../../../shared/recording/play-headless.ts'
+import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
+import { eachTries } from '../../../../shared/invariants/common/trials.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import type { Claim } from '../../../../shared/sim/model/claim.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { draws } from '../../../draws.ts'
+import { englishIn, putIn } from '../../../english.ts'
+import { complaints } from '../../invariants/contract.ts'
+import type { Told } from '../../invariants/stage.ts'
+import { toldBy } from '../../invariants/missions.ts'
+import { court } from '../court.ts'
+import { inSpanish } from '../in-spanish.ts'
+import { possible } from '../kinds.ts'
+import { planKept } from '../transcripts/plan.ts'
+import { wrongPlan } from './misconceptions.ts'
+import { repeat } from './rounds.ts'
+
+/** Rounds of each misconception. Each is played once, and every check in this file reads its facts. */
+const SEEDS = draws({ test: 1, soak: 20 })
+/** Of so many rounds one is held against the claims that did not break, too. */
+const WHOLE_EVERY = draws({ test: 4, soak: 20 })
+
+/** The first few rounds of each misconception, those that are kept of how each breaks its claims, and good ones. */
+const plansOf = (scenario: Scenario): RoundPlan[] =>
+  Object.entries({ good: { breaks: [] }, ...scenario.misconceptions }).flatMap(([rules, { breaks }]) => [
+    ...Array.from({ length: SEEDS }, (_, seed) => wrongPlan(scenario, rules, seed + 1)),
+    ...breaks.map(claim => planKept(scenario.id, rules, claim)),
+  ])
+
+/** What the contract of claims has against a round. Where nothing broke only the state can be wrong. */
+const claimsAgainst = ({ claims }: Scenario, told: Told, whole: boolean): string[] => {
+  const broken = new Set(told.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
+  return Object.entries(claims).flatMap(([id, claim]) =>
+    broken.has(id) || whole ? complaints(id, claim, told).map(one => `${id}: ${one}`) : [],
+  )
+}
+
+/** Why a fact is not told in Spanish as it is in English, with the same names and numbers; null when it is. */
+function untranslated(fact: Fact, english: Scenario, spanish: Scenario): string | null {
+  const here = factWords(fact, english),
+    there = enEspanol(fact, spanish)
+  const isSpanish =
+    here !== there &&
+    englishIn(there) === null &&
+    /^«?[A-ZÁÉÍÓÚ].*\.$/.test(there) &&
+    !/undefined|null|NaN|\[object/.test(there)
+  if (!isSpanish) return `${fact.kind}: ${there}`
+  // An order that cannot be is told as what was done and when, not why: of that there are a dozen shapes.
+  if (fact.kind === 'breached' && fact.claim === 'linearizable') return null
+  const parts = putIn(there)
+  return putIn(here).every(part => parts.includes(part)) ? null : `${here} / ${there}`
+}
+
+interface Seen {
+  claims: string[]
+  words: Set<string>
+  broken: Set<string>
+  kinds: Set<string>
+  /** Invariants that were violated although nothing had exercised them. */
+  unexercised: string[]
+}
+
+function look(scenario: Scenario, spanish: Scenario): Seen {
+  const seen: Seen = { claims: [], words: new Set(), broken: new Set(), kinds: new Set(), unexercised: [] }
+  for (const [at, plan] of plansOf(scenario).entries()) {
+    const told = toldBy(scenario, plan)
+    for (const one of claimsAgainst(scenario, told, at % WHOLE_EVERY === 0))
+      seen.claims.push(`${one}\n${repeat(scenario.id, plan)}`)
+    const trials = watchTrials(scenario, startOf(plan))
+    for (const fact of told.facts) {
+      if (fact.kind === 'breached' && trials.standing(fact.claim, 0).state === 'untried')
+        seen.unexercised.push(`${fact.claim}: ${repeat(scenario.id, plan)}`)
+      trials.take(fact)
+      seen.kinds.add(fact.kind)
+      if (fact.kind === 'breached') seen.broken.add(fact.claim)
+      const wrong = untranslated(fact, scenario, spanish)
+      if (wrong !== null) seen.words.add(wrong)
+    }
+  }
+  return seen
+}
+
+describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', scenario => {
+  let known: Seen | null = null
+  const seen = (): Seen => (known ??= look(scenario, inSpanish[scenario.id]!))
+
+  test('every breach keeps the contract of claims', () => {
+    expect(seen().claims).toEqual([])
+    expect([...seen().broken]).toEqual(
+      expect.arrayContaining(Object.values(scenario.misconceptions).flatMap(({ breaks }) => breaks)),
+    )
+  })
+
+  test('an invariant is exercised before it is violated', () => expect(seen().unexercised).toEqual([]))
+
+  test('[LANGUAGE-4] every fact, and every breach, is told in Spanish with the same names and numbers', () => {
+    expect([...seen().words]).toEqual([])
+    expect(seen().kinds.size).toBeGreaterThan(possible(scenario, ['requested', 'replied']).length === 0 ? 14 : 20)
+    expect(seen().broken.size).toBeGreaterThan(2)
+  })
+})
+
+describe('in as many rounds is found', () => {
+  const election = scenarios['election']!
+
+  test('a claim that forgets the first fact of its witnesses', () => {
+    const forgetful = (claim: Claim): Claim => ({
+      ...claim,
+      folds: Object.fromEntries(
+        Object.entries(claim.folds).map(([kind, fold]) => [
+          kind,
+          (state: never, fact: never, judge: Parameters<typeof fold>[2], cluster: never) =>
+            fold(
+              state,
+              fact,
+              {
+                nowMs: judge.nowMs,
+                checkAt: judge.checkAt,
+                breach: (key, witness, values) => judge.breach(key, witness.slice(1), values),
+              },
+              cluster,
+            ),
+        ]),
+      ),
+    })
+    const claims = Object.fromEntries(Object.entries(election.claims).map(([id, claim]) => [id, forgetful(claim)]))
+    const wrong = { ...election, claims }
+    expect(plansOf(wrong).some(plan => claimsAgainst(wrong, toldBy(wrong, plan), false).length > 0)).toBe(true)
+  })
+
+  test('a mission whose breaches have no Spanish', () => {
+    const half = { ...inSpanish['election']!, claims: election.claims }
+    const isFound = (plan: RoundPlan): boolean =>
+      toldBy(election, plan).facts.some(fact => untranslated(fact, election, half) !== null)
+    expect(plansOf(election).some(isFound)).toBe(true)
+  })
+})
+
+test('stories made by hand are held to it too: a court throws when a witness alone shows nothing', () => {
+  const [first] = Object.values(scenarios)
+  const forgetful: Claim<{ seen: number }> = {
+    words: 'No node crashes twice.',
+    severity: 'minor',
+    concept: 'crashes',
+    prevention: 'Do not.',
+    init: () => ({ seen: 0 }),
+    folds: {
+      crashed(state, fact, judge) {
+        if (++state.seen === 2) judge.breach('twice', [fact.n], {})
+      },
+    },
+    trials: eachTries<string>({ crashed: ({ node }) => node }),
+    sentence: () => 'A node crashed twice.',
+  }
+  const one = court({ ...(first as Scenario), claims: { forgetful: forgetful as unknown as Claim } }, 'forgetful')
+  one.crashes(1_000, 'A')
+  expect(() => one.crashes(2_000, 'A')).toThrow('alone does not break it')
+})

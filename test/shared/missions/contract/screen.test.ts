@@ -1,0 +1,136 @@
+import { beforeAll, describe, expect, test } from 'vitest'
+import { deskOf } from '../../../../client/model/student/actions.ts'
+import { sceneOf } from '../../../../client/model/student/scene.ts'
+import { texts } from '../../../../client/texts/play.ts'
+import { faults } from '../../../../shared/faults/index.ts'
+import { settingsFor } from '../../../../shared/recording/header.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { cloneJson } from '../../../../shared/sim/model/json.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Self } from '../../../../shared/sim/model/types.ts'
+import { start } from '../../../../shared/sim/simulation.ts'
+import { thresholds } from '../../../missions.ts'
+
+/** What must hold on the screen of any mission, those to come included. */
+const NODES = 5,
+  ROUND_MS = 240_000,
+  LOOK_MS = 1_000
+const none = { letter: null, request: null, taken: null, last: null }
+
+/** One node at one moment. `boots` identifies the node and how often it has restarted. */
+interface Snapshot {
+  self: Self
+  boots: string
+  desk: ReturnType<typeof deskOf>
+  view: ReturnType<Scenario['view']>
+}
+
+/**
+ * Plays a round and takes a snapshot of every running node each second. A's student never acts, the other nodes follow
+ * the protocol, and two of them are partitioned in turn.
+ */
+function playSnapshots(mission: Scenario): Snapshot[] {
+  const snapshots: Snapshot[] = []
+  const playedBy = ['student', 'bot', 'bot', 'bot', 'bot'] as const
+  const sim = start(
+    { scenario: mission, faults, sink: () => undefined },
+    11,
+    settingsFor(mission, 11, NODES, ROUND_MS, 'L1', playedBy),
+  )
+  for (let atMs = LOOK_MS; atMs < ROUND_MS; atMs += LOOK_MS) {
+    if (atMs === 60_000)
+      sim.submit({ kind: 'fault', atMs, id: 'cut', type: 'partition', params: { side: ['C'] }, durationMs: 100_000 })
+    if (atMs === 190_000)
+      sim.submit({ kind: 'fault', atMs, id: 'cut 2', type: 'partition', params: { side: ['B'] }, durationMs: 40_000 })
+    sim.runUntil(atMs)
+    for (const [seat, node] of sim.world.nodes.entries()) {
+      if (!node.up) continue
+      const self = cloneJson(sim.self(seat))
+      const desk = deskOf(mission, self, 'L1', none, null)
+      snapshots.push({ self, boots: `${seat} ${node.boots}`, desk, view: mission.view(self) })
+    }
+  }
+  return snapshots
+}
+
+describe.each(Object.entries(scenarios))('%s', (_, mission) => {
+  let snapshots: Snapshot[] = []
+  beforeAll(() => {
+    snapshots = playSnapshots(mission)
+    return () => {
+      snapshots = []
+    }
+  })
+
+  test('[SCREEN-1] a key that still asks to whom names nobody', () => {
+    let asked = 0
+    for (const { desk } of snapshots) {
+      const { tickets, cards, dock } = desk
+      for (const { asks, label, consequence } of [...tickets, ...cards].flatMap(one => one.choices).concat(dock)) {
+        if (!asks.some(({ field }) => field.type === 'peer')) continue
+        asked++
+        expect(`${label} ${consequence ?? ''}`).not.toMatch(/\b[A-E]\b/)
+      }
+    }
+    expect(asked > 0 || mission.id !== 'election').toBe(true)
+  })
+
+  test('[SCREEN-2] a card that is held out to the student can be dealt with well: one of its keys warns of nothing', () => {
+    let hot = 0
+    for (const { desk } of snapshots) {
+      for (const { state, choices } of desk.cards) {
+        if (state !== 'hot') continue
+        hot++
+        expect(choices.some(({ warning, refusal }) => warning === null && refusal === null)).toBe(true)
+      }
+    }
+    expect(hot).toBeGreaterThanOrEqual(thresholds.decisionCardsMin(mission.id))
+  })
+
+  test('[SCREEN-3] a card that was dealt with says the same for ever, or that it is over', () => {
+    const said = new Map<string, Set<string>>()
+    for (const { desk, boots } of snapshots) {
+      for (const { letter, told, choices } of desk.cards) {
+        if (!letter.handled || choices.length > 0) continue
+        const name = `${boots} ${letter.n}`
+        said.set(name, (said.get(name) ?? new Set()).add(told.stale ? 'over' : `${told.text} ${told.why ?? ''}`))
+      }
+    }
+    const changed = [...said.values()].filter(words => new Set([...words].filter(word => word !== 'over')).size > 1)
+    expect(changed.map(words => [...words])).toEqual([])
+  })
+
+  test('[SCREEN-5] what there is to look at lists nodes as a sentence does', () => {
+    for (const { view } of snapshots) {
+      expect(view.now ?? '').not.toMatch(/\b[A-E] [A-E]\b/)
+    }
+  })
+
+  test('[SCREEN-4] nobody is called alive who was silent for longer than one waits, and whoever was heard stays heard', () => {
+    const heard = new Map<string, number>()
+    let silent = 0
+    for (const { self, view, boots } of snapshots) {
+      const { nodes } = sceneOf(self.id, self.peers, view, {
+        clockMs: self.clockMs,
+        shownMs: 0,
+        flights: [],
+        frozen: false,
+        crashed: false,
+        picked: null,
+        alarms: [],
+        isBot: () => false,
+      })
+      for (const { id, lines } of nodes.filter(({ own }) => !own)) {
+        const { heardAtMs, patienceMs, aliveMs = patienceMs } = view.peers[id]!,
+          before = heard.get(`${boots} ${id}`) ?? null
+        expect(heardAtMs ?? -1).toBeGreaterThanOrEqual(before ?? -1)
+        if (heardAtMs === null) continue
+        heard.set(`${boots} ${id}`, heardAtMs)
+        if (self.clockMs - heardAtMs <= aliveMs) continue
+        silent++
+        expect(lines).not.toContain(texts.alive)
+      }
+    }
+    expect(silent).toBeGreaterThan(10)
+  })
+})

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { scenarios } from '../../../../../shared/missions/index.ts'
+import { failuresOf } from '../../../shrink/failing.ts'
+import { crewOfFile, searchMisconceptions } from './searched.ts'
+import { engineMissions } from '../../../../missions.ts'
+
+const crew = crewOfFile(1)
+
+for (const [id, scenario] of Object.entries(scenarios)) {
+  test.each(Object.keys(scenario.misconceptions))(
+    `${id}: %s is known for a claim that it breaks or a figure that it misses`,
+    rules => expect(failuresOf(scenario, rules)).not.toEqual([]),
+  )
+}
+
+for (const id of Object.keys(engineMissions)) {
+  // `npm run soak` searches for all of them, and plays 10,000 rounds of good rules beside.
+  test(`${id}: a monkey finds the first misconception, which shrinks to a third of its inputs, or to a few`, async () =>
+    expect((await searchMisconceptions(crew, id, 1)).length).toBeGreaterThan(0))
+}

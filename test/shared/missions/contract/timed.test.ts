@@ -1,0 +1,62 @@
+import { describe, expect, test } from 'vitest'
+import { rulesAt, saidAt } from '../../../../shared/missions/said-at.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import type { Timed } from '../../../../shared/sim/model/shown/screen.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { LEVELS } from '../../../../shared/sim/model/types.ts'
+import { inSpanish } from '../in-spanish.ts'
+
+/** A duration that somebody wrote down as a figure. */
+const written = /\d+ s\b/g
+const textsOf = ({ lesson, rules }: Scenario): Timed[] => [
+  ...lesson.ruleCard.rules.flatMap(({ strong, rest }) => [strong, rest]),
+  ...Object.values(rules).map(({ sentence }) => sentence),
+]
+
+const both = Object.keys(scenarios).flatMap(id => [
+  [id, 'English', scenarios[id]!, 'at L0'] as const,
+  [id, 'Spanish', inSpanish[id]!, 'en L0'] as const,
+])
+
+describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
+  test('[TIMED-1] rules name durations of the round that is played, never a figure of their own', () => {
+    const texts = textsOf(mission)
+    expect(
+      texts
+        .map(text => (typeof text === 'string' ? text : text(name => name)))
+        .filter(text => text.match(written) !== null),
+    ).toEqual([])
+    for (const level of LEVELS) for (const text of texts) expect(saidAt(text, mission, level)).not.toBe('')
+  })
+
+  test('[TIMED-2] claims, which are read beside rounds of every level, say both where they differ', () => {
+    const usual = mission.timings('L2'),
+      slow = mission.timings('L0')
+    const inS = (ms: number | undefined): string => `${(ms ?? 0) / 1_000} s`
+    const differ = Object.keys(usual)
+      .filter(name => usual[name] !== slow[name])
+      .map(name => [inS(usual[name]), `${inS(usual[name])} (${inS(slow[name])} ${byHand})`] as const)
+    const wrong = Object.values(mission.claims)
+      .flatMap(({ words, prevention }) => [words, prevention])
+      .filter(text =>
+        (text.match(written) ?? []).some(named => {
+          const whole = differ.filter(([short]) => short === named)
+          return whole.length > 0 && !whole.some(([, long]) => text.includes(long))
+        }),
+      )
+    const hint = `A duration that equals one of the mission's timings must be written as: ${differ.map(([, both]) => both).join(', ')}`
+    expect(wrong, hint).toEqual([])
+  })
+})
+
+test('[TIMED-3] who does all by hand reads the doubled times of their round', () => {
+  const read = (id: string, rule: string): string[] =>
+    (['L0', 'L2'] as const).map(
+      level => saidAt(scenarios[id]!.rules[rule]!.sentence, scenarios[id]!, level).match(written)?.join() ?? '',
+    )
+  expect(read('election', 'grant')).toEqual(['36 s', '18 s'])
+  expect(read('election', 'serve')).toEqual(['28 s', '14 s'])
+  expect(read('election', 'beat')).toEqual(['12 s', '6 s'])
+  expect(read('quorum-store', 'repeat')).toEqual(['16 s', '8 s'])
+  expect(rulesAt(scenarios['heartbeat']!, 'L0')[0]!.strong).toBe('A heartbeat every 12 s')
+})

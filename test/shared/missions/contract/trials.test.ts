@@ -1,0 +1,144 @@
+import { describe, expect, test } from 'vitest'
+import { watchTrials } from '../../../../shared/analysis/trials.ts'
+import type { TrialsWatch } from '../../../../shared/analysis/trials.ts'
+import { eachTries } from '../../../../shared/invariants/common/trials.ts'
+import { playRound, startOf } from '../../../../shared/recording/play-headless.ts'
+import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import type { Claim } from '../../../../shared/sim/model/claim.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { playedBy } from '../../analysis/nights.ts'
+import { wrongPlan } from './misconceptions.ts'
+import { nodesFor } from './rounds.ts'
+import { thresholds } from '../../../missions.ts'
+
+/** Nights of each sort. Few show a leader that somebody could take for the present one. */
+const NIGHTS = draws({ test: 8, soak: 500 })
+/** Rounds of each misconception. In the fast tier, misconceptions.test.ts checks this on the rounds that it plays. */
+const WRONG_NIGHTS = draws({ test: 1, soak: 500 })
+const NIGHT_MS = 300_000
+
+const missions = Object.values(scenarios) as Scenario[]
+const election = scenarios['election'] as Scenario
+
+/** Plays a night under the eyes of a watch, which is asked before it learns of a breach. */
+function watched(
+  scenario: Scenario,
+  plan: RoundPlan,
+  onBreach: (claim: string, trials: TrialsWatch) => void = () => {},
+): TrialsWatch {
+  const trials = watchTrials(scenario, startOf(plan))
+  playRound(scenario, plan, fact => {
+    if (fact.kind === 'breached') onBreach(fact.claim, trials)
+    trials.take(fact)
+  })
+  return trials
+}
+
+/** Claims that broke in a night of a misconception though nothing had tried them. */
+const brokeUntried = (scenario: Scenario): string[] =>
+  Object.keys(scenario.misconceptions).flatMap(rules =>
+    seedsTo(WRONG_NIGHTS).flatMap(seed => {
+      const found: string[] = [],
+        plan = wrongPlan(scenario, rules, seed)
+      watched(scenario, plan, (claim, trials) => {
+        if (trials.standing(claim, 0).state === 'untried') found.push(`${claim}: ${rules}, seed ${seed}`)
+      })
+      return found
+    }),
+  )
+
+const needsKeys = ({ id }: Scenario, claim: string, level: 'L0' | 'L2'): boolean =>
+  level === 'L0' || !thresholds.invariantsHeldWithoutStudents(id).includes(claim)
+
+/** Claims that a class of students who touch no key is said to have kept. */
+const keptAsleep = (scenario: Scenario): string[] =>
+  (['L0', 'L2'] as const).flatMap(level =>
+    seedsTo(NIGHTS).flatMap(seed => {
+      const chaos = (['default', 'monkey', 'none'] as const)[seed % 3] ?? 'none',
+        plan: RoundPlan = { seed, nodes: nodesFor(scenario, seed), durationMs: NIGHT_MS, rules: 'good', chaos, level },
+        trials = watched(playedBy(scenario, 'idle', level), plan),
+        states = Object.keys(scenario.claims).map(claim => ({ claim, ...trials.standing(claim, NIGHT_MS) })),
+        isUnsafe = states.some(
+          ({ claim, state }) => state === 'broken' && scenario.claims[claim]?.severity !== 'liveness',
+        )
+      return [
+        ...states.flatMap(({ claim, state }) =>
+          state === 'kept' && needsKeys(scenario, claim, level) ? [`${claim}: ${level}, seed ${seed}`] : [],
+        ),
+        ...(trials.isSafetyTried() === isUnsafe ? [] : [`safety: ${level}, seed ${seed}`]),
+      ]
+    }),
+  )
+
+/** Claims that nothing tries in any night of bots that play well under the mission's own plan. */
+function neverTried(scenario: Scenario): string[] {
+  const nights = seedsTo(NIGHTS).map(seed =>
+    watched(scenario, { seed, nodes: scenario.nodes.usual, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }),
+  )
+  return Object.keys(scenario.claims).filter(claim =>
+    nights.every(trials => trials.standing(claim, NIGHT_MS).state !== 'kept'),
+  )
+}
+
+/** What a night leaves behind: its facts, and the digest of its world. */
+function leftBy(scenario: Scenario): { facts: Fact[]; digest: string } {
+  const facts: Fact[] = [],
+    plan: RoundPlan = { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }
+  const { sim } = playRound(scenario, plan, fact => facts.push(fact))
+  return { facts, digest: sim.digest() }
+}
+
+/** The mission with one claim of it changed. */
+const withClaim = (scenario: Scenario, id: string, change: Partial<Claim>): Scenario => ({
+  ...scenario,
+  claims: { ...scenario.claims, [id]: { ...(scenario.claims[id] as Claim), ...change } },
+})
+
+describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, scenario) => {
+  if (WRONG_NIGHTS > 1)
+    test('an invariant is exercised before a misconception violates it', () =>
+      expect(brokeUntried(scenario)).toEqual([]))
+  test('[TRIALS-2] who touches no key keeps no promise', () => expect(keptAsleep(scenario)).toEqual([]))
+  test('[TRIALS-3] good play under the own plan is tried in everything that it promises', () =>
+    expect(neverTried(scenario), 'invariants that correct bots never both exercised and kept').toEqual([]))
+  test('[TRIALS-4] the simulation never looks at trials, and they change no fact', () => {
+    const { facts, digest } = leftBy(scenario),
+      before = JSON.stringify(facts)
+    const never = (): never => {
+      throw new Error('the simulation looked at trials')
+    }
+    const claims = Object.entries(scenario.claims).map(([id, claim]) => [
+      id,
+      { ...claim, trials: { init: never, folds: { sent: never, acted: never }, open: never } },
+    ])
+    const alone = leftBy({ ...scenario, claims: Object.fromEntries(claims) as Scenario['claims'] })
+    expect(alone.digest).toBe(digest)
+    const trials = watchTrials(scenario, startOf({ seed: 1, nodes: 5 }))
+    for (const fact of facts) trials.take(fact)
+    expect(JSON.stringify(facts)).toBe(before)
+    expect(JSON.stringify(alone.facts)).toBe(before)
+  })
+})
+
+describe('in as many nights is found', () => {
+  test('a claim of which nobody says what tries it', () => {
+    const silent = withClaim(election, 'quorum-to-lead', { trials: eachTries({}) })
+    expect(brokeUntried(silent).join()).toContain('quorum-to-lead: eager')
+    expect(neverTried(silent)).toEqual(['quorum-to-lead'])
+  })
+  test('a claim that customers try who get no answer, and one that time tries', () => {
+    const asking = withClaim(election, 'no-stale-serve', { trials: eachTries({ requested: ({ node }) => node }) })
+    expect(keptAsleep(asking).join()).toContain('no-stale-serve: L2')
+    const ageing = withClaim(election, 'one-vote', { trials: eachTries({ timer: ({ node }) => node }) })
+    expect(keptAsleep(ageing).join()).toContain('one-vote: L2')
+  })
+  test('a claim that tells its trials as facts', () => {
+    const telling = withClaim(election, 'one-vote', {
+      folds: { sent: (_state, fact, judge) => judge.breach(String(fact.n), [fact.n], {}) },
+    })
+    expect(leftBy(telling).digest).not.toBe(leftBy(election).digest)
+  })
+})

@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest'
+import { faults } from '../../../../shared/faults/index.ts'
+import { settingsFor } from '../../../../shared/recording/header.ts'
+import { playRound } from '../../../../shared/recording/play-headless.ts'
+import { isSound } from '../../../../shared/missions/exactly-once/allows.ts'
+import { exactlyOnce } from '../../../../shared/missions/exactly-once/index.ts'
+import type { Self } from '../../../../shared/missions/exactly-once/types.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { actionOf } from '../../../../shared/seat/action.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { start } from '../../../../shared/sim/simulation.ts'
+import { seedsTo } from '../../../draws.ts'
+
+const mission = scenarios['exactly-once']!
+const CANVAS = { width: 700, height: 260, isCompact: false }
+
+/** A is the bank. A student's till charges for the one customer at 1 s and hears “booked” at 8 s. */
+function till() {
+  const scenario: Scenario = {
+      ...mission,
+      workload: { ...mission.workload, customers: () => 1, gapMs: () => [1_000, 1_000], seats: () => ['B'] },
+    },
+    settings = settingsFor(scenario, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot']),
+    sim = start({ scenario, faults, sink: () => {} }, 1, {
+      ...settings,
+      turn: 0,
+      latency: { shape: 'constant', ms: 2_000 },
+    })
+  return {
+    sim,
+    press(atMs: number, kind: string) {
+      sim.runUntil(atMs)
+      const read = actionOf({ scenario, sim }, 1, { kind, request: 1 })
+      if (read.ok) sim.submit({ kind: 'act', atMs, seat: 1, action: read.action })
+    },
+    at(atMs: number) {
+      sim.runUntil(atMs)
+      const self = sim.self(1) as Self
+      return {
+        ...exactlyOnce.view(self),
+        drawn: exactlyOnce.drawing?.(self, CANVAS, null).summary,
+        cards: self.inbox.map(letter => exactlyOnce.tellLetter(self, letter).text),
+      }
+    },
+  }
+}
+
+test('[ONCE-SCREEN-1] a till that has sent two keys is shown two stories, and then the double charge', () => {
+  const { press, at } = till()
+  press(2_000, 'new-key')
+  expect(at(9_000).drawn).toMatch(/you sent another key too.*moved once.*moves twice/)
+  expect(at(12_000).drawn).toContain('c1-1 is booked twice: as c1-1 and as k1B2.')
+})
+
+test('[ONCE-SCREEN-2] a double charge is shown after its customer has left too', () => {
+  const { press, at } = till()
+  press(2_000, 'new-key')
+  press(10_500, 'paid')
+  const { drawn, cards } = at(11_200)
+  expect(drawn).toContain('c1-1 is booked twice')
+  expect(cards).toEqual(['A booked c1-1', 'Paid twice: A booked k1B2 too'])
+})
+
+test('[ONCE-SCREEN-3] two answers for one key are no double charge', () => {
+  const { press, at } = till()
+  press(2_000, 'again')
+  const { drawn, cards } = at(12_000)
+  expect(drawn).toContain('One story fits.')
+  expect(cards).toEqual(['A booked c1-1', 'A booked c1-1'])
+})
+
+test('[ONCE-SCREEN-4] the ring names its purchase, and goes when the wait is over', () => {
+  const { sim, at } = till()
+  sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 })
+  expect(at(12_000)).toMatchObject({ ring: { label: 'your wait for c1-1 ends' }, now: null })
+  expect(at(14_000)).toMatchObject({ ring: null, now: 'c1-1: your wait of 12 s is over.' })
+})
+
+test.each([
+  [5, 'new', 'One place is free, so you may take it.', ['take', 'busy']],
+  [5, 'old', 'One place is free, but this key waits already. Both answers are right.', ['take', 'busy']],
+  [2, 'new', '4 places are free, so you may take it.', ['take']],
+  [2, 'old', '4 places are free, but this key waits already. Both answers are right.', ['take', 'busy']],
+  [6, 'old', 'No place is free.', ['busy']],
+])('[ONCE-SCREEN-5] with %i waiting, the bank is told of a key that is %s what it may do', (count, key, why, sound) => {
+  const self = structuredClone(till().sim.self(0)) as Self,
+    charge = { key: 'old', till: 'B', customer: 1, amount: 4, purchase: 'c1-1' },
+    letter = { n: 1, from: 'B', atMs: 0, handled: false, message: { kind: 'charge', ...charge, key } } as const
+  self.memory.line = Array.from({ length: count + 1 }, () => charge)
+  self.inbox = [letter]
+  expect(exactlyOnce.tellLetter(self, letter).why).toBe(why)
+  expect((['take', 'busy'] as const).filter(kind => isSound(self, { kind, letter: 1 }))).toEqual(sound)
+})
+
+test('[ONCE-SCREEN-6] under the plan, three tills in four have a silence to decide on within 40 s', () => {
+  const tills = new Set<string>()
+  for (const seed of seedsTo(10))
+    playRound(mission, { seed, nodes: 5, durationMs: 40_000, rules: 'good', chaos: 'default', level: 'L2' }, fact => {
+      if (fact.kind === 'acted' && fact.action.kind === 'again') tills.add(`${seed} ${fact.node}`)
+    })
+  expect(tills.size).toBeGreaterThanOrEqual(30)
+})

@@ -1,0 +1,149 @@
+import { describe, expect, test } from 'vitest'
+import * as refusing from '../../../shared/describe/refusals.ts'
+import type { Refusing } from '../../../shared/describe/refusals.ts'
+import * as refusingInSpanish from '../../../shared/describe/refusals-es.ts'
+import { faults } from '../../../shared/faults/index.ts'
+import { playRound, recordRound } from '../../../shared/recording/play-headless.ts'
+import { inputsOf } from '../../../shared/recording/format.ts'
+import { scenarios } from '../../../shared/missions/index.ts'
+import { saidAt } from '../../../shared/missions/said-at.ts'
+import { draws } from '../../draws.ts'
+import { inSpanish } from './in-spanish.ts'
+import type { Refusal } from '../../../shared/sim/model/refusals.ts'
+import type { Timed } from '../../../shared/sim/model/shown/screen.ts'
+import { CANVASES } from '../../../shared/sim/model/shown/drawing.ts'
+import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { start } from '../../../shared/sim/simulation.ts'
+import type { Self } from '../../../shared/sim/model/types.ts'
+
+/**
+ * Everything a student's screen says of a node: the view, its letters and requests, and its keys with their warnings
+ * and refusals.
+ */
+function said(mission: Scenario, self: Self, { refusalWords }: Refusing): string[] {
+  const view = mission.view(self),
+    peers = Object.values(view.peers)
+  const on = [null, ...self.inbox, ...self.requests]
+  const refusalOf = (refusal: Refusal | null): string | null =>
+    refusal === null ? null : refusalWords(refusal, mission)
+  const keys = Object.entries(mission.actions).flatMap(([kind, spec]) =>
+    on.flatMap(one => {
+      const action = { kind, letter: one?.n, request: one?.n } as never
+      return spec.offered(self, one)
+        ? [
+            spec.label(self),
+            spec.consequence?.(self, one),
+            one === null && kind !== 'stand' && kind !== 'lead' ? null : spec.warning?.(self, action),
+            refusalOf(spec.refusal?.(self, action) ?? null),
+          ]
+        : []
+    }),
+  )
+  return [
+    view.role,
+    view.now,
+    view.ring?.label,
+    ...view.plate.flatMap(({ label, value, note }) => [label, value, note]),
+    ...peers.map(({ note }) => note),
+    ...self.inbox.flatMap(letter => {
+      const { text, why } = mission.tellLetter(self, letter)
+      return [text, why]
+    }),
+    ...self.requests.flatMap(request => {
+      const { command, hold } = mission.tellRequest(self, request)
+      return [command, hold]
+    }),
+    ...keys,
+    ...CANVASES.flatMap(canvas => {
+      const { summary, marks = [] } = mission.drawing?.(self, canvas, self.requests[0] ?? null) ?? {}
+      return [summary, ...marks.map(mark => (mark.kind === 'text' ? mark.text : null))]
+    }),
+  ].map(text => text ?? '')
+}
+
+/** How often all screens are read. */
+const LOOK_MS = draws({ test: 5_000, soak: 500 })
+
+describe.each(Object.keys(scenarios))('%s in two languages', id => {
+  const english = scenarios[id]!,
+    spanish = inSpanish[id]!
+
+  test('[LANGUAGE-1] is the same mission: the same seed gives the same history to the digest', () => {
+    for (let seed = 1; seed <= draws({ test: 1, soak: 3 }); seed++) {
+      const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' } as const
+      const digestOf = (mission: Scenario): string => playRound(mission, plan, () => undefined).sim.digest()
+      expect(digestOf(spanish)).toBe(digestOf(english))
+    }
+  })
+
+  test('[LANGUAGE-2] says nothing in English that a student reads in a long round', () => {
+    const { header, entries } = recordRound(english, {
+      seed: 5,
+      nodes: 5,
+      durationMs: 300_000,
+      rules: 'good',
+      chaos: 'monkey',
+    })
+    const sim = start({ scenario: english, faults, sink: () => undefined }, header.seed, header.settings),
+      inputs = inputsOf({ entries })
+    const words = new Set<string>(),
+      same = new Set<string>()
+    for (let atMs = LOOK_MS; atMs <= 300_000; atMs += LOOK_MS) {
+      for (; inputs[0] !== undefined && inputs[0].atMs <= atMs;) sim.submit(inputs.shift()!)
+      if (sim.world.ended) break
+      sim.runUntil(atMs)
+      for (const seat of sim.ids.keys()) {
+        // A crashed node has no screen.
+        if (sim.world.nodes[seat]?.up !== true) continue
+        const self = sim.self(seat),
+          here = said(english, self, refusing),
+          there = said(spanish, self, refusingInSpanish)
+        expect(there).toHaveLength(here.length)
+        for (const [at, text] of here.entries()) {
+          words.add(text)
+          if (there[at] === text && /[a-z]{3}/i.test(text)) same.add(text)
+        }
+      }
+    }
+    expect(words.size).toBeGreaterThan(60)
+    expect([...same]).toEqual([])
+  })
+
+  test('[LANGUAGE-3] has every text of the lesson, the rules, the alarms and the figures', () => {
+    const inWords = (text: Timed, mission: Scenario): string => saidAt(text, mission, 'L0')
+    const all = (mission: Scenario): string[] => [
+      mission.title,
+      mission.lesson.brief,
+      ...mission.lesson.ruleCard.rules.flatMap(({ strong, rest }) => [
+        inWords(strong, mission),
+        inWords(rest, mission),
+      ]),
+      ...mission.lesson.runbook.flatMap(({ say, ask, answers }) => [say, ask ?? '-', ...(answers ?? [])]),
+      ...mission.lesson.questions.flatMap(({ ask, answers }) => [ask, ...answers]),
+      ...Object.values(mission.rules).map(({ sentence }) => inWords(sentence, mission)),
+      ...Object.values(mission.alarmNames ?? {}),
+      ...Object.values(mission.figures).map(({ title }) => title),
+    ]
+    const here = all(english),
+      there = all(spanish)
+    expect(there).toHaveLength(here.length)
+    expect(here.filter((text, at) => text !== '-' && there[at] === text)).toEqual([])
+    expect(Object.keys(spanish.lesson.glossary)).toHaveLength(Object.keys(english.lesson.glossary).length)
+    expect(spanish.lesson.runbook.map(({ atMs, does, table }) => [atMs, does, table?.rows])).toEqual(
+      english.lesson.runbook.map(({ atMs, does, table }) => [atMs, does, table?.rows]),
+    )
+    const heads = (mission: Scenario): string[] =>
+      mission.lesson.runbook.flatMap(({ table }) => (table === undefined ? [] : [table.head.join()]))
+    expect(heads(spanish).filter(head => heads(english).includes(head))).toEqual([])
+  })
+
+  test('[LANGUAGE-5] says what each claim promises and what would have prevented its breach', () => {
+    expect(Object.keys(spanish.claims)).toEqual(Object.keys(english.claims))
+    for (const [claim, { words, prevention, sentence }] of Object.entries(english.claims)) {
+      const there = spanish.claims[claim]!
+      expect([there.words, there.prevention]).not.toContain(words)
+      expect([there.words, there.prevention]).not.toContain(prevention)
+      expect(there.sentence).not.toBe(sentence)
+    }
+  })
+})

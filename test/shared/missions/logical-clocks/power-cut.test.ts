@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest'
+import { refusalOf } from '../../../../client/model/faults/preview.ts'
+import { faults } from '../../../../shared/faults/index.ts'
+import { playRound, recordRound } from '../../../../shared/recording/play-headless.ts'
+import { readPlan } from '../../../../shared/chaos/validate-plan.ts'
+import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
+import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
+import { replay } from '../../../../shared/recording/replay.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { notAllowed, wrongStart } from '../../../../shared/sim/fault-check.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { PlanStep } from '../../../../shared/sim/model/plan.ts'
+
+/** A disk that forgets a stamp makes a clock go back, and whoever plays well would be accused. */
+const mission = scenarios['logical-clocks'] as Scenario
+const all = { nodes: ['A', 'B', 'C', 'D', 'E'] }
+const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
+  do: 'fault',
+  atMs: 5_000 + n * 6_000,
+  type: 'power-cut',
+  params: { nodes: ['any'] },
+  durationMs: 2_000,
+}))
+const plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Power cuts', scenario: null, seed: null, steps }
+const refusal = { code: 'lost-writes' }
+const words = 'In this mission nothing that was written is lost: its nodes count on from what their disks have.'
+
+test('power cuts make bots that play well break clock-condition, so neither a person nor a plan can cut the power', () => {
+  const broken = new Set<string>()
+  for (let seed = 1; seed <= 2; seed++)
+    playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: plan }, fact => {
+      if (fact.kind === 'breached') broken.add(fact.claim)
+    })
+  expect(broken).toContain('clock-condition')
+  expect(wrongStart(faults['power-cut'], all, 2_000, all.nodes, mission)).toEqual(refusal)
+  expect(refusalOf(faults['power-cut'], all, all.nodes, mission)).toBe(words)
+  expect(readPlan(plan, { mission })).toEqual({
+    ok: false,
+    error: { code: 'refused', path: 'steps[0].type', refusal },
+  })
+  for (const type of ['crash', 'restart'] as const)
+    expect(wrongStart(faults[type], all, 2_000, all.nodes, mission)).toBeNull()
+  expect(
+    Object.keys(scenarios).filter(id => notAllowed(faults['power-cut'], all, scenarios[id] as Scenario) !== null),
+  ).toEqual(['logical-clocks'])
+})
+
+test('one that was recorded before plays as it was, and a plan for no mission opens', () => {
+  const kinds = new Set<string>()
+  const recording = recordRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: plan })
+  for (const fact of replay(recording).facts)
+    kinds.add(fact.kind === 'crashed' && fact.lostWrite ? 'power lost' : fact.kind)
+  expect(kinds).toContain('power lost')
+  expect(kinds).not.toContain('fault-refused')
+  expect(readPlan(plan).ok).toBe(true)
+})

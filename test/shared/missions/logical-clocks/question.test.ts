@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { sit } from '../../reveal/students.ts'
+
+test('[VERB-9] "which came first?" keeps its two operations while the book grows', () => {
+  const mission = scenarios['logical-clocks']!,
+    asked = new Map<number, { commands: Set<string>; books: Set<string> }>()
+  sit(mission, {
+    seed: 1,
+    seats: [0],
+    slips: 'idle',
+    onFact({ atMs }, sim) {
+      const self = sim.self(0),
+        request = self.requests.find(({ operation }) => operation.kind === 'compare')
+      if (request === undefined || atMs < 30_000 || sim.world.nodes[0]?.up !== true) return
+      const seen = asked.get(request.n) ?? { commands: new Set(), books: new Set() }
+      seen.commands.add(mission.tellRequest(self, request).command)
+      seen.books.add(mission.view(self).role)
+      asked.set(request.n, seen)
+    },
+  })
+  expect([...asked.values()].some(({ books }) => books.size > 1)).toBe(true)
+  expect([...asked.values()].filter(({ commands }) => commands.size > 1)).toEqual([])
+})

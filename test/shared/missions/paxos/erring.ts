@@ -1,0 +1,37 @@
+import { paxos } from '../../../../shared/missions/paxos/index.ts'
+import { proposing } from '../../../../shared/missions/paxos/rules.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { sit } from '../../reveal/students.ts'
+import type { PaxosRule } from '../../../../shared/missions/paxos/rules.ts'
+
+/** A rule that A follows wrongly. */
+const atA = (good: PaxosRule, wrong: PaxosRule): PaxosRule => ({
+  ...good,
+  when: (self, event) => (self.id === 'A' ? wrong : good).when(self, event),
+  act: (self, event, dice) => (self.id === 'A' ? wrong : good).act(self, event, dice),
+})
+
+/** The mission in which A always proposes south, and accepts whatever comes. */
+export const erring = {
+  ...paxos,
+  rules: {
+    ...paxos.rules,
+    propose: atA(
+      paxos.rules['propose']!,
+      proposing(() => 'south'),
+    ),
+    accept: atA(paxos.rules['accept']!, paxos.misconceptions['last-letter-wins']!.replaces['accept']!),
+    no: atA(paxos.rules['no']!, { ...paxos.rules['no']!, when: () => false }),
+  },
+} as unknown as Scenario
+
+/** Two minutes from a position, with a student at A who takes 2 to 12 s for a key. */
+export function playedFrom(mission: Scenario, position: string, seed: number) {
+  const facts: Fact[] = [],
+    watch = mission.positions![position]!.closing.watch(),
+    onFact = (fact: Fact): void => void facts.push(fact),
+    { recording } = sit(mission, { seed, seats: [0], position, durationMs: 120_000, keyS: [2, 12], onFact })
+  for (const fact of facts) watch.take(fact)
+  return { recording, facts, ending: watch.ending() }
+}

@@ -1,0 +1,234 @@
+import { expect, test } from 'vitest'
+import { deskOf } from '../../../../client/model/student/actions.ts'
+import { faults } from '../../../../shared/faults/index.ts'
+import { settingsFor } from '../../../../shared/recording/header.ts'
+import { playRound } from '../../../../shared/recording/play-headless.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { isSound } from '../../../../shared/missions/paxos/allows.ts'
+import { paxos } from '../../../../shared/missions/paxos/index.ts'
+import { deedOf } from '../../../../shared/missions/paxos/shown/deed.ts'
+import { hear, phaseOf } from '../../../../shared/missions/paxos/state.ts'
+import { GATES } from '../../../../shared/missions/paxos/types.ts'
+import type { Action, Message, Paxos, Self } from '../../../../shared/missions/paxos/types.ts'
+import { LEAST } from '../../../../shared/sim/engine/dice.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { ActionSpec, Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { CANVASES } from '../../../../shared/sim/model/shown/drawing.ts'
+import { start } from '../../../../shared/sim/simulation.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { sit } from '../../reveal/students.ts'
+
+const mission = scenarios['paxos']!
+const flight = 7
+
+/** C of five, without a network. Its customer wants north, and it has asked for promises under 13. */
+function proposer() {
+  const peers = ['A', 'B', 'D', 'E'],
+    timings = paxos.timings('L2'),
+    self: Self = {
+      ...paxos.state('C', peers, 0, timings, false, LEAST),
+      id: 'C',
+      peers,
+      clockMs: 0,
+      inbox: [],
+      requests: [{ n: 1, operation: { kind: 'gate', flight, wish: 'north' }, atMs: 0, deadlineAtMs: 60_000 }],
+      timings,
+    },
+    sent: Message[] = [],
+    none = (): void => undefined,
+    out = {
+      send: (_to: string, one: Message) => void sent.push(one),
+      reply: none,
+      redirect: none,
+      choose: none,
+      sync: none,
+    }
+  const does = (action: Action): void =>
+    (paxos.actions[action.kind] as ActionSpec<Paxos, Action>).perform(self, action, out)
+  const gets = (from: string, message: Message): number => {
+    hear(self, from, message)
+    return self.inbox.push({ n: self.inbox.length + 1, from, message, atMs: 0, handled: false })
+  }
+  does({ kind: 'prepare', request: 1 })
+  return { self, sent, does, gets }
+}
+
+test('[PAXOS-12] the screen states the reports, and no key gives the gate away', () => {
+  const { self, gets } = proposer()
+  gets('A', { kind: 'promise', flight, number: 13, accepted: { number: 11, gate: 'south' } })
+  gets('E', { kind: 'promise', flight, number: 13, accepted: null })
+  const { tickets, cards } = deskOf(mission, self, 'L2', { letter: null, request: null, taken: null, last: null }, null)
+  expect(cards.map(({ told }) => told.why)).toEqual(['It had accepted nothing.', 'It had accepted south #11.'])
+  expect(tickets[0]?.choices.map(({ number, label, warning }) => [number, label, warning])).toEqual([
+    [3, 'Propose north', null],
+    [4, 'Propose south', null],
+    [5, 'Propose west', null],
+  ])
+  expect(paxos.drawing?.(self, CANVASES[0], null).marks).toContainEqual(
+    expect.objectContaining({ text: 'A: in both majorities' }),
+  )
+  expect(GATES.filter(gate => isSound(self, { kind: 'propose', request: 1, gate }))).toEqual(['south'])
+})
+
+test.each([
+  [[11, 0], 'You cannot know'],
+  [[11, 11, 11], 'that gate is chosen'],
+  [[11, 0, 0, 0], 'Too few had accepted'],
+  [[0, 0], 'had accepted nothing'],
+  [[11], 'may have chosen a gate already'],
+])('[PAXOS-20] of reports under %j the drawing says: %s', (numbers, words) => {
+  const { self, gets } = proposer()
+  for (const [at, number] of numbers.entries())
+    gets(self.peers[at]!, {
+      kind: 'promise',
+      flight,
+      number: 13,
+      accepted: number === 0 ? null : { number, gate: 'west' },
+    })
+  expect(paxos.drawing?.(self, CANVASES[0], null).summary).toContain(words)
+})
+
+const ticketOf = (self: Self) => paxos.tellRequest(self, self.requests[0]!)
+
+test('[PAXOS-25] a ticket says to wait, then who beat it, and whether its customer outlasts the rest', () => {
+  const { self, gets } = proposer(),
+    no = (from: string) => gets(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
+  for (const from of 'AB') no(from)
+  expect(ticketOf(self)).toMatchObject({ hold: expect.stringMatching(/Wait for 3.$/), early: true })
+  expect(paxos.view(self).ring?.label).toBe('your try for flight 7 ends')
+  no('D')
+  expect(ticketOf(self).hold).toBe('25 beat your 13. Rest, so that your rival can finish.')
+  expect(paxos.view(self).ring?.label).toBe('your rest for flight 7 ends')
+  self.requests[0]!.deadlineAtMs = 16_000
+  expect(ticketOf(self).hold).toContain('even if this customer leaves')
+})
+
+test('[PAXOS-26] the drawing is of the letter in hand, unless a customer has something to decide', () => {
+  const { self, gets } = proposer()
+  for (const other of [3, 2]) gets('D', { kind: 'accept', flight: other, number: 14, gate: 'west' })
+  const drawn = () => paxos.drawing?.(self, CANVASES[0], self.requests[0]!, self.inbox[0]).summary
+  expect(drawn()).toMatch(/^Flight 3/)
+  for (const from of 'AB') gets(from, { kind: 'promise', flight, number: 13, accepted: null })
+  expect(drawn()).toMatch(/^Flight 7/)
+})
+
+test.each([
+  [[11, 11, 11], 'west', true],
+  [[11, 11, 11], 'north', false],
+  [[11, 11, 12], 'west', false],
+] as const)('[PAXOS-27] after reports of west under %j, to say %s at once is sound: %s', (numbers, gate, isSafe) => {
+  const { self, gets, does } = proposer()
+  for (const [at, number] of numbers.entries())
+    gets(self.peers[at]!, { kind: 'promise', flight, number: 13, accepted: { number, gate: 'west' } })
+  does({ kind: 'propose', request: 1, gate })
+  expect(isSound(self, { kind: 'answer', request: 1 })).toBe(isSafe)
+  expect(paxos.drawing?.(self, CANVASES[0], null).summary.includes('did not allow')).toBe(gate === 'north')
+})
+
+test('[PAXOS-13] a proposer that has promised a rival more does not accept its own proposal', () => {
+  const { self, gets, does } = proposer()
+  does({ kind: 'promise', letter: gets('D', { kind: 'prepare', flight, number: 14 }), durable: true })
+  does({ kind: 'propose', request: 1, gate: 'north' })
+  for (const from of 'ABA') gets(from, { kind: 'accepted', flight, number: 13, gate: 'north' })
+  expect([self.disk.slots, phaseOf(self, flight)]).toEqual([[{ flight, promised: 14, accepted: null }], 'proposed'])
+})
+
+test('[PAXOS-14] a new try is above every number heard of, and late answers to the old one count for nothing', () => {
+  const { self, sent, gets, does } = proposer()
+  gets('D', { kind: 'no', to: 'prepare', flight, number: 13, promised: 44 })
+  does({ kind: 'again' })
+  for (const from of 'AB') gets(from, { kind: 'promise', flight, number: 13, accepted: null })
+  expect([sent.at(-1), phaseOf(self, flight)]).toEqual([{ kind: 'prepare', flight, number: 53 }, 'asking'])
+})
+
+test('[PAXOS-15] to accept is to promise, and a number below the promise may be met with silence', () => {
+  const { self, gets, does } = proposer()
+  does({ kind: 'accept', letter: gets('E', { kind: 'accept', flight, number: 25, gate: 'west' }), durable: true })
+  const mayPass = (number: number): boolean => {
+    gets('A', { kind: 'accept', flight, number, gate: 'south' })
+    return paxos.allows(self, { on: 'message', letter: self.inbox.at(-1)! }, 'nothing')
+  }
+  expect([mayPass(21), mayPass(31)]).toEqual([true, false])
+})
+
+test.each([
+  ['promise', { kind: 'prepare', flight, number: 25 }],
+  ['accept', { kind: 'accept', flight, number: 25, gate: 'west' }],
+] as const)('[PAXOS-43] to %s is sound only with the disk', (kind, message) => {
+  const { self, gets } = proposer(),
+    letter = gets('E', message)
+  expect([true, false].map(durable => isSound(self, { kind, letter, durable }))).toEqual([true, false])
+})
+
+test('[PAXOS-16] no number is used twice, though the power fails everywhere again and again', () => {
+  const oneFlight: Scenario = {
+      ...mission,
+      workload: { ...mission.workload, operation: () => ({ kind: 'gate', flight, wish: 'north' }), deadlineMs: 5_000 },
+    },
+    numbers: number[] = [],
+    sink = (fact: Fact): void => {
+      if (fact.kind === 'sent' && fact.body.kind === 'prepare') numbers.push((fact.body as Message).number)
+    },
+    sim = start({ scenario: oneFlight, faults, sink }, 1, {
+      ...settingsFor(oneFlight, 1, 3, 200_000, 'L2', ['bot', 'bot', 'bot']),
+      // No prepare arrives: only its own disk tells a node which numbers it has used.
+      latency: { shape: 'constant', ms: 60_000 },
+    })
+  for (let atMs = 10_000; atMs < 60_000; atMs += 10_000)
+    sim.submit({
+      kind: 'fault',
+      atMs,
+      id: `${atMs}`,
+      type: 'power-cut',
+      params: { nodes: ['A', 'B', 'C'] },
+      durationMs: 500,
+    })
+  sim.runUntil(60_000)
+  // Each goes to two peers.
+  expect(numbers).toHaveLength(2 * new Set(numbers).size)
+  expect(Math.max(...numbers)).toBeGreaterThan(20)
+})
+
+test('[PAXOS-17] proposers who do not rest duel: that costs customers, and breaks nothing', () => {
+  const [good, hasty] = ['good', 'no-rest'].map(rules => {
+    const kinds: string[] = []
+    playRound(mission, { seed: 1, nodes: 5, durationMs: 200_000, rules, chaos: 'none' }, fact => kinds.push(fact.kind))
+    expect(kinds).not.toContain('breached')
+    return kinds.filter(kind => kind === 'replied').length
+  })
+  expect(hasty).toBeLessThan(good! * 0.7)
+})
+
+test('[PAXOS-18] a student finds another gate reported, and a number below the promise, several times a round', () => {
+  const rounds = draws({ test: 3, soak: 100 }),
+    seats = [0, 1, 2, 3, 4],
+    met = { otherGate: 0, below: 0 }
+  for (const seed of seedsTo(rounds))
+    sit(mission, {
+      seed,
+      seats,
+      onFact(fact, sim) {
+        if (fact.kind !== 'acted' || fact.rule !== null) return
+        const deed = deedOf(sim.self(sim.ids.indexOf(fact.node)) as Self, fact.action as Action)
+        if (deed?.kind === 'no') met.below++
+        if (deed?.kind === 'propose' && deed.gate !== deed.wish) met.otherGate++
+      },
+    })
+  expect(met.otherGate / rounds / seats.length).toBeGreaterThan(2)
+  expect(met.below / rounds / seats.length).toBeGreaterThan(4)
+})
+
+test('[PAXOS-19] recovery does not count time in which no customer waits', () => {
+  const { init, fold, value } = mission.figures['recovery']!,
+    state = init({ nodes: [], timings: {}, majority: 3 })
+  for (const fact of [
+    { kind: 'fault-started', atMs: 0, fault: 'cut' },
+    { kind: 'requested', atMs: 1_000, customer: 0 },
+    { kind: 'fault-ended', atMs: 10_000, fault: 'cut' },
+    { kind: 'expired', atMs: 14_000, customer: 0 },
+    { kind: 'requested', atMs: 90_000, customer: 1 },
+    { kind: 'replied', atMs: 101_000, customer: 1 },
+  ])
+    fold(state, fact as Fact)
+  expect(value(state, 200_000)).toBe(15_000)
+})

@@ -1,0 +1,80 @@
+import { describe, expect, test } from 'vitest'
+import { captionOf, headlineOf } from '../../../../client/localized/reveal-words.ts'
+import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
+import { wrongPlan } from '../../../../shared/chaos/validate-plan.ts'
+import { factWords } from '../../../../shared/describe/facts.ts'
+import { runThrough } from '../../../../shared/recording/run-steps.ts'
+import { revealSteps } from '../../../../shared/reveal/reveal.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { english } from '../../../../shared/missions/paxos/positions/words-en.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { playWatched } from '../contract/rounds.ts'
+import { erring, playedFrom } from './erring.ts'
+
+const mission = scenarios['paxos']!,
+  { verdicts } = english.ending,
+  SEEDS = seedsTo(draws({ test: 2, soak: 100 }))
+
+describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
+  test('has a short brief, and a plan that may be played', () => {
+    expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
+    const plan = { format: PLAN_FORMAT, title: id, scenario: mission.id, seed: null, steps: position.chaos } as const
+    expect(wrongPlan(plan, { nodes: position.nodes })).toBeNull()
+  })
+
+  test('from it, bots that play well break nothing under random faults', () => {
+    for (const seed of SEEDS) {
+      const plan = { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'monkey', position: id } as const
+      expect(playWatched(mission.id, plan).breaches).toEqual([])
+    }
+  })
+})
+
+test('[PAXOS-21] in two-gates a student chooses between two reported gates, and the more frequent one is a second gate', () => {
+  for (const seed of SEEDS) {
+    const good = playedFrom(mission, 'two-gates', seed)
+    expect(good.ending, `seed ${seed}`).toMatchObject({
+      verdict: verdicts.kept,
+      story: expect.stringMatching(/^A proposed west/),
+    })
+    expect(good.ending.lostFrom).toEqual({ A: 1, B: 1 })
+    expect(playedFrom(erring, 'two-gates', seed).ending.verdict, `seed ${seed}`).toBe(verdicts.two)
+  }
+})
+
+test('[PAXOS-22] in late-letter a student meets a proposal after a crash, which only the promise on disk forbids', () => {
+  for (const seed of SEEDS) {
+    const { facts, ending } = playedFrom(mission, 'late-letter', seed),
+      back = facts.findIndex(({ kind }) => kind === 'restarted'),
+      no = facts.find(fact => fact.kind === 'sent' && fact.node === 'A' && fact.body.kind === 'no')
+    expect(ending.verdict, `seed ${seed}`).toBe(verdicts.kept)
+    expect(no, `seed ${seed}`).toMatchObject({ body: { to: 'accept', number: 14 } })
+    expect(facts.slice(0, back)).not.toContain(no)
+    expect(back).toBeGreaterThan(0)
+    expect(playedFrom(erring, 'late-letter', seed).facts, `seed ${seed}`).toContainEqual(
+      expect.objectContaining({ claim: 'promise-kept' }),
+    )
+  }
+})
+
+describe('a second gate', () => {
+  const { recording, facts } = playedFrom(erring, 'two-gates', 1),
+    breach = facts.filter(fact => fact.kind === 'breached').find(({ claim }) => claim === 'agreement')!
+
+  test('[PAXOS-23] is pictured in the reveal when it is chosen, with both majorities, whatever comes later', () => {
+    const reveal = runThrough(revealSteps(mission, recording, 0)),
+      worst = reveal.worst!
+    expect(worst.atMs).toBe(Math.ceil(breach.atMs / 1_000) * 1_000)
+    expect(headlineOf(worst)).toEqual(['You proposed south.', 'Now flight 1 has two gates.'])
+    expect(captionOf(worst, reveal)).toContain('C, D and E had chosen west #15. Then A, B and C chose south #21.')
+    expect(worst.peers.map(({ held }) => held).slice(0, 2)).toEqual([
+      'In one majority: south #21.',
+      'In both majorities: west #15, then south #21.',
+    ])
+  })
+
+  test('[PAXOS-24] has a witness whose writes name gate and number', () => {
+    const steps = breach.because.map(n => factWords(facts[n]!, mission, breach))
+    expect([steps[0], steps[3]]).toEqual(['C accepts west #15 for flight 1.', 'A accepts south #21 for flight 1.'])
+  })
+})

@@ -1,0 +1,201 @@
+import { describe, expect, test } from 'vitest'
+import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
+import { wrongPlan } from '../../../../shared/chaos/validate-plan.ts'
+import { playRound, recordRound } from '../../../../shared/recording/play-headless.ts'
+import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
+import { english } from '../../../../shared/missions/replicated-log/positions/words-en.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Ending } from '../../../../shared/sim/model/shown/position.ts'
+import { draws, seedsTo } from '../../../draws.ts'
+import { sit } from '../../reveal/students.ts'
+import type { Sitting } from '../../reveal/students.ts'
+import { playWatched } from '../contract/rounds.ts'
+import { inSpanish } from '../in-spanish.ts'
+import { counting, mission } from './counting.ts'
+import { futuresOf } from '../../../../shared/fork/futures.ts'
+import { originOf } from '../../../../shared/fork/run.ts'
+import { replay } from '../../../../shared/recording/replay.ts'
+import { chiefMoments } from '../../../../shared/reveal/chief-moments.ts'
+import { runThrough } from '../../../../shared/recording/run-steps.ts'
+import { revealSteps } from '../../../../shared/reveal/reveal.ts'
+import { parRounds } from '../../../../shared/report/par.ts'
+
+const positions = mission.positions!,
+  { verdicts } = english.figure8
+
+interface Seen extends Ending {
+  broken: string[]
+}
+
+/** How a round from a position ended. `play` plays it, and shows its facts. */
+function seen(position: string, play: (take: (fact: Fact) => void) => unknown): Seen {
+  const watch = positions[position]!.closing.watch(),
+    broken = new Set<string>()
+  play(fact => {
+    watch.take(fact)
+    if (fact.kind === 'breached') broken.add(fact.claim)
+  })
+  return { ...watch.ending(), broken: [...broken] }
+}
+
+const planOf = (position: string, own: Partial<RoundPlan>): RoundPlan => ({
+  seed: 1,
+  nodes: positions[position]!.nodes,
+  durationMs: 120_000,
+  rules: 'good',
+  chaos: 'default',
+  position,
+  ...own,
+})
+const byBots = (position: string, own: Partial<RoundPlan> = {}): Seen =>
+  seen(position, take => playRound(mission, planOf(position, own), take))
+const byStudents = (who: Scenario, sitting: Sitting): Seen =>
+  seen('figure-8', onFact => sit(who, { ...sitting, position: 'figure-8', onFact }))
+
+describe.each(Object.entries(positions))('%s', (id, position) => {
+  test('has a short brief in both languages, seats that it has, and a plan that may be played', () => {
+    const spanish = inSpanish[mission.id]!.positions![id]!
+    expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
+    expect(spanish.closing.answer).not.toBe(position.closing.answer)
+    expect(spanish.runbook.map(({ atMs }) => atMs)).toEqual(position.runbook.map(({ atMs }) => atMs))
+    expect(Object.keys(position.closing.picture.rows)).toEqual(expect.arrayContaining([...position.seats]))
+    const plan = { format: PLAN_FORMAT, title: id, scenario: mission.id, seed: null, steps: position.chaos } as const
+    expect(wrongPlan(plan, { nodes: position.nodes })).toBeNull()
+  })
+
+  test('[POSITION-8] from it, bots that play well break nothing under random faults', () => {
+    for (const seed of seedsTo(draws({ test: 1, soak: 300 })))
+      expect(playWatched(mission.id, planOf(id, { seed, chaos: 'monkey', durationMs: 300_000 })).breaches).toEqual([])
+  })
+})
+
+describe('figure 8', () => {
+  const SEEDS = seedsTo(draws({ test: 1, soak: 200 }))
+
+  test('[FIGURE-8-1] is caught with the rule that counts old terms, and passed with the right one', () => {
+    for (const seed of SEEDS) {
+      const wrong = byBots('figure-8', { seed, rules: 'counts-old-terms' })
+      expect(wrong, `seed ${seed}`).toMatchObject({ verdict: verdicts.lost, lostFrom: { A: 1, B: 1, C: 1 } })
+      expect(wrong.broken).toContain('no-lost-commit')
+      expect(byBots('figure-8', { seed }), `seed ${seed}`).toMatchObject({ verdict: verdicts.waited, broken: [] })
+    }
+  })
+
+  test.each([
+    ['alone with bots', [0]],
+    ['among four others', [0, 1, 2, 3, 4]],
+  ])('[FIGURE-8-2] a student at A, %s, who take 2 to 20 s for a key: the entry is cut from the own log', (_, seats) => {
+    for (const seed of SEEDS) {
+      const sitting = { seed, seats, keyS: [2, 20] } as const,
+        counted = byStudents(counting, sitting)
+      expect(counted, `seed ${seed}`).toMatchObject({ verdict: verdicts.lost, lostFrom: { A: 1 } })
+      expect(counted.broken).toContain('no-lost-commit')
+      expect(byStudents(mission, sitting), `seed ${seed}`).toMatchObject({ verdict: verdicts.waited, broken: [] })
+    }
+  })
+
+  test('[FIGURE-8-3] comes about even where everybody takes 20 s for every key', () => {
+    for (const seed of seedsTo(draws({ test: 1, soak: 50 })))
+      expect(byStudents(counting, { seed, seats: [0, 1, 2, 3, 4], keyS: [20, 20] }), `seed ${seed}`).toMatchObject({
+        verdict: verdicts.lost,
+        lostFrom: { A: 1 },
+      })
+  })
+
+  test('[FIGURE-8-4] without its faults ends as (e) does: the old entry is committed with a new one, and E loses its own', () => {
+    expect(byBots('figure-8', { chaos: 'none' })).toMatchObject({ verdict: verdicts.kept, broken: [] })
+    expect(byBots('figure-8', { chaos: 'none' }).lostFrom).toEqual({ E: 1 })
+    expect(byBots('figure-8', { chaos: 'none', rules: 'counts-old-terms' }).verdict).toBe(verdicts.lucky)
+  })
+
+  test('[FIGURE-8-6] the old entry alone may be committed once a majority has the new one', () => {
+    const act = () => [{ kind: 'commit', index: 2 }],
+      modest = { ...mission, rules: { ...mission.rules, commit: { ...mission.rules['commit']!, act } } },
+      plan = planOf('figure-8', { chaos: 'none', durationMs: 30_000 })
+    expect(seen('figure-8', take => playRound(modest, plan, take)).verdict).toBe(verdicts.kept)
+  })
+
+  test('[FIGURE-8-5] is where its forks begin: the promise breaks in every future after the commit, and par has a number', () => {
+    const played = replay(recordRound(mission, planOf('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 }))),
+      future = futuresOf(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
+    expect([1, 2, 3].map(n => future(n).length > 0)).toEqual([true, true, true])
+    expect(parRounds(originOf(mission, played, 0))(1).total).toBeGreaterThan(0)
+  })
+
+  test('[FIGURE-8-7] with the other ending entry 3 saves entry 2, and E is never elected', () => {
+    for (const seed of SEEDS)
+      for (const seats of [[0], [0, 1, 2, 3, 4]]) {
+        const ended = seen('figure-8e', onFact =>
+          sit(mission, { seed, seats, keyS: [2, 20], position: 'figure-8e', onFact }),
+        )
+        expect(ended, `seed ${seed}`).toMatchObject({ verdict: verdicts.kept, broken: [] })
+        expect(ended.lostFrom, `seed ${seed}`).toEqual({ E: 1 })
+      }
+  })
+
+  test('[FIGURE-8-8] who waits is praised for it and loses no customer; who commits, however late, is not praised', () => {
+    const momentsOf = (who: Scenario) => {
+        const { recording } = sit(who, {
+          seed: 1,
+          seats: [0],
+          keyS: [14, 14],
+          position: 'figure-8',
+          durationMs: 90_000,
+        })
+        return runThrough(revealSteps(mission, recording, 0)).moments
+      },
+      praise = expect.objectContaining({
+        verdict: 'good',
+        review: expect.objectContaining({ did: 'You did not commit entry 2 of term 2.' }),
+      }),
+      waited = momentsOf(mission)
+    expect(chiefMoments(waited)).toContainEqual(praise)
+    expect(waited.filter(({ kind }) => kind === 'left')).toEqual([])
+    expect(momentsOf(counting)).not.toContainEqual(praise)
+  })
+
+  test('that is cut short says that nothing was settled', () => {
+    expect(byBots('figure-8', { durationMs: 10_000 })).toMatchObject({
+      verdict: verdicts.open,
+      story: 'In the end 3 of 5 disks had it.',
+    })
+  })
+})
+
+describe('figure 7', () => {
+  /** Where each node is cut, from 0, by who wins: worked out by hand from the figure. */
+  const CUT_BY: { readonly [winner: string]: Ending['lostFrom'] } = {
+    A: { D: 10, E: 10, F: 5, G: 3 },
+    B: { A: 9, D: 9, E: 9, F: 5, G: 3 },
+    D: { E: 10, F: 5, G: 3 },
+    E: { D: 10, F: 5, G: 3 },
+  }
+
+  test('[FIGURE-7-1] is won by A, B, D and E, and by nobody else; what is cut follows from who won', () => {
+    const winners = new Set<string>()
+    for (const seed of seedsTo(draws({ test: 2, soak: 200 }), [7, 14])) {
+      const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 }),
+        winner = verdict.slice(0, 1)
+      winners.add(winner)
+      // A leader may be replaced before its first letter has arrived: then only what every leader cuts is known.
+      const isReplaced = story.includes('Later leaders')
+      expect(
+        { verdict, lostFrom: isReplaced ? { F: lostFrom['F'], G: lostFrom['G'] } : lostFrom, broken },
+        `seed ${seed}`,
+      ).toEqual({
+        verdict: english.figure7.won(winner),
+        lostFrom: isReplaced ? { F: 5, G: 3 } : CUT_BY[winner],
+        broken: [],
+      })
+      expect(story).toContain(english.figure7.commonKept)
+    }
+    expect([...winners].toSorted()).toEqual(['A', 'B', 'D', 'E'])
+  })
+
+  test('[FIGURE-7-2] where any log gets a vote, G wins and cuts what a majority had', () => {
+    const { verdict, story } = byBots('figure-7', { rules: 'any-log' })
+    expect(verdict).toBe(english.figure7.wonWrongly('G'))
+    expect(story).toContain(english.figure7.commonCut)
+  })
+})

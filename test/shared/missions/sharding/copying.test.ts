@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest'
+import { watchEarned } from '../../../../shared/analysis/earned.ts'
+import { playRound, recordRound, startOf } from '../../../../shared/recording/play-headless.ts'
+import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
+import { runThrough } from '../../../../shared/recording/run-steps.ts'
+import { counterfactualSteps } from '../../../../shared/reveal/counterfactual.ts'
+import { scenarios } from '../../../../shared/missions/index.ts'
+import { RANGES, rangeOf } from '../../../../shared/missions/sharding/state.ts'
+import type { Reply } from '../../../../shared/missions/sharding/types.ts'
+import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Served } from '../../../../shared/sim/model/shown/counterfactual.ts'
+import { draws } from '../../../draws.ts'
+import { sit } from '../../reveal/students.ts'
+import { inSpanish } from '../in-spanish.ts'
+
+const sharding = scenarios['sharding']!,
+  copying = await sharding.counterfactual!.load(),
+  plan: RoundPlan = {
+    seed: 1,
+    nodes: 5,
+    durationMs: draws({ test: 150_000, soak: 300_000 }),
+    rules: 'good',
+    chaos: 'default',
+  }
+
+function played(mission: Scenario): { facts: Fact[]; served: Served } {
+  const facts: Fact[] = [],
+    earned = watchEarned(mission, startOf(plan))
+  playRound(mission, plan, fact => facts.push(fact))
+  for (const fact of facts) earned.take(fact)
+  const { right, wrong } = earned.result(plan.durationMs)
+  return { facts, served: { right, wrong } }
+}
+const moved = played(sharding),
+  copied = played(copying)
+
+test('[COPY-1] with copies nothing moves: one node writes a range, two read it, and some read is old', () => {
+  const mostNodes = (kind: Reply['kind']): number => {
+    const answers = copied.facts.flatMap(one => (one.kind === 'replied' && one.reply.kind === kind ? one : []))
+    const nodesFor = (range: number): Set<string> =>
+      new Set(answers.filter(({ reply }) => rangeOf(reply as Reply) === range).map(({ node }) => node))
+    return Math.max(...RANGES.map(range => nodesFor(range).size))
+  }
+  expect([mostNodes('stored'), mostNodes('value')]).toEqual([1, 2])
+  expect(new Set(copied.facts.flatMap(one => (one.kind === 'breached' ? one.claim : [])))).toEqual(
+    new Set(['linearizable']),
+  )
+})
+
+test('[COPY-2] the fork has the seed and the faults of its round, and rounds add up', () => {
+  const recording = recordRound(sharding, plan),
+    twice = ({ right, wrong }: Served): Served => ({ right: 2 * right, wrong: 2 * wrong })
+  expect(runThrough(counterfactualSteps(sharding, copying, [recording, recording]))).toEqual({
+    round: twice(moved.served),
+    fork: twice(copied.served),
+  })
+})
+
+test('[COPY-3] the round is what its students did, and bots play the fork: copies beat a class that moved nothing', () => {
+  const { recording } = sit(sharding, {
+      seed: plan.seed,
+      durationMs: plan.durationMs,
+      seats: [0, 1, 2, 3, 4],
+      slips: 'idle',
+    }),
+    { round, fork } = runThrough(counterfactualSteps(sharding, copying, [recording]))
+  expect(fork).toEqual(copied.served)
+  expect([round.right < fork.right, fork.right < moved.served.right]).toEqual([true, true])
+})
+
+test('[COPY-4] both languages tell both results', () => {
+  for (const { counterfactual } of [sharding, inSpanish['sharding']!])
+    expect(counterfactual?.answer({ right: 301, wrong: 2 }, { right: 275, wrong: 4 }).match(/\d+/g)).toEqual([
+      '301',
+      '2',
+      '275',
+      '4',
+    ])
+})
