@@ -84,10 +84,16 @@ function restrictImports(directory: string, depth: number): OxlintOverride {
       const parts = to.split('/')
       const name = parts.at(-1)
       const levelsUp = directory.split('/').length + depth - (parts.length - 1)
+      const [relative, alias] = name === '.' ? ['[^/]+$', `${to.slice(0, -1)}[^/]+$`] : [`${name}/`, `${to}/`]
       return {
-        regex: `^(\\.\\./){${levelsUp}}${name === '.' ? '[^/]+$' : `${name}/`}`,
+        regex: `^((\\.\\./){${levelsUp}}${relative}|#${alias})`,
         message: `${from} may not import ${to}: see the layers in oxlint.config.ts.`,
       }
+    })
+  if (!isWithin(directory, 'shared'))
+    patterns.push({
+      regex: `^(\\.\\./){${directory.split('/').length + depth}}shared/`,
+      message: 'Import from another top-level directory as #shared/PATH.',
     })
   if (PURE.some(pure => isWithin(directory, pure)))
     patterns.push({ regex: '^[^.]', message: 'The deterministic core may not import packages or Node modules.' })

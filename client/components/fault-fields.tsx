@@ -1,5 +1,5 @@
-import { isTargetWord } from '../../shared/chaos/targets.ts'
-import type { FaultField } from '../../shared/sim/model/fault.ts'
+import { isTargetWord } from '#shared/chaos/targets.ts'
+import type { FaultField } from '#shared/sim/model/fault.ts'
 import { Slider } from './controls.tsx'
 import { inFigures, numberText, targetWordsFor } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'

@@ -4,8 +4,8 @@ import type { IconName } from './icon.tsx'
 import { Wordmark } from './stage/brand.tsx'
 import { texts } from '../texts/common.ts'
 import { crackPath } from '../stage/packet-paths.ts'
-import type { Standing } from '../../shared/analysis/trials.ts'
-import { clockText, lengthText } from '../../shared/i18n/format.ts'
+import type { Standing } from '#shared/analysis/trials.ts'
+import { clockText, lengthText } from '#shared/i18n/format.ts'
 
 export interface TopBarProps {
   left?: ComponentChildren

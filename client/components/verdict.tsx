@@ -1,5 +1,5 @@
-import { meets } from '../../shared/analysis/figures.ts'
-import type { Figure } from '../../shared/sim/model/figure.ts'
+import { meets } from '#shared/analysis/figures.ts'
+import type { Figure } from '#shared/sim/model/figure.ts'
 import { texts } from '../texts/common.ts'
 import { Icon } from './icon.tsx'
 

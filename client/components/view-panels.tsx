@@ -1,5 +1,5 @@
-import { clockText, inSeconds, secondsText } from '../../shared/i18n/format.ts'
-import type { Panel } from '../../shared/sim/model/shown/screen.ts'
+import { clockText, inSeconds, secondsText } from '#shared/i18n/format.ts'
+import type { Panel } from '#shared/sim/model/shown/screen.ts'
 
 /**
  * The panels of a mission: what the node knows, as tables and counters. What they hold comes from the mission, word for

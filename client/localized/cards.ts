@@ -1,14 +1,14 @@
-import type { CardWords } from '../../shared/lesson/cards/card.ts'
-import type { Deck } from '../../shared/lesson/cards/deck/pictures.ts'
-import type { CardId } from '../../shared/lesson/cards/ids.ts'
-import { cardPlaces } from '../../shared/lesson/cards/registry.ts'
+import type { CardWords } from '#shared/lesson/cards/card.ts'
+import type { Deck } from '#shared/lesson/cards/deck/pictures.ts'
+import type { CardId } from '#shared/lesson/cards/ids.ts'
+import { cardPlaces } from '#shared/lesson/cards/registry.ts'
 import { language } from '../texts/language.ts'
 
 /** The words of all concept cards, in the page's language. Students' pages fetch this with `import()`. */
 export const deck: Deck =
   language === 'en'
-    ? (await import('../../shared/lesson/cards/deck/en.ts')).english
-    : (await import('../../shared/lesson/cards/deck/es.ts')).spanish
+    ? (await import('#shared/lesson/cards/deck/en.ts')).english
+    : (await import('#shared/lesson/cards/deck/es.ts')).spanish
 
 /** A card with all that it says. */
 export interface Card extends CardWords {

@@ -1,5 +1,5 @@
-import type { PlaceWords, Stop } from '../../shared/missions/place.ts'
-import { stops } from '../../shared/missions/registry.ts'
+import type { PlaceWords, Stop } from '#shared/missions/place.ts'
+import { stops } from '#shared/missions/registry.ts'
 import { language } from '../texts/language.ts'
 
 /** The stops of the course, for pages that choose among the missions without loading them. */

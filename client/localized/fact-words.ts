@@ -1,7 +1,7 @@
-import * as english from '../../shared/describe/facts.ts'
-import type { Telling } from '../../shared/describe/facts.ts'
+import * as english from '#shared/describe/facts.ts'
+import type { Telling } from '#shared/describe/facts.ts'
 import { language } from '../texts/language.ts'
 
 /** Facts in the words of the page's language. */
 export const { factWords, breachSentence, faultTitle }: Telling =
-  language === 'en' ? english : await import('../../shared/describe/facts-es.ts')
+  language === 'en' ? english : await import('#shared/describe/facts-es.ts')

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
-import { missions } from '../../shared/missions/registry.ts'
-import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import { missions } from '#shared/missions/registry.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { language } from '../texts/language.ts'
 
 /**

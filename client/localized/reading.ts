@@ -1,8 +1,8 @@
-import type { english } from '../../shared/lesson/reading/en.ts'
+import type { english } from '#shared/lesson/reading/en.ts'
 import { language } from '../texts/language.ts'
 
 /** The words of the reading list and the lesson's own terms, in the page's language. */
 export const readingWords: typeof english =
   language === 'en'
-    ? (await import('../../shared/lesson/reading/en.ts')).english
-    : (await import('../../shared/lesson/reading/es.ts')).spanish
+    ? (await import('#shared/lesson/reading/en.ts')).english
+    : (await import('#shared/lesson/reading/es.ts')).spanish

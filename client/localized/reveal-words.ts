@@ -1,12 +1,12 @@
 import { texts } from '../texts/reveal.ts'
 import { breachSentence } from './fact-words.ts'
-import type { Moment } from '../../shared/reveal/moments.ts'
-import type { NodeId } from '../../shared/sim/model/types.ts'
-import type { PeerSight, Sight } from '../../shared/reveal/sight.ts'
-import type { Reveal } from '../../shared/reveal/reveal.ts'
-import type { Scenario } from '../../shared/sim/model/scenario.ts'
-import { clockText, secondsText } from '../../shared/i18n/format.ts'
-import { isClosed } from '../../shared/reveal/truth.ts'
+import type { Moment } from '#shared/reveal/moments.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import type { PeerSight, Sight } from '#shared/reveal/sight.ts'
+import type { Reveal } from '#shared/reveal/reveal.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { clockText, secondsText } from '#shared/i18n/format.ts'
+import { isClosed } from '#shared/reveal/truth.ts'
 
 /** The sentences of a reveal, in the page's language. */
 

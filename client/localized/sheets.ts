@@ -1,8 +1,8 @@
 import { config } from 'zod'
-import type { SheetId } from '../../shared/lesson/sheets/ids.ts'
-import { sheets } from '../../shared/lesson/sheets/registry.ts'
-import type { SheetWords } from '../../shared/lesson/sheets/worksheet.ts'
-import { fail } from '../../shared/sim/model/assert.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { sheets } from '#shared/lesson/sheets/registry.ts'
+import type { SheetWords } from '#shared/lesson/sheets/worksheet.ts'
+import { fail } from '#shared/sim/model/assert.ts'
 import { language } from '../texts/language.ts'
 
 // Our pages may not compile checks from text (Content-Security-Policy).

@@ -1,5 +1,5 @@
-import { SURVEY_STUDENTS_MIN } from '../../shared/lesson/survey/questions.ts'
-import type { SittingTold } from '../../shared/wire/survey.ts'
+import { SURVEY_STUDENTS_MIN } from '#shared/lesson/survey/questions.ts'
+import type { SittingTold } from '#shared/wire/survey.ts'
 import { texts } from '../texts/survey.ts'
 
 /** How far one time of the questions before and after is, for instructors; null is one that was not begun. */

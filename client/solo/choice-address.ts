@@ -1,7 +1,7 @@
-import type { Scenario } from '../../shared/sim/model/scenario.ts'
-import { LEVELS } from '../../shared/sim/model/types.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
-import { positionOf } from '../../shared/sim/model/shown/position.ts'
+import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 /**
  * What is practised, as the page's address says it: an address is an exercise, and whoever comes back to the page finds

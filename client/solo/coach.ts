@@ -1,4 +1,4 @@
-import type { NodeId } from '../../shared/sim/model/types.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { PATIENCE_MS } from './tutorial-mission.ts'
 import type { HelloSelf } from './tutorial-mission.ts'
 

@@ -1,10 +1,10 @@
-import { encodeRecording, inputsOf } from '../../shared/recording/format.ts'
-import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { keepInTab, keptInTab } from '../link/storage/tab.ts'
 import { choiceIn, searchOf } from './choice-address.ts'
 import { startSolo } from './solo-game.ts'
 import type { Solo, SoloChoice } from './solo-game.ts'
-import { playableIn } from '../../shared/recording/replay.ts'
+import { playableIn } from '#shared/recording/replay.ts'
 
 /** A practice round outlives a reload. The tab keeps a line with its address, then the round as text. */
 

@@ -1,4 +1,4 @@
-import type { Fact } from '../../shared/sim/model/facts.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { localLink } from '../link/room/local-link.ts'
 import type { LocalLink, LocalRound } from '../link/room/local-link.ts'
 import { makeGame, wearTheme } from '../model/student/game.ts'

@@ -1,8 +1,8 @@
-import { letter, peer } from '../../shared/sim/model/fields.ts'
-import { placeOf } from '../../shared/sim/engine/inbox.ts'
-import type { PeerView, StudentView } from '../../shared/sim/model/shown/screen.ts'
-import type { Scenario } from '../../shared/sim/model/scenario.ts'
-import type { ClockMs, NodeId, Self as AnySelf } from '../../shared/sim/model/types.ts'
+import { letter, peer } from '#shared/sim/model/fields.ts'
+import { placeOf } from '#shared/sim/engine/inbox.ts'
+import type { PeerView, StudentView } from '#shared/sim/model/shown/screen.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { ClockMs, NodeId, Self as AnySelf } from '#shared/sim/model/types.ts'
 import { texts } from '../texts/solo.ts'
 
 /**

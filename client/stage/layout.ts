@@ -1,5 +1,5 @@
-import { cornerOf } from '../../shared/sim/model/shown/drawing.ts'
-import type { Corner } from '../../shared/sim/model/shown/drawing.ts'
+import { cornerOf } from '#shared/sim/model/shown/drawing.ts'
+import type { Corner } from '#shared/sim/model/shown/drawing.ts'
 import type { Spot, StageCut, StageNode, StageScene } from './scene.ts'
 
 /** How far to the side of a student's own node the labels of others keep. */

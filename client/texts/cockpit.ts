@@ -1,5 +1,5 @@
-import type { ErrorCause } from '../../shared/analysis/load.ts'
-import { targetWords } from '../../shared/describe/plans.ts'
+import type { ErrorCause } from '#shared/analysis/load.ts'
+import { targetWords } from '#shared/describe/plans.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 

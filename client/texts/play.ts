@@ -1,4 +1,4 @@
-import type { Level } from '../../shared/sim/model/types.ts'
+import type { Level } from '#shared/sim/model/types.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 

@@ -1,4 +1,4 @@
-import { and } from '../../shared/i18n/format.ts'
+import { and } from '#shared/i18n/format.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 

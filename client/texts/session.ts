@@ -1,6 +1,6 @@
-import type { Cue, SessionFaults, StepKind, WhenLate } from '../../shared/classroom/session/plan.ts'
-import type { ResultPart } from '../../shared/classroom/session/shown.ts'
-import type { ScriptId } from '../../shared/lesson/sessions/ready.ts'
+import type { Cue, SessionFaults, StepKind, WhenLate } from '#shared/classroom/session/plan.ts'
+import type { ResultPart } from '#shared/classroom/session/shown.ts'
+import type { ScriptId } from '#shared/lesson/sessions/ready.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 

@@ -1,4 +1,4 @@
-import { termWords } from '../../shared/lesson/term/words.ts'
+import { termWords } from '#shared/lesson/term/words.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 

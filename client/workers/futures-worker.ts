@@ -1,10 +1,10 @@
 import '../boot/polyfills.ts'
-import { futuresOf } from '../../shared/fork/futures.ts'
-import { originOf } from '../../shared/fork/run.ts'
-import type { PlayedRound } from '../../shared/fork/run.ts'
-import type { ForkPlan } from '../../shared/fork/change.ts'
-import { missions } from '../../shared/missions/registry.ts'
-import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import { futuresOf } from '#shared/fork/futures.ts'
+import { originOf } from '#shared/fork/run.ts'
+import type { PlayedRound } from '#shared/fork/run.ts'
+import type { ForkPlan } from '#shared/fork/change.ts'
+import { missions } from '#shared/missions/registry.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 /** Plays futures beside the page: it is given a round once, and then asked for some futures of a fork at a time. */
 

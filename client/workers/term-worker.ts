@@ -1,7 +1,7 @@
 import '../boot/polyfills.ts'
 import { config } from 'zod'
-import type { RoundFigures } from '../../shared/lesson/term/figures.ts'
-import type { Range } from '../../shared/report/par.ts'
+import type { RoundFigures } from '#shared/lesson/term/figures.ts'
+import type { Range } from '#shared/report/par.ts'
 
 /** Works out one recording after the other for the table of the term, beside the page: it is given them as text. */
 
@@ -22,7 +22,7 @@ export interface TermTold {
 
 async function answer({ want, text, keptFacts }: TermAsked): Promise<TermTold> {
   // Missions are waited for when their module loads: what is asked before the listener is there would be lost.
-  const { clusterPar, figuresOf } = await import('../../shared/lesson/term/figures.ts')
+  const { clusterPar, figuresOf } = await import('#shared/lesson/term/figures.ts')
   return want === 'par' ? { figures: null, par: clusterPar(text) } : { figures: figuresOf(text, keptFacts), par: null }
 }
 

@@ -1,8 +1,8 @@
 import type { Cluster } from '../round/cluster/cluster.ts'
-import { seatOf } from '../../shared/classroom/seats.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
 import type { ClassContext } from './context.ts'
-import type { PlacedBet } from '../../shared/sim/model/inputs.ts'
-import { betOf, QUIET_MS } from '../../shared/seat/bet.ts'
+import type { PlacedBet } from '#shared/sim/model/inputs.ts'
+import { betOf, QUIET_MS } from '#shared/seat/bet.ts'
 import { authorOf } from './reply.ts'
 
 /** How many bets each seat has placed, since this server has the cluster. */

@@ -1,4 +1,4 @@
-import type { ClassRecord } from '../../shared/classroom/class-record.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassLog } from '../round/class-log.ts'
 import type { Round } from '../round/round.ts'
 import type { Connections } from './attendance/connections.ts'

@@ -1,7 +1,7 @@
-import { watchFigures } from '../../shared/analysis/recent-figures.ts'
-import type { FiguresWatch } from '../../shared/analysis/recent-figures.ts'
-import { seatOf } from '../../shared/classroom/seats.ts'
-import type { FiguresTold } from '../../shared/wire/messages.ts'
+import { watchFigures } from '#shared/analysis/recent-figures.ts'
+import type { FiguresWatch } from '#shared/analysis/recent-figures.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
+import type { FiguresTold } from '#shared/wire/messages.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 

@@ -1,4 +1,4 @@
-import { foreseen } from '../../shared/seat/prediction.ts'
+import { foreseen } from '#shared/seat/prediction.ts'
 import {
   answerAfter,
   ask,
@@ -6,12 +6,12 @@ import {
   dismissQuestion,
   markAnswer,
   voteAgain,
-} from '../../shared/classroom/asking/questions.ts'
-import { seatOf } from '../../shared/classroom/seats.ts'
-import type { Commanded } from '../../shared/classroom/class-record.ts'
-import { disclosureOf } from '../../shared/classroom/asking/question.ts'
-import type { Answer, Answers, Disclosure, Question, RightAnswer } from '../../shared/classroom/asking/question.ts'
-import type { AskedQuestion, Votes } from '../../shared/wire/question.ts'
+} from '#shared/classroom/asking/questions.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
+import type { Commanded } from '#shared/classroom/class-record.ts'
+import { disclosureOf } from '#shared/classroom/asking/question.ts'
+import type { Answer, Answers, Disclosure, Question, RightAnswer } from '#shared/classroom/asking/question.ts'
+import type { AskedQuestion, Votes } from '#shared/wire/question.ts'
 import { change, changeUnseen } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { Kept } from './record-store.ts'

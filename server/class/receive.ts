@@ -1,6 +1,6 @@
-import { seatOf } from '../../shared/classroom/seats.ts'
-import { assert } from '../../shared/sim/model/assert.ts'
-import type { FromPage } from '../../shared/wire/parse.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
+import { assert } from '#shared/sim/model/assert.ts'
+import type { FromPage } from '#shared/wire/parse.ts'
 import type { Page } from '../round/page.ts'
 import type { Who } from './attendance/admission.ts'
 import type { CommandNumbers } from './commands/command-numbers.ts'
@@ -8,7 +8,7 @@ import type { IdleStudents } from './attendance/idle-students.ts'
 import { runCommand } from './commands/run-command.ts'
 import type { Commandable } from './commands/run-command.ts'
 import { answer, authorOf, hostAuthor } from './reply.ts'
-import type { Refused } from '../../shared/wire/refused.ts'
+import type { Refused } from '#shared/wire/refused.ts'
 import { placeBet } from './bets.ts'
 
 interface Receiving extends Commandable {

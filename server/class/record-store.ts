@@ -1,5 +1,5 @@
-import type { Change, ClassRecord } from '../../shared/classroom/class-record.ts'
-import { followClass } from '../../shared/lesson/sessions/moves.ts'
+import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
+import { followClass } from '#shared/lesson/sessions/moves.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow, Store } from '../store/types.ts'

@@ -1,5 +1,5 @@
-import { HOST } from '../../shared/classroom/class-record.ts'
-import type { Refused } from '../../shared/wire/refused.ts'
+import { HOST } from '#shared/classroom/class-record.ts'
+import type { Refused } from '#shared/wire/refused.ts'
 import { NotStored } from '../round/class-log.ts'
 import { inputs } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'

@@ -1,7 +1,7 @@
-import { stepSentence, targetWords } from '../../shared/describe/plans.ts'
-import type { Fault, FaultField, FaultRegistry } from '../../shared/sim/model/fault.ts'
+import { stepSentence, targetWords } from '#shared/describe/plans.ts'
+import type { Fault, FaultField, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { indented, table } from './print.ts'
-import { inSeconds } from '../../shared/i18n/format.ts'
+import { inSeconds } from '#shared/i18n/format.ts'
 
 /** What one may write into a field, in words. */
 function fieldWords(field: FaultField): string {

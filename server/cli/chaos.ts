@@ -1,8 +1,8 @@
-import type { RoundPlan } from '../../shared/recording/play-headless.ts'
-import { planErrorWords } from '../../shared/describe/plan-errors.ts'
-import { readPlan } from '../../shared/chaos/validate-plan.ts'
-import type { ChaosPlan } from '../../shared/chaos/plan.ts'
-import type { PlanUse } from '../../shared/chaos/validate-plan.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { planErrorWords } from '#shared/describe/plan-errors.ts'
+import { readPlan } from '#shared/chaos/validate-plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { PlanUse } from '#shared/chaos/validate-plan.ts'
 import { readText } from './files.ts'
 import { UsageError } from './usage.ts'
 

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readFileSync, statSync, writeFileSync, writeSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { RECORDING_CHARS_MAX } from '../../shared/recording/format.ts'
+import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { UsageError } from './usage.ts'
 
 /** npm changes to the top folder; a file is named from where the user stands. */

@@ -1,11 +1,11 @@
-import { breachSentence, factWords } from '../../shared/describe/facts.ts'
-import { isVouched, versionsOf } from '../../shared/recording/replay.ts'
-import type { Replayed, Versions } from '../../shared/recording/replay.ts'
-import type { Fact, FactOf } from '../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../shared/sim/model/scenario.ts'
-import type { Figure } from '../../shared/sim/model/figure.ts'
+import { breachSentence, factWords } from '#shared/describe/facts.ts'
+import { isVouched, versionsOf } from '#shared/recording/replay.ts'
+import type { Replayed, Versions } from '#shared/recording/replay.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Figure } from '#shared/sim/model/figure.ts'
 import { figureText, indented, table } from './print.ts'
-import { clockText } from '../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 /**
  * What is said of a recording that another version made; none for one of this version. Whether it came out the same its

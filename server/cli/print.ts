@@ -1,4 +1,4 @@
-import { inPercent, secondsText } from '../../shared/i18n/format.ts'
+import { inPercent, secondsText } from '#shared/i18n/format.ts'
 
 /** Lines for people: aligned, and without colour, so that a pipe gets the same. */
 

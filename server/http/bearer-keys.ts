@@ -1,10 +1,10 @@
 import type { IncomingHttpHeaders } from 'node:http'
-import { KEYS_HEADER } from '../../shared/wire/headers.ts'
-import { KEYS_SHOWN_MAX } from '../../shared/wire/share.ts'
+import { KEYS_HEADER } from '#shared/wire/headers.ts'
+import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
 import { rankOf, studentOf } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { ClassRow } from '../store/types.ts'
-import { readCode } from '../../shared/classroom/class-code.ts'
+import { readCode } from '#shared/classroom/class-code.ts'
 
 /**
  * Who asks about a recording, by the keys that they show. `rank`: whether the key is the host's own, or the

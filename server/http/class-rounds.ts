@@ -1,14 +1,14 @@
 import type { Express } from 'express'
-import type { Header } from '../../shared/recording/format.ts'
-import type { ClassRecord } from '../../shared/classroom/class-record.ts'
-import { seatingOf } from '../../shared/classroom/seatings.ts'
-import type { PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '../../shared/wire/rounds.ts'
+import type { Header } from '#shared/recording/format.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { seatingOf } from '#shared/classroom/seatings.ts'
+import type { PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '#shared/wire/rounds.ts'
 import { askerOf, isPlaying, turnAway } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { Asker } from './bearer-keys.ts'
 import type { NewRecording } from '../store/types.ts'
-import { readCode } from '../../shared/classroom/class-code.ts'
+import { readCode } from '#shared/classroom/class-code.ts'
 
 /** The way back to what a class has played, open or closed, for whoever shows a key of it. */
 export function roundRoutes(web: Express, ports: RecordingPorts): void {

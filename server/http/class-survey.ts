@@ -1,6 +1,6 @@
 import type { Express } from 'express'
-import { readCode } from '../../shared/classroom/class-code.ts'
-import { sittingsOf } from '../../shared/lesson/survey/sittings.ts'
+import { readCode } from '#shared/classroom/class-code.ts'
+import { sittingsOf } from '#shared/lesson/survey/sittings.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { Asker } from './bearer-keys.ts'
 import { askerOf, turnAway } from './recording-access.ts'

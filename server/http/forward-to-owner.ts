@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { Express } from 'express'
 import { createProxyServer } from 'httpxy'
-import { REFUSED } from '../../shared/wire/messages.ts'
+import { REFUSED } from '#shared/wire/messages.ts'
 import { COMING_BACK } from '../ownership/classes.ts'
 import type { Classes } from '../ownership/classes.ts'
 import { journal } from '../infra/journal.ts'
@@ -10,7 +10,7 @@ import { askerAddress } from '../infra/proxies.ts'
 import type { Trust } from '../infra/proxies.ts'
 import { refuse } from './errors.ts'
 import type { Store } from '../store/types.ts'
-import { readCode } from '../../shared/classroom/class-code.ts'
+import { readCode } from '#shared/classroom/class-code.ts'
 
 /**
  * Several servers behind one address: whichever is asked passes on what concerns a class of another one. The lease in

@@ -1,7 +1,7 @@
-import type { Header } from '../../shared/recording/format.ts'
-import type { ClassRecord } from '../../shared/classroom/class-record.ts'
-import { seatingOf } from '../../shared/classroom/seatings.ts'
-import type { RecordingAbout } from '../../shared/wire/about.ts'
+import type { Header } from '#shared/recording/format.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { seatingOf } from '#shared/classroom/seatings.ts'
+import type { RecordingAbout } from '#shared/wire/about.ts'
 import type { Asker } from './bearer-keys.ts'
 import type { NewRecording, Share } from '../store/types.ts'
 

@@ -1,7 +1,7 @@
 import type { Express, Request, Response } from 'express'
-import { parseKeep } from '../../shared/wire/parse.ts'
-import type { ClassKeeping, Keep, ServerKeeps } from '../../shared/wire/keeping.ts'
-import { SHARE_DAYS_MAX } from '../../shared/wire/share.ts'
+import { parseKeep } from '#shared/wire/parse.ts'
+import type { ClassKeeping, Keep, ServerKeeps } from '#shared/wire/keeping.ts'
+import { SHARE_DAYS_MAX } from '#shared/wire/share.ts'
 import { journal } from '../infra/journal.ts'
 import { eraseClass, eraseNames } from '../ownership/erase.ts'
 import { askerOf, turnAway } from './recording-access.ts'
@@ -13,7 +13,7 @@ import { recordOf } from '../class/record-store.ts'
 import { WITHOUT_END_MS } from '../store/limits.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow } from '../store/types.ts'
-import { readCode } from '../../shared/classroom/class-code.ts'
+import { readCode } from '#shared/classroom/class-code.ts'
 
 /**
  * How long a class is kept, and how it is deleted: for whoever opened it, open or closed. A co-instructor has no say in

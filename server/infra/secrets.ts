@@ -1,5 +1,5 @@
 import { createHash, createHmac, randomBytes, randomInt, timingSafeEqual } from 'node:crypto'
-import { CODE_ALPHABET, CODE_LENGTH } from '../../shared/classroom/limits.ts'
+import { CODE_ALPHABET, CODE_LENGTH } from '#shared/classroom/limits.ts'
 
 /**
  * Class codes, secrets and tokens: from the operating system's generator, but for the two keys that the host's secret

@@ -1,5 +1,5 @@
-import type { ClassRecord } from '../../shared/classroom/class-record.ts'
-import type { Seed } from '../../shared/sim/model/types.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import type { Seed } from '#shared/sim/model/types.ts'
 import { ClassSession } from '../class/class-session.ts'
 import type { ClassParts } from '../class/class-session.ts'
 import type { Lease } from './lease.ts'

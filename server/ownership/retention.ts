@@ -1,4 +1,4 @@
-import type { ClassRecord } from '../../shared/classroom/class-record.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { journal } from '../infra/journal.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'

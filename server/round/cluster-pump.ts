@@ -1,4 +1,4 @@
-import type { SimMs } from '../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { SeatPages } from './seat-pages.ts'
 

@@ -1,4 +1,4 @@
-import type { ToClient } from '../../shared/wire/messages.ts'
+import type { ToClient } from '#shared/wire/messages.ts'
 
 /** A page that is connected now: the only thing that the room knows of a socket. */
 export interface Page {

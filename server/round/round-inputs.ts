@@ -1,5 +1,5 @@
-import type { Input } from '../../shared/sim/model/inputs.ts'
-import type { SimMs } from '../../shared/sim/model/types.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { NotStored } from './class-log.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { ClusterPump } from './cluster-pump.ts'

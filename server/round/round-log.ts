@@ -1,4 +1,4 @@
-import type { Entry, Header } from '../../shared/recording/format.ts'
+import type { Entry, Header } from '#shared/recording/format.ts'
 import { NotStored } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 

@@ -1,4 +1,4 @@
-import { assert } from '../../shared/sim/model/assert.ts'
+import { assert } from '#shared/sim/model/assert.ts'
 
 /** Whether the world of a round moves, and if not, why. The functions below are the only ways from one to another. */
 export type RoundState =

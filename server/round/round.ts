@@ -1,7 +1,7 @@
-import type { PlayedBy, SeatReason, SimMs } from '../../shared/sim/model/types.ts'
-import { assert } from '../../shared/sim/model/assert.ts'
-import { actionOf } from '../../shared/seat/action.ts'
-import type { SentAction } from '../../shared/seat/action.ts'
+import type { PlayedBy, SeatReason, SimMs } from '#shared/sim/model/types.ts'
+import { assert } from '#shared/sim/model/assert.ts'
+import { actionOf } from '#shared/seat/action.ts'
+import type { SentAction } from '#shared/seat/action.ts'
 import { NotStored } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
@@ -19,7 +19,7 @@ import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
 import { onTick } from './shared-tick.ts'
 import { Watermarks } from './watermarks.ts'
-import type { Refused } from '../../shared/wire/refused.ts'
+import type { Refused } from '#shared/wire/refused.ts'
 
 /** The instructor's page is told the time this often, in wall ms. */
 const TIMES_WALL_MS = 500

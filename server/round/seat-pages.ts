@@ -1,7 +1,7 @@
-import { SeatView } from '../../shared/seat/seat-view.ts'
-import type { Fact } from '../../shared/sim/model/facts.ts'
-import type { Self } from '../../shared/sim/model/types.ts'
-import type { SelfSnapshot } from '../../shared/seat/messages.ts'
+import { SeatView } from '#shared/seat/seat-view.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Self } from '#shared/sim/model/types.ts'
+import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
 

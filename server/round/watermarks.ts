@@ -1,4 +1,4 @@
-import type { SimMs } from '../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
 
 /** How far ahead of now the log says that time may run, in wall ms: more than a slow disk needs. */

@@ -2,13 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { WebSocketServer } from 'ws'
 import type { WebSocket } from 'ws'
-import {
-  ANSWER_BYTES,
-  CLOSED_BUSY,
-  PREFLIGHT_MS_MAX,
-  PREFLIGHT_PATH,
-  QUESTION_BYTES,
-} from '../../shared/wire/preflight.ts'
+import { ANSWER_BYTES, CLOSED_BUSY, PREFLIGHT_MS_MAX, PREFLIGHT_PATH, QUESTION_BYTES } from '#shared/wire/preflight.ts'
 import { networkOf } from '../infra/networks.ts'
 import { TokenBucket } from '../infra/rate-limits.ts'
 import { askerAddress } from '../infra/proxies.ts'

@@ -1,8 +1,8 @@
 import { getMessageBytes, Protocol } from '@colyseus/core'
 import { Encoder, Reflection } from '@colyseus/schema'
 import type { WebSocket } from 'ws'
-import { Lobby } from '../../shared/wire/lobby.ts'
-import type { ToClient } from '../../shared/wire/messages.ts'
+import { Lobby } from '#shared/wire/lobby.ts'
+import type { ToClient } from '#shared/wire/messages.ts'
 
 /** A trial is over after so long, in ms, whatever its page does. */
 const TRIAL_MS_MAX = 10_000

@@ -1,8 +1,8 @@
-import type { ClassRecord } from '../../shared/classroom/class-record.ts'
-import { readWork } from '../../shared/lesson/sheets/sheet-work.ts'
-import type { Json } from '../../shared/sim/model/types.ts'
-import { readOccasion } from '../../shared/wire/work.ts'
-import type { Item, ItemKind } from '../../shared/wire/work.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { readWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import { readOccasion } from '#shared/wire/work.ts'
+import type { Item, ItemKind } from '#shared/wire/work.ts'
 import { checkRound } from './homework.ts'
 
 /** What is about to be handed in. Its size and depth are within the bounds; what it says nobody has looked at yet. */

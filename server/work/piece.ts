@@ -1,6 +1,6 @@
-import type { Json } from '../../shared/sim/model/types.ts'
-import { itemKey } from '../../shared/wire/work.ts'
-import type { Handed, HandedPiece, Item, Mark, OwnHead, OwnPiece, Write } from '../../shared/wire/work.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import { itemKey } from '#shared/wire/work.ts'
+import type { Handed, HandedPiece, Item, Mark, OwnHead, OwnPiece, Write } from '#shared/wire/work.ts'
 import type { WorkHead, WorkRow } from '../store/work/types.ts'
 
 /** One piece of work, and the steps from one state of it to the next. Nothing here waits, or knows the time. */

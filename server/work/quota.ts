@@ -1,4 +1,4 @@
-import { PIECES_MAX, STUDENT_BYTES_MAX } from '../../shared/wire/work.ts'
+import { PIECES_MAX, STUDENT_BYTES_MAX } from '#shared/wire/work.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
 import type { Store } from '../store/types.ts'
 import type { WorkRow } from '../store/work/types.ts'

@@ -1,4 +1,4 @@
-import { REFUSED } from '../../shared/wire/messages.ts'
+import { REFUSED } from '#shared/wire/messages.ts'
 
 /** Why nothing was done: an HTTP status, and a sentence for the page. */
 export class WorkRefused extends Error {

@@ -1,10 +1,10 @@
 import { gzipSync } from 'node:zlib'
-import { headerOf, settingsFor } from '../../shared/recording/header.ts'
-import { encodeLine, RECORDING_CHARS_MAX } from '../../shared/recording/format.ts'
-import type { Entry } from '../../shared/recording/format.ts'
-import { scenarios } from '../../shared/missions/index.ts'
-import type { Input } from '../../shared/sim/model/inputs.ts'
-import { TIME_MS_MAX } from '../../shared/sim/model/limits.ts'
+import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { encodeLine, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
+import type { Entry } from '#shared/recording/format.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
 
 /**
  * Recordings that are right line by line, and made to keep whoever opens them busy or out of memory. Packed, each is a

@@ -1,4 +1,4 @@
-import { scenarios } from '../../shared/missions/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { Raw } from './pack.ts'
 import { frameOf, messageOf, OPCODE } from './raw-line.ts'
 

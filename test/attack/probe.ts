@@ -1,4 +1,4 @@
-import { TokenBucket } from '../../server/infra/rate-limits.ts'
+import { TokenBucket } from '#server/infra/rate-limits.ts'
 
 /**
  * Loaded into the server before its own program (`node --import`): tells what is in use whenever it is asked, and ends

@@ -2,7 +2,7 @@ import { connect } from 'node:net'
 import type { Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { Protocol } from '@colyseus/core'
-import type { JoinOptions } from '../../shared/wire/messages.ts'
+import type { JoinOptions } from '#shared/wire/messages.ts'
 import { until } from '../server/harness/classroom.ts'
 import { pack } from './pack.ts'
 

@@ -1,5 +1,5 @@
-import { table } from '../../server/cli/print.ts'
-import { ensureBuilt } from '../../server/tools/build.mjs'
+import { table } from '#server/cli/print.ts'
+import { ensureBuilt } from '#server/tools/build.mjs'
 import { browsers, ensureBrowser } from '../tools/browsers.ts'
 import { Arena } from './arena.ts'
 import { attacks } from './index.ts'

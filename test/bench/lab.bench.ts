@@ -1,5 +1,5 @@
-import { labOf } from '../../client/pages/lab/experiment.ts'
-import { LESSON } from '../../shared/lab/heartbeat.ts'
+import { labOf } from '#client/pages/lab/experiment.ts'
+import { LESSON } from '#shared/lab/heartbeat.ts'
 import { hashLoop, inTurn, jsonAsked, median, print } from './table.ts'
 
 /**

@@ -1,8 +1,8 @@
 import { missionsAsked } from './sim/missions-asked.ts'
-import { clusterOf } from '../../shared/sim/create.ts'
+import { clusterOf } from '#shared/sim/create.ts'
 import type { Thing } from '../shared/reveal/students.ts'
 import { median, print } from './table.ts'
-import { secondsText } from '../../shared/i18n/format.ts'
+import { secondsText } from '#shared/i18n/format.ts'
 import { gapsOf, sit } from '../shared/reveal/students.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { ensureBuilt } from '../../server/tools/build.mjs'
+import { ensureBuilt } from '#server/tools/build.mjs'
 import { launch } from './page/browser.ts'
 import { loading } from './page/loading.ts'
 import { memory, playing } from './page/playing.ts'

@@ -1,6 +1,6 @@
 import { missionsAsked } from './sim/missions-asked.ts'
 import { meanOf, playersOf } from '../shared/analysis/nights.ts'
-import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { print } from './table.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
-import { ensureBuilt } from '../../server/tools/build.mjs'
-import { scenarios } from '../../shared/missions/index.ts'
+import { ensureBuilt } from '#server/tools/build.mjs'
+import { scenarios } from '#shared/missions/index.ts'
 import { launch } from './page/browser.ts'
 import { diagram } from './page/diagram.ts'
 import type { Moved } from './page/diagram.ts'

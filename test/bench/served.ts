@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { fileURLToPath } from 'node:url'
-import { startServer } from '../../server/start.ts'
-import { serverFlags } from '../../server/tools/child.mjs'
+import { startServer } from '#server/start.ts'
+import { serverFlags } from '#server/tools/child.mjs'
 
 /** A server in a process of its own, for benchmarks: what it uses is the server's alone. */
 

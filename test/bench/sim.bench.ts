@@ -1,7 +1,7 @@
-import { playRound, recordRound } from '../../shared/recording/play-headless.ts'
-import type { RoundPlan } from '../../shared/recording/play-headless.ts'
-import { replay } from '../../shared/recording/replay.ts'
-import { scenarios } from '../../shared/missions/index.ts'
+import { playRound, recordRound } from '#shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { replay } from '#shared/recording/replay.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { judgeMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
 import { hashLoop, inTurn, jsonAsked, print, rateOf, short } from './table.ts'
 

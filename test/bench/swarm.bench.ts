@@ -1,6 +1,6 @@
-import { playSeeds } from '../../server/cli/swarm/play-seeds.ts'
-import { Crew } from '../../server/cli/swarm/worker-pool.ts'
-import type { RoundPlan } from '../../shared/recording/play-headless.ts'
+import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
+import { Crew } from '#server/cli/swarm/worker-pool.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { missionsAsked } from './sim/missions-asked.ts'
 import { hashLoop, inTurn, print, rateOf, short } from './table.ts'
 

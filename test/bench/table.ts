@@ -1,5 +1,5 @@
-import { table } from '../../server/cli/print.ts'
-import { finish, mix } from '../../shared/sim/engine/hash.ts'
+import { table } from '#server/cli/print.ts'
+import { finish, mix } from '#shared/sim/engine/hash.ts'
 
 /** What one run of a benchmark did, in how many ms of real time and of processor time (all threads of the process). */
 export interface Run {

@@ -1,14 +1,14 @@
-import { watchEarned } from '../../shared/analysis/earned.ts'
-import { replay } from '../../shared/recording/replay.ts'
+import { watchEarned } from '#shared/analysis/earned.ts'
+import { replay } from '#shared/recording/replay.ts'
 import { missionsAsked } from './sim/missions-asked.ts'
-import type { Scenario } from '../../shared/sim/model/scenario.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { play } from '../shared/analysis/decisions.ts'
 import { playersOf } from '../shared/analysis/nights.ts'
-import { clusterOf } from '../../shared/sim/create.ts'
+import { clusterOf } from '#shared/sim/create.ts'
 import { print } from './table.ts'
-import { parSteps } from '../../shared/report/par.ts'
-import { originOf } from '../../shared/fork/run.ts'
-import { runThrough } from '../../shared/recording/run-steps.ts'
+import { parSteps } from '#shared/report/par.ts'
+import { originOf } from '#shared/fork/run.ts'
+import { runThrough } from '#shared/recording/run-steps.ts'
 
 /**
  * Whole classes by hand: five students who do nothing, who refuse everybody, who say yes to everybody, and who play

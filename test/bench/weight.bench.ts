@@ -1,6 +1,6 @@
 import type { Browser } from 'playwright-core'
-import { ensureBuilt } from '../../server/tools/build.mjs'
-import { missions } from '../../shared/missions/registry.ts'
+import { ensureBuilt } from '#server/tools/build.mjs'
+import { missions } from '#shared/missions/registry.ts'
 import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { launch, open } from './page/browser.ts'
 import { otherSide, serve, SERVE, told } from './served.ts'

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { cutLabelAt, cutLine, layoutNodes, nodeAt, sidesOfLine, tearsOf } from '../../client/stage/layout.ts'
-import { paintAim } from '../../client/stage/paint-aim.ts'
-import type { Palette } from '../../client/stage/palette.ts'
-import { aimOfCut } from '../../client/model/faults/preview.ts'
-import { fogStep, ignoranceAt } from '../../client/stage/fog.ts'
-import { arriveShownMs, departShownMs, fadeShare, flightAt, shareAtLine } from '../../client/stage/flight.ts'
-import { isHardware } from '../../client/stage/hardware.ts'
-import type { StageNode, StagePacket } from '../../client/stage/scene.ts'
+import { cutLabelAt, cutLine, layoutNodes, nodeAt, sidesOfLine, tearsOf } from '#client/stage/layout.ts'
+import { paintAim } from '#client/stage/paint-aim.ts'
+import type { Palette } from '#client/stage/palette.ts'
+import { aimOfCut } from '#client/model/faults/preview.ts'
+import { fogStep, ignoranceAt } from '#client/stage/fog.ts'
+import { arriveShownMs, departShownMs, fadeShare, flightAt, shareAtLine } from '#client/stage/flight.ts'
+import { isHardware } from '#client/stage/hardware.ts'
+import type { StageNode, StagePacket } from '#client/stage/scene.ts'
 
 const node = (id: string, own = false): StageNode => ({
   id,

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { requestOf } from '../../server/cli/sim-request.ts'
+import { requestOf } from '#server/cli/sim-request.ts'
 import { netsplit } from '../server/cli/run.ts'
 import { codeBlocks, documentAt, documents } from './documents.ts'
 

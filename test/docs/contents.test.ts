@@ -1,8 +1,8 @@
 // Compares lists in the documents with the code that they describe.
 import { describe, expect, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
-import { registry } from '../../shared/faults/index.ts'
-import { scenarios } from '../../shared/missions/index.ts'
+import { registry } from '#shared/faults/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { readFiles } from '../tidy/sources.ts'
 import { documentAt, documents, tableRows } from './documents.ts'
 

@@ -5,7 +5,7 @@ import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { site } from './browser.ts'
 import type { Site } from './browser.ts'
 import { newLaptop } from './laptops.ts'
-import { STEADY_MS } from '../../client/model/student/selection.ts'
+import { STEADY_MS } from '#client/model/student/selection.ts'
 
 /** Whole ways through the pages without a mouse; whoever clicks by one fails. */
 

@@ -1,7 +1,7 @@
-import { faults } from '../../shared/faults/index.ts'
-import { FACTS_PER_DIGEST } from '../../shared/recording/format.ts'
-import { missionOf, readRecording } from '../../shared/recording/replay.ts'
-import { start } from '../../shared/sim/simulation.ts'
+import { faults } from '#shared/faults/index.ts'
+import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
+import { missionOf, readRecording } from '#shared/recording/replay.ts'
+import { start } from '#shared/sim/simulation.ts'
 import type { Answer, Given, History, Played } from './answer.ts'
 import { tables } from './tables.ts'
 

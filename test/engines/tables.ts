@@ -1,8 +1,8 @@
-import { digestHex, mixValue } from '../../shared/sim/engine/digest.ts'
-import { draw, drawBetween, spread, threefry } from '../../shared/sim/engine/random.ts'
-import { finish, hashOnce, hashText, hexOfText, mix } from '../../shared/sim/engine/hash.ts'
-import { latencyMs } from '../../shared/sim/network/latency.ts'
-import type { LatencyShape } from '../../shared/sim/model/types.ts'
+import { digestHex, mixValue } from '#shared/sim/engine/digest.ts'
+import { draw, drawBetween, spread, threefry } from '#shared/sim/engine/random.ts'
+import { finish, hashOnce, hashText, hexOfText, mix } from '#shared/sim/engine/hash.ts'
+import { latencyMs } from '#shared/sim/network/latency.ts'
+import type { LatencyShape } from '#shared/sim/model/types.ts'
 
 /**
  * Digests of raw arithmetic: what every history is made of, at the edges that a history seldom reaches. Where a history

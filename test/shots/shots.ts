@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { ensureBuilt } from '../../server/tools/build.mjs'
+import { ensureBuilt } from '#server/tools/build.mjs'
 import { launch } from '../e2e/browser.ts'
 import { serve } from '../server/harness/classroom.ts'
 import { barriers } from './axe.ts'

@@ -1,4 +1,4 @@
-import { stops } from '../../shared/missions/registry.ts'
+import { stops } from '#shared/missions/registry.ts'
 import { done, joinAt, openAt, startRound, until } from '../server/harness/classroom.ts'
 import type { Walk } from './tour-class.ts'
 

@@ -1,6 +1,6 @@
 import { done, until } from '../server/harness/classroom.ts'
 import type { Class } from './tour-class.ts'
-import { STEADY_MS } from '../../client/model/student/selection.ts'
+import { STEADY_MS } from '#client/model/student/selection.ts'
 
 /**
  * Two peers stand in one term, and the student votes for both: a hot card, a slip that is warned of, and a broken

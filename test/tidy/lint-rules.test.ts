@@ -23,6 +23,10 @@ const cases: Case[] = [
   ['shared/missions/election', `import '../../faults/index.ts'`, IMPORT],
   ['shared/recording', `import '../../server/store/types.ts'`, IMPORT],
   ['shared/recording', `import 'node:fs'`, IMPORT],
+  ['shared/recording', `import '#server/store/types.ts'`, IMPORT],
+  ['shared/analysis', `import '#shared/fork/run.ts'`, IMPORT],
+  ['client/model', `import '#server/main.ts'`, IMPORT],
+  ['server/store', `import '../../shared/wire/work.ts'`, IMPORT],
   ['server/store', `import '../class/context.ts'`, IMPORT],
   ['server/http', `import '../start.ts'`, IMPORT],
   ['server', `await import('../client/link.ts')`, IMPORT],
@@ -31,7 +35,7 @@ const cases: Case[] = [
   ['shared/missions/election', `import '../../invariants/terms.ts'\nimport './rules.ts'`, null],
   ['shared/invariants/replication', `import '../../consistency/model.ts'`, null],
   ['shared/sim', `import './node/node.ts'`, null],
-  ['server', `import '../shared/recording/format.ts'\nimport 'node:fs'\nimport 'express'`, null],
+  ['server', `import '#shared/recording/format.ts'\nimport 'node:fs'\nimport 'express'`, null],
   // `server/store/work` is not the layer `server/work`.
   ['server/store/sql', `import '../work/types.ts'`, null],
   ...['Date.now()', 'new Date()', 'setTimeout(() => {}, 1)', 'performance.now()', 'process.env'].flatMap(

@@ -1,4 +1,4 @@
-import { ensureBuilt } from '../../server/tools/build.mjs'
+import { ensureBuilt } from '#server/tools/build.mjs'
 import { browsers, ensureBrowser, findBrowser } from './browsers.ts'
 
 /** Vitest global setup of the browser journeys: builds the pages and finds or installs Chromium. Throws without it. */

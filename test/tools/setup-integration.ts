@@ -1,4 +1,4 @@
-import { ensureBuilt } from '../../server/tools/build.mjs'
+import { ensureBuilt } from '#server/tools/build.mjs'
 import { browsers, ensureBrowser } from './browsers.ts'
 import { ensurePostgres, postgresVariable } from './postgres.ts'
 

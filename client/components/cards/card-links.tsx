@@ -1,5 +1,5 @@
-import type { CardId } from '../../../shared/lesson/cards/ids.ts'
-import { cardPlaces, cardsOfMission, cardsOfTerm } from '../../../shared/lesson/cards/registry.ts'
+import type { CardId } from '#shared/lesson/cards/ids.ts'
+import { cardPlaces, cardsOfMission, cardsOfTerm } from '#shared/lesson/cards/registry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts } from '../../texts/card-links.ts'
 import { language } from '../../texts/language.ts'

@@ -1,5 +1,5 @@
-import type { CardId } from '../../../shared/lesson/cards/ids.ts'
-import { isSourceId } from '../../../shared/lesson/reading/sources.ts'
+import type { CardId } from '#shared/lesson/cards/ids.ts'
+import { isSourceId } from '#shared/lesson/reading/sources.ts'
 import { cardOf } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { Icon } from '../icon.tsx'

@@ -1,6 +1,6 @@
-import { CANVAS } from '../../../shared/lesson/cards/picture.ts'
-import { spanned, TABLE } from '../../../shared/lesson/cards/table.ts'
-import type { CardTable } from '../../../shared/lesson/cards/table.ts'
+import { CANVAS } from '#shared/lesson/cards/picture.ts'
+import { spanned, TABLE } from '#shared/lesson/cards/table.ts'
+import type { CardTable } from '#shared/lesson/cards/table.ts'
 
 /** A length of the picture's canvas as a share of the card's width. */
 const share = (px: number): string => `${(100 * px) / CANVAS.width}cqw`

@@ -1,5 +1,5 @@
-import { sources } from '../../../shared/lesson/reading/sources.ts'
-import type { SourceId } from '../../../shared/lesson/reading/sources.ts'
+import { sources } from '#shared/lesson/reading/sources.ts'
+import type { SourceId } from '#shared/lesson/reading/sources.ts'
 
 interface CitedProps {
   id: SourceId

@@ -1,5 +1,5 @@
-import { unreachable } from '../../../shared/sim/model/assert.ts'
-import type { CardMark } from '../../../shared/lesson/cards/picture.ts'
+import { unreachable } from '#shared/sim/model/assert.ts'
+import type { CardMark } from '#shared/lesson/cards/picture.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
 import { Icon } from '../icon.tsx'
 import { NodeGlyph, PacketGlyph, packetInk } from '../stage/glyphs.tsx'

@@ -1,5 +1,5 @@
 import { useId } from 'preact/hooks'
-import type { CardMark } from '../../../shared/lesson/cards/picture.ts'
+import type { CardMark } from '#shared/lesson/cards/picture.ts'
 import { tornLine, tornRing } from '../stage/torn.ts'
 
 /** The textures of the stage as lines and dots, which stay sharp on any wall and in a PDF. */

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
-import { CODE_LENGTH } from '../../../shared/classroom/limits.ts'
-import { cleanCode, leftOut } from '../../../shared/classroom/class-code.ts'
-import type { LeftOut } from '../../../shared/classroom/class-code.ts'
+import { CODE_LENGTH } from '#shared/classroom/limits.ts'
+import { cleanCode, leftOut } from '#shared/classroom/class-code.ts'
+import type { LeftOut } from '#shared/classroom/class-code.ts'
 
 /** Two groups of three are easier to read off a wall than six in a row. */
 export const spaced = (code: string): string => `${code.slice(0, 3)} ${code.slice(3)}`

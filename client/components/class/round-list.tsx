@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
-import type { PlayedRound } from '../../../shared/wire/rounds.ts'
+import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { askRounds } from '../../link/api/rounds.ts'
 import { texts as common } from '../../texts/common.ts'
 import { Button } from '../controls.tsx'

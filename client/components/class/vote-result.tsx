@@ -1,4 +1,4 @@
-import type { AskedQuestion, Votes } from '../../../shared/wire/question.ts'
+import type { AskedQuestion, Votes } from '#shared/wire/question.ts'
 import { texts } from '../../texts/vote.ts'
 import { Icon } from '../icon.tsx'
 import './vote-result.css'

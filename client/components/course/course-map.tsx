@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks'
-import type { Stop } from '../../../shared/missions/place.ts'
+import type { Stop } from '#shared/missions/place.ts'
 import { stopOf, stops, wordsOf } from '../../localized/course.ts'
 import { layOut, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { nextStop, stopsIn } from '../../model/course/ready-courses.ts'

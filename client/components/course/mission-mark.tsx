@@ -1,4 +1,4 @@
-import type { Stop } from '../../../shared/missions/place.ts'
+import type { Stop } from '#shared/missions/place.ts'
 import { stops } from '../../localized/course.ts'
 import { nextStop } from '../../model/course/ready-courses.ts'
 import type { Progress } from '../../model/course/ready-courses.ts'

@@ -1,5 +1,5 @@
-import type { WantedExercise } from '../../../shared/classroom/exercises.ts'
-import { isSheetId, sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
+import type { WantedExercise } from '#shared/classroom/exercises.ts'
+import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { stopOf, wordsOf } from '../../localized/course.ts'
 import { language } from '../../texts/language.ts'
 

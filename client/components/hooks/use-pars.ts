@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Par } from '../../../shared/report/par.ts'
+import type { Par } from '#shared/report/par.ts'
 import type { ParAsked, ParTold } from '../../workers/par-worker.ts'
 import { recordingText } from '../../link/api/recording-text.ts'
 import { watchWorker } from '../../link/page/updates.ts'

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { Recording } from '../../../shared/recording/format.ts'
-import { playableIn } from '../../../shared/recording/replay.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { playableIn } from '#shared/recording/replay.ts'
 import { recordingText } from '../../link/api/recording-text.ts'
 
 /** Finished rounds from the server; null until all are here. What cannot be played as it went is left out. */

@@ -1,5 +1,5 @@
-import type { Position, Positioned } from '../../../shared/sim/model/shown/position.ts'
-import { positionOf } from '../../../shared/sim/model/shown/position.ts'
+import type { Position, Positioned } from '#shared/sim/model/shown/position.ts'
+import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 interface Props {
   mission: Positioned

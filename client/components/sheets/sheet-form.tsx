@@ -1,5 +1,5 @@
 import './sheets.css'
-import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { sheetWords } from '../../localized/sheets.ts'
 import { OriginContext } from './parts/origin.tsx'
 import { sheetView } from './views.ts'

@@ -1,6 +1,6 @@
 import './sheet-links.css'
-import { sheetsAfter, sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
-import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
+import { sheetsAfter, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
 

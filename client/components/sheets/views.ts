@@ -1,5 +1,5 @@
-import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
-import { fail } from '../../../shared/sim/model/assert.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { fail } from '#shared/sim/model/assert.ts'
 import type { SheetView } from './parts/view.ts'
 import { detectorView } from './views/detector/view.tsx'
 import { explainView } from './views/explain.tsx'

@@ -1,4 +1,4 @@
-import { glossaryOf } from '../../../shared/lesson/reading/glossary.ts'
+import { glossaryOf } from '#shared/lesson/reading/glossary.ts'
 import { missionNow } from '../../localized/missions.ts'
 import { readingWords } from '../../localized/reading.ts'
 import { language } from '../../texts/language.ts'

@@ -1,5 +1,5 @@
-import type { Badge } from '../../../shared/sim/model/shown/screen.ts'
-import type { NodeId } from '../../../shared/sim/model/types.ts'
+import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { heldPlaces } from '../../model/cluster/held.ts'
 import { texts } from '../../texts/cockpit.ts'
 import './held-table.css'

@@ -1,5 +1,5 @@
-import { unreachable } from '../../../shared/sim/model/assert.ts'
-import type { Mark } from '../../../shared/sim/model/shown/drawing.ts'
+import { unreachable } from '#shared/sim/model/assert.ts'
+import type { Mark } from '#shared/sim/model/shown/drawing.ts'
 
 export const classes = (base: string, ...states: (string | false | undefined)[]): string =>
   [base, ...states.flatMap(state => (state ? `is-${state}` : []))].join(' ')

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { dialectOf } from '../../../shared/export/csv-dialect.ts'
-import type { Dialect } from '../../../shared/export/csv-dialect.ts'
+import { dialectOf } from '#shared/export/csv-dialect.ts'
+import type { Dialect } from '#shared/export/csv-dialect.ts'
 import { attempt } from '../../link/storage/attempt.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../localized/spreadsheet-locale.ts'

@@ -1,4 +1,4 @@
-import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
+import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { askServer } from './http.ts'
 import type { Asked, Question } from './http.ts'
 

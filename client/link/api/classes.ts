@@ -1,7 +1,7 @@
-import type { ClassGlance, OpenedClass } from '../../../shared/wire/messages.ts'
+import type { ClassGlance, OpenedClass } from '#shared/wire/messages.ts'
 import { askServer } from './http.ts'
 import { texts } from '../../texts/common.ts'
-import { PHASES } from '../../../shared/classroom/phase.ts'
+import { PHASES } from '#shared/classroom/phase.ts'
 
 /** What the two pages that have no room yet ask of the server by HTTP. No SDK here: the join page must stay light. */
 const answerMsMax = 10_000

@@ -1,5 +1,5 @@
-import type { Exercise, WantedExercise } from '../../../shared/classroom/exercises.ts'
-import type { ExerciseChange, OpenedExercise, OwnPass, Passes } from '../../../shared/wire/homework.ts'
+import type { Exercise, WantedExercise } from '#shared/classroom/exercises.ts'
+import type { ExerciseChange, OpenedExercise, OwnPass, Passes } from '#shared/wire/homework.ts'
 import type { Asked } from './http.ts'
 import { askWork } from './work.ts'
 import type { Access } from './access.ts'

@@ -1,4 +1,4 @@
-import { REFUSED } from '../../../shared/wire/messages.ts'
+import { REFUSED } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
 import { inOwnWords } from '../../texts/said.ts'
 import { pathTo } from '../page/paths.ts'

@@ -1,4 +1,4 @@
-import type { OwnWork } from '../../../shared/wire/work.ts'
+import type { OwnWork } from '#shared/wire/work.ts'
 import { askClass } from './access.ts'
 import type { Access } from './access.ts'
 import type { Asked } from './http.ts'

@@ -1,4 +1,4 @@
-import { BUILD_HEADER, HOST_SEEN_HEADER } from '../../../shared/wire/headers.ts'
+import { BUILD_HEADER, HOST_SEEN_HEADER } from '#shared/wire/headers.ts'
 import { texts } from '../../texts/common.ts'
 
 /** Gateways and login proxies refuse in JSON too. The server's own refusal has its status again, and a sentence. */

@@ -1,8 +1,8 @@
-import type { RecordingAbout } from '../../../shared/wire/about.ts'
+import type { RecordingAbout } from '#shared/wire/about.ts'
 import { keysHeld } from '../storage/keys-held.ts'
 import { pathTo } from '../page/paths.ts'
 import { heldClass, holdClass } from '../storage/held-classes.ts'
-import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
+import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 /** At the end of a link to a report: it opens at the reader's own seat. */
 export const OWN_SEAT = '#own'

@@ -1,4 +1,4 @@
-import type { ClassKeeping, Keep, ServerKeeps } from '../../../shared/wire/keeping.ts'
+import type { ClassKeeping, Keep, ServerKeeps } from '#shared/wire/keeping.ts'
 import { askClass } from './access.ts'
 import { askServer } from './http.ts'
 import type { Asked } from './http.ts'

@@ -1,4 +1,4 @@
-import type { PlayedRound, PlayedRounds, SeatedRounds } from '../../../shared/wire/rounds.ts'
+import type { PlayedRound, PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { askClass } from './access.ts'
 import type { Access } from './access.ts'
 import type { Asked } from './http.ts'

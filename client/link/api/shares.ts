@@ -1,4 +1,4 @@
-import type { RecordingShare, WantedShare } from '../../../shared/wire/share.ts'
+import type { RecordingShare, WantedShare } from '#shared/wire/share.ts'
 import { askServer } from './http.ts'
 import type { Asked, Question } from './http.ts'
 import { keysHeld } from '../storage/keys-held.ts'

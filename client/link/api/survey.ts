@@ -1,4 +1,4 @@
-import type { SittingsTold } from '../../../shared/wire/survey.ts'
+import type { SittingsTold } from '#shared/wire/survey.ts'
 import { askClass } from './access.ts'
 import type { Access } from './access.ts'
 import type { Asked } from './http.ts'

@@ -1,5 +1,5 @@
-import type { Json } from '../../../shared/sim/model/types.ts'
-import { itemKey } from '../../../shared/wire/work.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import { itemKey } from '#shared/wire/work.ts'
 import type {
   ClassWork,
   GivenSeat,
@@ -12,7 +12,7 @@ import type {
   WantedMark,
   Write,
   Written,
-} from '../../../shared/wire/work.ts'
+} from '#shared/wire/work.ts'
 import { askClass } from './access.ts'
 import type { Access } from './access.ts'
 import type { Asked, Question } from './http.ts'

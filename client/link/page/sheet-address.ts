@@ -1,5 +1,5 @@
-import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
-import type { Occasion } from '../../../shared/wire/work.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import type { Occasion } from '#shared/wire/work.ts'
 import { pathTo } from './paths.ts'
 
 /** What the address of `/sheet` says. */

@@ -1,4 +1,4 @@
-import { BUILD_HEADER } from '../../../shared/wire/headers.ts'
+import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { proxyFault } from '../api/proxy-fault.ts'
 import { historyEntry, keepInEntry } from './history-entry.ts'
 import { pathTo } from './paths.ts'

@@ -1,8 +1,8 @@
-import type { HostCommand, ToClient } from '../../../shared/wire/messages.ts'
-import type { Refused } from '../../../shared/wire/refused.ts'
+import type { HostCommand, ToClient } from '#shared/wire/messages.ts'
+import type { Refused } from '#shared/wire/refused.ts'
 import { connect } from './connection.ts'
 import type { Link } from './connection.ts'
-import { isCode } from '../../../shared/classroom/class-code.ts'
+import { isCode } from '#shared/classroom/class-code.ts'
 
 /** `#CODE.SECRET` or `#CODE`; null for anything else. */
 export function readHash(hash: string): { code: string; secret: string | null } | null {

@@ -1,6 +1,6 @@
 import type { Room } from '@colyseus/sdk'
-import type { Lobby } from '../../../shared/wire/lobby.ts'
-import type { JoinOptions, ToClient, ToServer } from '../../../shared/wire/messages.ts'
+import type { Lobby } from '#shared/wire/lobby.ts'
+import type { JoinOptions, ToClient, ToServer } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
 import { basePath } from '../page/paths.ts'
 import { proxyFault } from '../api/proxy-fault.ts'

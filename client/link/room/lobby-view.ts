@@ -1,9 +1,9 @@
-import { LEVELS } from '../../../shared/sim/model/types.ts'
-import type { Level } from '../../../shared/sim/model/types.ts'
-import type { Lobby } from '../../../shared/wire/lobby.ts'
-import type { Shown } from '../../../shared/classroom/session/shown.ts'
-import { PHASES, READBACKS } from '../../../shared/classroom/phase.ts'
-import type { Phase, Readback } from '../../../shared/classroom/phase.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
+import type { Level } from '#shared/sim/model/types.ts'
+import type { Lobby } from '#shared/wire/lobby.ts'
+import type { Shown } from '#shared/classroom/session/shown.ts'
+import { PHASES, READBACKS } from '#shared/classroom/phase.ts'
+import type { Phase, Readback } from '#shared/classroom/phase.ts'
 
 export interface LobbyCluster {
   name: string

@@ -1,4 +1,4 @@
-import { CLOSED, REFUSED } from '../../../shared/wire/messages.ts'
+import { CLOSED, REFUSED } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
 import { inOwnWords } from '../../texts/said.ts'
 

@@ -1,5 +1,5 @@
-import type { ToServer } from '../../../shared/wire/messages.ts'
-import type { Refused } from '../../../shared/wire/refused.ts'
+import type { ToServer } from '#shared/wire/messages.ts'
+import type { Refused } from '#shared/wire/refused.ts'
 import { texts } from '../../texts/common.ts'
 
 export type Asking = 'act' | 'play' | 'answer' | 'survey' | 'bet' | 'command'

@@ -1,15 +1,15 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { REFUSED } from '../../../shared/wire/messages.ts'
-import type { WallView } from '../../../shared/wire/messages.ts'
+import { REFUSED } from '#shared/wire/messages.ts'
+import type { WallView } from '#shared/wire/messages.ts'
 import { isDeleted } from '../api/rounds.ts'
-import { isCode } from '../../../shared/classroom/class-code.ts'
+import { isCode } from '#shared/classroom/class-code.ts'
 import { keepInTab, keptInTab } from '../storage/tab.ts'
 import { pathTo } from '../page/paths.ts'
 import { proxyFault } from '../api/proxy-fault.ts'
 import { reloadIfOutdated } from '../page/updates.ts'
 import { showAddress } from '../page/history-entry.ts'
-import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
+import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 const everyMs = 500,
   hiddenMs = 5_000,

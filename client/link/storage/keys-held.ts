@@ -1,7 +1,7 @@
-import { KEYS_SHOWN_MAX } from '../../../shared/wire/share.ts'
+import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
 import { heldClasses } from './held-classes.ts'
 import { keptCodes, keptSeat } from './seats.ts'
-import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
+import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 /**
  * A header that shows the keys of this browser, an instructor's first; none when it holds none. A recording does not

@@ -1,6 +1,6 @@
-import type { PlanError } from '../../../shared/chaos/plan-errors.ts'
-import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
-import { encodePlan } from '../../../shared/chaos/plan.ts'
+import type { PlanError } from '#shared/chaos/plan-errors.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import { encodePlan } from '#shared/chaos/plan.ts'
 import { fragmentOf, textInFragment } from './packed-fragment.ts'
 
 /** A chaos plan in an address: `/host#plan=...`. */
@@ -21,6 +21,6 @@ export async function planInFragment(hash: string): Promise<FromLink | null> {
   const text = await textInFragment(START, hash)
   if (text === null) return { ok: false, error: null }
   // The reader of plans knows every mission, and few addresses need it.
-  const checks = await import('../../../shared/chaos/validate-plan.ts').catch(() => null)
+  const checks = await import('#shared/chaos/validate-plan.ts').catch(() => null)
   return checks?.readPlan(text) ?? { ok: false, error: null }
 }

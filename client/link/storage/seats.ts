@@ -1,5 +1,5 @@
 import { attempt } from './attempt.ts'
-import { cleanCode, looksLikeCode } from '../../../shared/classroom/class-code.ts'
+import { cleanCode, looksLikeCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../page/paths.ts'
 
 /** What this browser remembers of a student: the seat's token by class code, so that a closed tab is no lost seat. */

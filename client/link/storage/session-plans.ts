@@ -1,6 +1,6 @@
-import type { SessionPlan } from '../../../shared/classroom/session/plan.ts'
-import { readSession, SESSION_TEXT_MAX } from '../../../shared/lesson/sessions/read-plan.ts'
-import type { ReadSession } from '../../../shared/lesson/sessions/read-plan.ts'
+import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import { readSession, SESSION_TEXT_MAX } from '#shared/lesson/sessions/read-plan.ts'
+import type { ReadSession } from '#shared/lesson/sessions/read-plan.ts'
 import { attempt } from './attempt.ts'
 import { fragmentOf, textInFragment } from './packed-fragment.ts'
 

@@ -1,7 +1,7 @@
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { Position } from '../../../shared/sim/model/shown/position.ts'
-import type { Level, NodeId, SimMs } from '../../../shared/sim/model/types.ts'
-import type { IdleSeat } from '../../../shared/wire/messages.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Position } from '#shared/sim/model/shown/position.ts'
+import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { IdleSeat } from '#shared/wire/messages.ts'
 import type { ClusterSeen } from './cockpit.ts'
 import type { BreachSeen } from './observer.ts'
 

@@ -1,4 +1,4 @@
-import type { SimMs } from '../../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 
 /**
  * How far the shown time may run ahead of the last word from the room, in real ms: then the link is in trouble, and

@@ -1,8 +1,8 @@
-import { faults } from '../../../shared/faults/index.ts'
-import { playRound } from '../../../shared/recording/play-headless.ts'
-import { nodeIds } from '../../../shared/sim/create.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { start } from '../../../shared/sim/simulation.ts'
+import { faults } from '#shared/faults/index.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { start } from '#shared/sim/simulation.ts'
 import type { StageScene } from '../../stage/scene.ts'
 import { above } from './observer.ts'
 

@@ -1,10 +1,10 @@
-import type { ActiveFault } from '../../../shared/sim/model/world.ts'
-import { clockEffectOf, linkEffectOf, nodeEffectOf } from '../../../shared/faults/effects.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { FactNo, NodeId, SimMs } from '../../../shared/sim/model/types.ts'
+import type { ActiveFault } from '#shared/sim/model/world.ts'
+import { clockEffectOf, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { offsetText } from './figure-words.ts'
-import { secondsText } from '../../../shared/i18n/format.ts'
+import { secondsText } from '#shared/i18n/format.ts'
 
 /** A fault of the round, with whom it touches and when it ended, once it has. */
 export interface FaultSeen extends Omit<ActiveFault, 'phase' | 'bends'> {

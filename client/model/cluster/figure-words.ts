@@ -1,7 +1,7 @@
-import type { Figure } from '../../../shared/sim/model/figure.ts'
+import type { Figure } from '#shared/sim/model/figure.ts'
 import { texts } from '../../texts/common.ts'
-import { secondsText } from '../../../shared/i18n/format.ts'
-import type { EarnedSum } from '../../../shared/analysis/public-figures.ts'
+import { secondsText } from '#shared/i18n/format.ts'
+import type { EarnedSum } from '#shared/analysis/public-figures.ts'
 
 /** A figure in words: `12 s`, `3`, `40%`; `none` stands for nothing to say. */
 export function figureText({ unit, value }: { unit: Figure['unit']; value: number | null }, none: string): string {

@@ -1,6 +1,6 @@
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { LEVELS } from '../../../shared/sim/model/types.ts'
-import type { NodeId, Roles } from '../../../shared/sim/model/types.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
+import type { NodeId, Roles } from '#shared/sim/model/types.ts'
 
 /** Whether anybody asks a cluster of so many nodes for anything; where not, nothing is said of customers. */
 export const isAsked = (scenario: Pick<Scenario, 'workload'>, nodes: number): boolean =>

@@ -1,4 +1,4 @@
-import type { Badge } from '../../../shared/sim/model/shown/screen.ts'
+import type { Badge } from '#shared/sim/model/shown/screen.ts'
 
 /**
  * The columns in which what all nodes hold stands side by side: the last places that anybody has, as many as the

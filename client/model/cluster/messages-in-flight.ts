@@ -1,7 +1,7 @@
-import { COPIES_MAX } from '../../../shared/sim/model/limits.ts'
-import type { FactOf } from '../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { FactNo, LatencyShape, SimMs } from '../../../shared/sim/model/types.ts'
+import { COPIES_MAX } from '#shared/sim/model/limits.ts'
+import type { FactOf } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { FactNo, LatencyShape, SimMs } from '#shared/sim/model/types.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
 /** Flights are filed by the second, so that any time finds its packets without looking at the others. */

@@ -1,5 +1,5 @@
-import { WRONG_COSTS } from '../../../shared/sim/model/limits.ts'
-import type { Choice, Scenario } from '../../../shared/sim/model/scenario.ts'
+import { WRONG_COSTS } from '#shared/sim/model/limits.ts'
+import type { Choice, Scenario } from '#shared/sim/model/scenario.ts'
 
 /**
  * The numbers that only this mission lets a class choose. Every mission has a price for a wrong answer; one names it

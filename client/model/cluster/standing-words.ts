@@ -1,5 +1,5 @@
-import type { Standing } from '../../../shared/analysis/trials.ts'
-import { lengthText } from '../../../shared/i18n/format.ts'
+import type { Standing } from '#shared/analysis/trials.ts'
+import { lengthText } from '#shared/i18n/format.ts'
 import { texts } from '../../texts/common.ts'
 
 /** Safety of 100; a cluster that nothing tried has earned none. */

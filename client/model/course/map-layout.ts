@@ -1,6 +1,6 @@
-import { PARTS } from '../../../shared/missions/place.ts'
-import type { Part, Stop } from '../../../shared/missions/place.ts'
-import type { Point } from '../../../shared/sim/model/shown/drawing.ts'
+import { PARTS } from '#shared/missions/place.ts'
+import type { Part, Stop } from '#shared/missions/place.ts'
+import type { Point } from '#shared/sim/model/shown/drawing.ts'
 
 /**
  * The map of the course as a grid: a band of rows for each part of the lesson, and each stop to the right of all that

@@ -1,6 +1,6 @@
-import { minutesOf } from '../../../shared/lesson/sessions/clock.ts'
-import { readyPlans } from '../../../shared/lesson/sessions/ready.ts'
-import type { Stop } from '../../../shared/missions/place.ts'
+import { minutesOf } from '#shared/lesson/sessions/clock.ts'
+import { readyPlans } from '#shared/lesson/sessions/ready.ts'
+import type { Stop } from '#shared/missions/place.ts'
 
 export const COURSES = ['hour', 'weeks', 'term'] as const
 export type Course = (typeof COURSES)[number]

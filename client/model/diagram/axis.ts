@@ -1,5 +1,5 @@
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { FactNo, SimMs } from '../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 
 export type AxisKind = 'true' | 'logical'
 

@@ -1,5 +1,5 @@
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { FactNo, NodeId } from '../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import type { Round } from '../replay/replay.ts'
 import { axisOf } from './axis.ts'
 import type { Axis, AxisKind } from './axis.ts'

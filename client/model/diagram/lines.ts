@@ -1,5 +1,5 @@
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { FactNo, LatencyShape, MessageId, SimMs } from '../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo, LatencyShape, MessageId, SimMs } from '#shared/sim/model/types.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import type { Round } from '../replay/replay.ts'
 

@@ -1,6 +1,6 @@
-import type { Knowledge } from '../../../shared/analysis/causality/causal-past.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { FactNo, NodeId } from '../../../shared/sim/model/types.ts'
+import type { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**
  * The causal past and future of one fact: of every node's life the past is a beginning and the future an end (Lamport,

@@ -1,7 +1,7 @@
 import { factWords } from '../../localized/fact-words.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { FactNo } from '../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 
 /** Facts whose words are made between two pauses. */
 const FACTS_PER_STEP = 500

@@ -1,5 +1,5 @@
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { FactNo, NodeId, SimMs } from '../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { CutSpan } from '../cluster/observed-faults.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { FactNo } from '../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 import type { Chart, Placed } from './chart.ts'
 
 /** A stretch of the way that news took: along one node's life, or from one node to another. */

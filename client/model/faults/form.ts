@@ -1,11 +1,11 @@
-import { isTargetWord, resolve, targetWordsWith } from '../../../shared/chaos/targets.ts'
-import type { Cast, TargetWord } from '../../../shared/chaos/targets.ts'
-import { drawBetween } from '../../../shared/sim/engine/random.ts'
-import type { Seed, Json, NodeId } from '../../../shared/sim/model/types.ts'
-import type { Fault, FaultField, FaultParams, Preset } from '../../../shared/sim/model/fault.ts'
+import { isTargetWord, resolve, targetWordsWith } from '#shared/chaos/targets.ts'
+import type { Cast, TargetWord } from '#shared/chaos/targets.ts'
+import { drawBetween } from '#shared/sim/engine/random.ts'
+import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
+import type { Fault, FaultField, FaultParams, Preset } from '#shared/sim/model/fault.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { language } from '../../texts/language.ts'
-import { lengthText, secondsText } from '../../../shared/i18n/format.ts'
+import { lengthText, secondsText } from '#shared/i18n/format.ts'
 
 /** Values of a fault's form. Nodes may be words, such as `leader`, which are resolved when it starts. */
 export type FormValue = number | string | readonly string[]

@@ -1,5 +1,5 @@
-import { isTargetWord } from '../../../shared/chaos/targets.ts'
-import type { Fault } from '../../../shared/sim/model/fault.ts'
+import { isTargetWord } from '#shared/chaos/targets.ts'
+import type { Fault } from '#shared/sim/model/fault.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { castOf, paramsFor, usualValues } from './form.ts'
 

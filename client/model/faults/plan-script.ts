@@ -1,9 +1,9 @@
-import { idOf } from '../../../shared/chaos/plan-runner.ts'
-import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
-import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
-import type { PlannedFault, PlanStep } from '../../../shared/sim/model/plan.ts'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
-import type { PlanBegun } from '../../../shared/wire/messages.ts'
+import { idOf } from '#shared/chaos/plan-runner.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import type { PlanBegun } from '#shared/wire/messages.ts'
 import type { FaultSeen } from '../cluster/fault-effects.ts'
 
 /** Plans as the cockpit shows and saves them: what was done so far, and what is still to come. */

@@ -1,8 +1,8 @@
-import type { Lesson } from '../../../shared/sim/model/shown/screen.ts'
-import type { PlanCondition, PlanStep } from '../../../shared/sim/model/plan.ts'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
+import type { Lesson } from '#shared/sim/model/shown/screen.ts'
+import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import type { FaultSeen } from '../cluster/fault-effects.ts'
-import { fitsRound } from '../../../shared/chaos/mission-plan.ts'
+import { fitsRound } from '#shared/chaos/mission-plan.ts'
 
 /** The runbook beside what breaks by itself: nobody should do by hand what a plan does. */
 

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
-import { itemKey } from '../../../shared/wire/work.ts'
-import type { HandedPiece, Marked, WantedMark } from '../../../shared/wire/work.ts'
+import { itemKey } from '#shared/wire/work.ts'
+import type { HandedPiece, Marked, WantedMark } from '#shared/wire/work.ts'
 import type { Asked } from '../../link/api/http.ts'
 
 export const pieceKey = ({ student, item }: HandedPiece): string => `${itemKey(item)} ${student}`

@@ -1,7 +1,7 @@
-import { isSheetId } from '../../../shared/lesson/sheets/ids.ts'
-import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
-import { itemKey, standingOf } from '../../../shared/wire/work.ts'
-import type { HandedPiece, Item } from '../../../shared/wire/work.ts'
+import { isSheetId } from '#shared/lesson/sheets/ids.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { itemKey, standingOf } from '#shared/wire/work.ts'
+import type { HandedPiece, Item } from '#shared/wire/work.ts'
 
 /** All that was handed in of one sheet at one occasion, by first hand-in: it grows at its end alone. */
 export interface Pile {

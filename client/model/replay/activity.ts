@@ -1,5 +1,5 @@
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 
 /** How many facts fall into each of `columns` equal parts of a stretch of a round; facts in order. */
 export function activityOf(

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { CRASH_QUESTIONS_FROM } from '../../../shared/seat/prediction.ts'
-import { encodeLine, inputsOf } from '../../../shared/recording/format.ts'
-import type { Recording } from '../../../shared/recording/format.ts'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
+import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
+import { encodeLine, inputsOf } from '#shared/recording/format.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 
 /** A moment of a round that somebody marked. `own`: in this browser; the others stand in the recording. */
 export interface Bookmark {

@@ -1,6 +1,6 @@
-import type { Knowledge } from '../../../shared/analysis/causality/causal-past.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { FactNo, NodeId } from '../../../shared/sim/model/types.ts'
+import type { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**
  * Whether a node could have known of a fact, and by which way: from the fact to the first at which the node could know;

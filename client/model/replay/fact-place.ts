@@ -1,4 +1,4 @@
-import type { Fact } from '../../../shared/sim/model/facts.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import type { StageAim } from '../../stage/scene.ts'
 
 /** Where a fact happened: at its node, on its link, or wherever its fault acts. */

@@ -1,7 +1,7 @@
-import type { Knowledge } from '../../../shared/analysis/causality/causal-past.ts'
-import { cursorOf } from '../../../shared/recording/cursor.ts'
-import type { Cursor } from '../../../shared/recording/cursor.ts'
-import type { FactNo, NodeId, SimMs } from '../../../shared/sim/model/types.ts'
+import type { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import { cursorOf } from '#shared/recording/cursor.ts'
+import type { Cursor } from '#shared/recording/cursor.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StageScene } from '../../stage/scene.ts'
 import type { Round } from './replay.ts'
 

@@ -1,4 +1,4 @@
-import type { NodeId, SimMs } from '../../../shared/sim/model/types.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { arriveShownMs, departShownMs } from '../../stage/flight.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import type { Above } from '../cluster/observer.ts'

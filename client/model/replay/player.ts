@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 
 export const PLAYER_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16]
 

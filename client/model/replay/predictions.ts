@@ -1,9 +1,9 @@
-import { CRASH_QUESTIONS_FROM, predictionOf } from '../../../shared/seat/prediction.ts'
-import type { Prediction } from '../../../shared/seat/prediction.ts'
-import { inputsOf } from '../../../shared/recording/format.ts'
-import { missionOf } from '../../../shared/recording/replay.ts'
-import type { Input } from '../../../shared/sim/model/inputs.ts'
-import type { NodeId, SimMs } from '../../../shared/sim/model/types.ts'
+import { CRASH_QUESTIONS_FROM, predictionOf } from '#shared/seat/prediction.ts'
+import type { Prediction } from '#shared/seat/prediction.ts'
+import { inputsOf } from '#shared/recording/format.ts'
+import { missionOf } from '#shared/recording/replay.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { Round } from './replay.ts'
 
 /**

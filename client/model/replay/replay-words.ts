@@ -1,6 +1,6 @@
 import { faultTitle } from '../../localized/fact-words.ts'
-import { isVouched, REPLAY_FACTS_MAX, versionsOf } from '../../../shared/recording/replay.ts'
-import type { Replayed, Versions } from '../../../shared/recording/replay.ts'
+import { isVouched, REPLAY_FACTS_MAX, versionsOf } from '#shared/recording/replay.ts'
+import type { Replayed, Versions } from '#shared/recording/replay.ts'
 import { texts } from '../../texts/replay.ts'
 
 /** What a band of the scrubber says of a fault. */

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
-import { readWork } from '../../../shared/lesson/sheets/sheet-work.ts'
-import type { SheetWork } from '../../../shared/lesson/sheets/sheet-work.ts'
-import { hexOfText } from '../../../shared/sim/engine/hash.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { readWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { hexOfText } from '#shared/sim/engine/hash.ts'
 
 /** Writes without an answer that a draft remembers. */
 export const UNANSWERED_MAX = 32

@@ -1,8 +1,8 @@
-import { isFilledBy } from '../../../shared/lesson/sheets/ids.ts'
-import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
-import type { PlayedRound } from '../../../shared/wire/rounds.ts'
-import { readOccasion } from '../../../shared/wire/work.ts'
-import type { OwnHead, OwnWork } from '../../../shared/wire/work.ts'
+import { isFilledBy } from '#shared/lesson/sheets/ids.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import type { PlayedRound } from '#shared/wire/rounds.ts'
+import { readOccasion } from '#shared/wire/work.ts'
+import type { OwnHead, OwnWork } from '#shared/wire/work.ts'
 
 /** A student's pieces of one sheet, at all its occasions. */
 export const piecesOf = ({ pieces }: Pick<OwnWork, 'pieces'>, sheet: SheetId): OwnHead[] =>

@@ -1,9 +1,9 @@
-import type { Exercise } from '../../../shared/classroom/exercises.ts'
-import { isSheetId, sheetsAfter } from '../../../shared/lesson/sheets/ids.ts'
-import type { SheetId } from '../../../shared/lesson/sheets/ids.ts'
-import { roundItemOf } from '../../../shared/wire/homework.ts'
-import { itemKey, occasionOf, readOccasion } from '../../../shared/wire/work.ts'
-import type { Item, Mark, Occasion, OwnHead, OwnWork } from '../../../shared/wire/work.ts'
+import type { Exercise } from '#shared/classroom/exercises.ts'
+import { isSheetId, sheetsAfter } from '#shared/lesson/sheets/ids.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { roundItemOf } from '#shared/wire/homework.ts'
+import { itemKey, occasionOf, readOccasion } from '#shared/wire/work.ts'
+import type { Item, Mark, Occasion, OwnHead, OwnWork } from '#shared/wire/work.ts'
 
 /** What the page of a class tells a student of their work: what is to do, and what has come back. */
 

@@ -1,13 +1,13 @@
 import type { Action, Asked, Choice, Picked, Desk, LetterCard, Ticket } from './desk.ts'
-import type { Field } from '../../../shared/sim/model/fields.ts'
-import type { ActionSpec, Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { StudentView, Told } from '../../../shared/sim/model/shown/screen.ts'
-import type { Letter, Level, NodeId, OpenRequest, Self, Shape } from '../../../shared/sim/model/types.ts'
+import type { Field } from '#shared/sim/model/fields.ts'
+import type { ActionSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { StudentView, Told } from '#shared/sim/model/shown/screen.ts'
+import type { Letter, Level, NodeId, OpenRequest, Self, Shape } from '#shared/sim/model/types.ts'
 import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { dialsOf } from './sliders.ts'
-import { dueAlarms } from '../../../shared/analysis/decisions/waiting.ts'
-import { waitingRules } from '../../../shared/analysis/decisions/pending-rules.ts'
+import { dueAlarms } from '#shared/analysis/decisions/waiting.ts'
+import { waitingRules } from '#shared/analysis/decisions/pending-rules.ts'
 
 /** Never more than six keys at once. */
 export const KEYS_MAX = 6

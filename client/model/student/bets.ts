@@ -1,7 +1,7 @@
-import type { Level, Self, SimMs } from '../../../shared/sim/model/types.ts'
-import { QUIET_MS } from '../../../shared/seat/bet.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { openQuestions } from '../../../shared/analysis/decisions/open-questions.ts'
+import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
+import { QUIET_MS } from '#shared/seat/bet.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { openQuestions } from '#shared/analysis/decisions/open-questions.ts'
 
 /**
  * When a student is asked to bet. All that decides it is on the student's own screen, so the question tells nothing.

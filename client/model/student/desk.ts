@@ -1,7 +1,7 @@
 import type { ReadonlySignal } from '@preact/signals'
-import type { Field } from '../../../shared/sim/model/fields.ts'
-import type { StudentView, Told } from '../../../shared/sim/model/shown/screen.ts'
-import type { Json, Letter, NodeId, OpenRequest, Shape } from '../../../shared/sim/model/types.ts'
+import type { Field } from '#shared/sim/model/fields.ts'
+import type { StudentView, Told } from '#shared/sim/model/shown/screen.ts'
+import type { Json, Letter, NodeId, OpenRequest, Shape } from '#shared/sim/model/types.ts'
 import type { Did } from './known.ts'
 
 /** A number of the node's own, with its slider. */

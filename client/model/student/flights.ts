@@ -1,4 +1,4 @@
-import type { Seen } from '../../../shared/seat/visibility.ts'
+import type { Seen } from '#shared/seat/visibility.ts'
 import { departShownMs } from '../../stage/flight.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import type { Seat } from './known.ts'

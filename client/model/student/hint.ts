@@ -1,8 +1,8 @@
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { Level, NodeEvent, Self } from '../../../shared/sim/model/types.ts'
-import { saidAt } from '../../../shared/missions/said-at.ts'
-import { waitingRules } from '../../../shared/analysis/decisions/pending-rules.ts'
-import { dueAlarms } from '../../../shared/analysis/decisions/waiting.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Level, NodeEvent, Self } from '#shared/sim/model/types.ts'
+import { saidAt } from '#shared/missions/said-at.ts'
+import { waitingRules } from '#shared/analysis/decisions/pending-rules.ts'
+import { dueAlarms } from '#shared/analysis/decisions/waiting.ts'
 import type { Desk } from './desk.ts'
 
 /** Hints at a time. */

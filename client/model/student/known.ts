@@ -1,10 +1,10 @@
 import type { ReadonlySignal, Signal } from '@preact/signals'
-import type { QualityTold, Score } from '../../../shared/analysis/public-figures.ts'
-import type { Moment } from '../../../shared/recording/seat-replay.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { ClockMs, Level, Self, Shape } from '../../../shared/sim/model/types.ts'
-import type { FiguresTold, ToClient } from '../../../shared/wire/messages.ts'
-import type { AskedQuestion } from '../../../shared/wire/question.ts'
+import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
+import type { Moment } from '#shared/recording/seat-replay.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { ClockMs, Level, Self, Shape } from '#shared/sim/model/types.ts'
+import type { FiguresTold, ToClient } from '#shared/wire/messages.ts'
+import type { AskedQuestion } from '#shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
 /** The node as its student knows it, since its last step. */

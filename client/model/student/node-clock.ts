@@ -1,4 +1,4 @@
-import type { ClockMs } from '../../../shared/sim/model/types.ts'
+import type { ClockMs } from '#shared/sim/model/types.ts'
 
 /**
  * A node's own clock as its student sees it: told with every step of the node, and carried on between steps at the

@@ -1,7 +1,7 @@
-import type { ClockMs } from '../../../shared/sim/model/types.ts'
+import type { ClockMs } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/play.ts'
 import type { Desk } from './desk.ts'
-import { capital, secondsText } from '../../../shared/i18n/format.ts'
+import { capital, secondsText } from '#shared/i18n/format.ts'
 
 const partsMax = 2
 const ended = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`)

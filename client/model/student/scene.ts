@@ -1,9 +1,9 @@
-import type { StudentView } from '../../../shared/sim/model/shown/screen.ts'
-import type { ClockMs, NodeId } from '../../../shared/sim/model/types.ts'
+import type { StudentView } from '#shared/sim/model/shown/screen.ts'
+import type { ClockMs, NodeId } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
 import type { RunningAlarm } from './timers.ts'
 import { texts } from '../../texts/play.ts'
-import { secondsText } from '../../../shared/i18n/format.ts'
+import { secondsText } from '#shared/i18n/format.ts'
 
 const share = (part: number, whole: number): number => (whole <= 0 ? 0 : Math.min(1, Math.max(0, part / whole)))
 

@@ -3,7 +3,7 @@
 // that had just counted a vote started a new election.
 
 import { signal } from '@preact/signals'
-import type { NodeId } from '../../../shared/sim/model/types.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Answer } from '../../link/room/requests.ts'
 import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'

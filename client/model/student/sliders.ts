@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import type { Field } from '../../../shared/sim/model/fields.ts'
-import type { ActionSpec, Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { NodeId, Self, Shape } from '../../../shared/sim/model/types.ts'
-import type { FiguresTold } from '../../../shared/wire/messages.ts'
+import type { Field } from '#shared/sim/model/fields.ts'
+import type { ActionSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { NodeId, Self, Shape } from '#shared/sim/model/types.ts'
+import type { FiguresTold } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/play.ts'
 import type { Action, Hands, Dial } from './desk.ts'
-import { secondsText } from '../../../shared/i18n/format.ts'
+import { secondsText } from '#shared/i18n/format.ts'
 
 /** A slider that has not moved for so long, in ms, is where the hand wants it: then the number is sent. */
 export const REST_MS = 300

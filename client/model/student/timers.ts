@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { ClockMs, Self } from '../../../shared/sim/model/types.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 
 /** A timer of the node that runs: what it is called, and what is left of it, 0 to 1 and in ms. */
 export interface RunningAlarm {

@@ -1,5 +1,5 @@
-import type { ForkPlan } from '../../../shared/fork/change.ts'
-import type { PlayedRound } from '../../../shared/fork/run.ts'
+import type { ForkPlan } from '#shared/fork/change.ts'
+import type { PlayedRound } from '#shared/fork/run.ts'
 import type { FromWorker, ToWorker } from '../../workers/futures-worker.ts'
 import { watchWorker } from '../../link/page/updates.ts'
 

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks'
-import { isCardId } from '../../../shared/lesson/cards/ids.ts'
+import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { pathTo } from '../../link/page/paths.ts'

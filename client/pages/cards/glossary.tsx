@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { and } from '../../../shared/i18n/format.ts'
-import { glossaryOf, lookUp } from '../../../shared/lesson/reading/glossary.ts'
+import { and } from '#shared/i18n/format.ts'
+import { glossaryOf, lookUp } from '#shared/lesson/reading/glossary.ts'
 import { CardLinks } from '../../components/cards/card-links.tsx'
 import { stops, wordsOf } from '../../localized/course.ts'
 import { loadAll } from '../../localized/missions.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { cleanName } from '../../../shared/classroom/names.ts'
-import { isSheetId, sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
+import { cleanName } from '#shared/classroom/names.ts'
+import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../components/controls.tsx'
 import { momentText } from '../../components/homework/exercise-words.ts'
 import { Notice } from '../../components/slips.tsx'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { speedsAt } from '../../../shared/wire/messages.ts'
+import { speedsAt } from '#shared/wire/messages.ts'
 import { Button, Icon, QrCode, Segmented, Wordmark, spaced } from '../../components/index.ts'
 import { leftAt } from '../../link/room/connection.ts'
 import { joinUrl } from '../../link/api/origins.ts'
@@ -8,7 +8,7 @@ import { texts as all } from '../../texts/cockpit.ts'
 import { texts as directTexts } from '../../texts/direct.ts'
 import { followTime, selectedCluster } from './state/session.ts'
 import type { InRound, Session } from './state/session.ts'
-import { lengthText } from '../../../shared/i18n/format.ts'
+import { lengthText } from '#shared/i18n/format.ts'
 
 const texts = all.bar
 

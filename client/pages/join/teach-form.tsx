@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { TITLE_LENGTH_MAX } from '../../../shared/classroom/limits.ts'
+import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { Button } from '../../components/controls.tsx'
 import { HeldList } from '../../components/class/held-list.tsx'
 import { openClass } from '../../link/api/classes.ts'

@@ -1,6 +1,6 @@
-import { expectedShare, labCurve, labStrips, LESSON } from '../../../shared/lab/heartbeat.ts'
-import type { LabPoint, LabSettings, LabStrip } from '../../../shared/lab/heartbeat.ts'
-import type { Seed } from '../../../shared/sim/model/types.ts'
+import { expectedShare, labCurve, labStrips, LESSON } from '#shared/lab/heartbeat.ts'
+import type { LabPoint, LabSettings, LabStrip } from '#shared/lab/heartbeat.ts'
+import type { Seed } from '#shared/sim/model/types.ts'
 
 /** Runs that the charts are made of, and their length: few enough to be drawn anew while a dial is moved. */
 const RUNS_MOST = 200,

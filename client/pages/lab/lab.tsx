@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'preact/hooks'
-import { LESSON } from '../../../shared/lab/heartbeat.ts'
-import type { LabPoint, LabSettings } from '../../../shared/lab/heartbeat.ts'
+import { LESSON } from '#shared/lab/heartbeat.ts'
+import type { LabPoint, LabSettings } from '#shared/lab/heartbeat.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Slider } from '../../components/controls.tsx'
 import { labOf, RUN_S, STRIP_S } from './experiment.ts'
 import { texts } from '../../texts/lab.ts'
 import { Curve } from './curve.tsx'
 import { Strips } from './strips.tsx'
-import { inPercent, inSeconds } from '../../../shared/i18n/format.ts'
+import { inPercent, inSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 const secondsWords = (seconds: number): string => texts.seconds(inSeconds(seconds * 1_000, 'hundredths'))

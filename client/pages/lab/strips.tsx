@@ -1,5 +1,5 @@
-import type { LabStrip } from '../../../shared/lab/heartbeat.ts'
-import { nodeIds } from '../../../shared/sim/create.ts'
+import type { LabStrip } from '#shared/lab/heartbeat.ts'
+import { nodeIds } from '#shared/sim/create.ts'
 import { texts } from '../../texts/lab.ts'
 
 const width = 1000,

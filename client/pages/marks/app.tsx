@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { readCode } from '../../../shared/classroom/class-code.ts'
+import { readCode } from '#shared/classroom/class-code.ts'
 import { HeldList } from '../../components/class/held-list.tsx'
 import { MarksLink } from '../../components/class/marks-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'

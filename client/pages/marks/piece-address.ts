@@ -1,5 +1,5 @@
-import { itemKey } from '../../../shared/wire/work.ts'
-import type { HandedPiece } from '../../../shared/wire/work.ts'
+import { itemKey } from '#shared/wire/work.ts'
+import type { HandedPiece } from '#shared/wire/work.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 
 /** An address of this page may name a piece of work: its tab opens at it. */

@@ -1,5 +1,5 @@
 import type { ComponentType } from 'preact'
-import type { ClassWork } from '../../../shared/wire/work.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
 import type { Access } from '../../link/api/access.ts'
 
 /** What every tab of the page is given. */

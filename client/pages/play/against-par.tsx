@@ -1,6 +1,6 @@
-import type { Range } from '../../../shared/report/par.ts'
+import type { Range } from '#shared/report/par.ts'
 import { texts } from '../../texts/play.ts'
-import type { Score } from '../../../shared/analysis/public-figures.ts'
+import type { Score } from '#shared/analysis/public-figures.ts'
 import { sumText } from '../../model/cluster/figure-words.ts'
 
 /** Once par is reckoned: how a result came about, and whether the difference from it is more than luck. */

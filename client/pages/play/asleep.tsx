@@ -2,8 +2,8 @@
 // frozen screen for a broken page, pressed keys repeatedly and reloaded.
 
 import { useEffect, useState } from 'preact/hooks'
-import { secondsText } from '../../../shared/i18n/format.ts'
-import { PAUSE_MS_MAX } from '../../../shared/sim/model/limits.ts'
+import { secondsText } from '#shared/i18n/format.ts'
+import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { KeyButton } from '../../components/controls.tsx'
 import { keepInTab, keptInTab } from '../../link/storage/tab.ts'
 import type { Game } from '../../model/student/game.ts'

@@ -10,9 +10,9 @@ import { useTick } from '../../components/hooks/use-tick.ts'
 import type { LobbyView } from '../../link/room/lobby-view.ts'
 import { STEADY_MS } from '../../model/student/selection.ts'
 import { elapsedAt } from '../../link/room/lobby-view.ts'
-import { secondsText } from '../../../shared/i18n/format.ts'
+import { secondsText } from '#shared/i18n/format.ts'
 import { watchBets } from '../../model/student/bets.ts'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 
 const LOOK_EVERY_MS = 500
 

@@ -9,13 +9,13 @@ import { Mates } from './mates.tsx'
 import { HowTo, Rules } from './round/rule-card.tsx'
 import { LostBanner, Top } from './round/top.tsx'
 import { isAsked, isAskedAt } from '../../model/cluster/has-clients.ts'
-import { inRole } from '../../../shared/missions/said-at.ts'
+import { inRole } from '#shared/missions/said-at.ts'
 import { ownChoices } from '../../model/cluster/own-choices.ts'
-import { timingsOf } from '../../../shared/sim/create.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { timingsOf } from '#shared/sim/create.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { texts as common } from '../../texts/common.ts'
-import { wrongCostsIn } from '../../../shared/analysis/earned.ts'
-import { positionOf } from '../../../shared/sim/model/shown/position.ts'
+import { wrongCostsIn } from '#shared/analysis/earned.ts'
+import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 /** What the class chose, in a mission that sets prices on its answers. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Scenario; lobby: LobbyView }) {

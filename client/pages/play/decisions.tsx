@@ -1,9 +1,9 @@
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { saidAt } from '../../../shared/missions/said-at.ts'
-import type { Level, Self, SimMs } from '../../../shared/sim/model/types.ts'
-import type { QualityTold } from '../../../shared/analysis/public-figures.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { saidAt } from '#shared/missions/said-at.ts'
+import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
+import type { QualityTold } from '#shared/analysis/public-figures.ts'
 import { texts } from '../../texts/play.ts'
-import { clockText } from '../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 /** So many are shown: the first ones. */
 export const MISSED_SHOWN = 3

@@ -4,7 +4,7 @@ import { codeInAddress, keptSeat, keptTheme, seatInAddress } from '../../link/st
 import { startGame } from '../../model/student/game.ts'
 import { PlayPage } from './play-page.tsx'
 import { mount } from '../../components/mount.ts'
-import { isCode } from '../../../shared/classroom/class-code.ts'
+import { isCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import type { KeptSeat } from '../../link/storage/seats.ts'
 import { WhenShown } from './shown/when-shown.tsx'

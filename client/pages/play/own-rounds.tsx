@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { OwnWork } from '../../../shared/wire/work.ts'
+import type { OwnWork } from '#shared/wire/work.ts'
 import type * as Work from '../../components/homework/open-homework.tsx'
 import { usePolled } from '../../components/hooks/use-polled.ts'
 import { askOwnWork } from '../../link/api/own-work.ts'

@@ -1,5 +1,5 @@
 import { texts } from '../../texts/preflight.ts'
-import { inSeconds } from '../../../shared/i18n/format.ts'
+import { inSeconds } from '#shared/i18n/format.ts'
 import { texts as boot } from '../../texts/boot.ts'
 import { OLDEST } from '../../boot/oldest.ts'
 

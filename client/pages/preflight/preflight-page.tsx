@@ -10,7 +10,7 @@ import { findingsOf, lineNeedsMs, NOTHING_SEEN, overallOf, reportOf } from './fi
 import type { Finding, Seen } from './findings.ts'
 import { texts } from '../../texts/preflight.ts'
 import { watchClock, watchPicture } from './watch.ts'
-import { inSeconds } from '../../../shared/i18n/format.ts'
+import { inSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { tryJoin } from './join.ts'
 

@@ -1,4 +1,4 @@
-import { CLOSED_BUSY, numberOf, PREFLIGHT_PATH, questionOf } from '../../../shared/wire/preflight.ts'
+import { CLOSED_BUSY, numberOf, PREFLIGHT_PATH, questionOf } from '#shared/wire/preflight.ts'
 import type { LineSeen } from './findings.ts'
 import { endpoint } from '../../link/room/join-room.ts'
 import { pathTo } from '../../link/page/paths.ts'

@@ -10,8 +10,8 @@ import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/privacy.ts'
-import { isCode } from '../../../shared/classroom/class-code.ts'
-import type { ServerKeeps } from '../../../shared/wire/keeping.ts'
+import { isCode } from '#shared/classroom/class-code.ts'
+import type { ServerKeeps } from '#shared/wire/keeping.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 const { server, until, who, browser } = texts

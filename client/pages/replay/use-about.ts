@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { RecordingAbout } from '../../../shared/wire/about.ts'
+import type { RecordingAbout } from '#shared/wire/about.ts'
 import { askAbout } from '../../link/api/recording-info.ts'
 
 /** What the server tells this browser of a recording; null for a file, and for as long as it has told nothing. */

@@ -1,5 +1,5 @@
-import { seatLines } from '../../../shared/report/lines.ts'
-import type { NamedSeat } from '../../../shared/report/names.ts'
+import { seatLines } from '#shared/report/lines.ts'
+import type { NamedSeat } from '#shared/report/names.ts'
 import { NodeGlyph } from '../../components/index.ts'
 import { reportWords } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
@@ -7,7 +7,7 @@ import { Decisions } from '../play/decisions.tsx'
 import { Breaches, Warnings } from './cluster.tsx'
 import { Lines } from './figures.tsx'
 import type { Loaded } from './load-report.ts'
-import { clockText } from '../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 /** So many fit on its page. */
 const breachesMost = 8

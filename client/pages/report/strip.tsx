@@ -1,6 +1,6 @@
-import { valueText } from '../../../shared/report/lines.ts'
-import type { RequestFigures } from '../../../shared/report/report.ts'
-import { PERCENTILES } from '../../../shared/analysis/load.ts'
+import { valueText } from '#shared/report/lines.ts'
+import type { RequestFigures } from '#shared/report/report.ts'
+import { PERCENTILES } from '#shared/analysis/load.ts'
 import { texts } from '../../texts/report.ts'
 
 /** Marks nearer than this share of the strip would cover each other's words. */

@@ -1,6 +1,6 @@
-import { cleanCode } from '../../../shared/classroom/class-code.ts'
-import { isSheetId } from '../../../shared/lesson/sheets/ids.ts'
-import { ITEM_WORD, occasionOf, readOccasion } from '../../../shared/wire/work.ts'
+import { cleanCode } from '#shared/classroom/class-code.ts'
+import { isSheetId } from '#shared/lesson/sheets/ids.ts'
+import { ITEM_WORD, occasionOf, readOccasion } from '#shared/wire/work.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 
 /** `unknown`: the name of a sheet that there is not. */

@@ -1,6 +1,6 @@
 import '../../style/index.css'
 import './sheet.css'
-import { sheetTitle } from '../../../shared/lesson/sheets/ids.ts'
+import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { mount } from '../../components/mount.ts'
 import { keptTheme } from '../../link/storage/seats.ts'
 import { language } from '../../texts/language.ts'

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { lengthText } from '../../../shared/i18n/format.ts'
+import { lengthText } from '#shared/i18n/format.ts'
 import { Button } from '../../components/controls.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'

@@ -2,10 +2,10 @@ import { useState } from 'preact/hooks'
 import { texts } from '../../texts/solo.ts'
 import { Button, Segmented } from '../../components/controls.tsx'
 import { CLUES_LEAST, ideasOf } from '../../solo/hidden-idea.ts'
-import type { DiaryEntry } from '../../../shared/reveal/diaries.ts'
+import type { DiaryEntry } from '#shared/reveal/diaries.ts'
 import type { Hidden } from '../../solo/hidden-idea.ts'
 import type { Solo } from '../../solo/solo-game.ts'
-import { clockText } from '../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const LATEST_SHOWN = 3
 

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { followed } from '../../components/course/followed.ts'
 import { keptPractised } from '../../link/storage/course.ts'
 import { keptInTab } from '../../link/storage/tab.ts'
@@ -7,7 +7,7 @@ import { stopOf, stops } from '../../localized/course.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { nextStop } from '../../model/course/ready-courses.ts'
 import type { Progress } from '../../model/course/ready-courses.ts'
-import { assert } from '../../../shared/sim/model/assert.ts'
+import { assert } from '#shared/sim/model/assert.ts'
 import type * as Rounds from './round-parts.ts'
 
 /** What the page of practice loads, and when: one mission before it opens, and the rest behind the choice. */

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { Button } from '../../components/controls.tsx'
 import { freshSeed, searchOf } from '../../solo/choice-address.ts'
 import { dealt, startSolo } from '../../solo/solo-game.ts'

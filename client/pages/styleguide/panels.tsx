@@ -1,4 +1,4 @@
-import type { Panel } from '../../../shared/sim/model/shown/screen.ts'
+import type { Panel } from '#shared/sim/model/shown/screen.ts'
 import { ViewPanels } from '../../components/view-panels.tsx'
 
 /** What missions show beside the stage: one panel of each kind. */

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import type { AskedQuestion } from '../../../shared/wire/question.ts'
+import type { AskedQuestion } from '#shared/wire/question.ts'
 import { VoteResult } from '../../components/class/vote-result.tsx'
 import { texts } from '../../texts/wall.ts'
 import './asking.css'

@@ -1,6 +1,6 @@
 import { NodeGlyph, QrCode, Wordmark, spaced } from '../../components/index.ts'
 import { bare, joinUrl, ownAddress } from '../../link/api/origins.ts'
-import type { WallCluster, WallView } from '../../../shared/wire/messages.ts'
+import type { WallCluster, WallView } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/wall.ts'
 import { ringOf } from './places.ts'
 import type { Place } from './places.ts'

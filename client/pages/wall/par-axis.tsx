@@ -1,5 +1,5 @@
 import { texts } from '../../texts/reveal.ts'
-import type { Par } from '../../../shared/report/par.ts'
+import type { Par } from '#shared/report/par.ts'
 
 /** Clusters that are nearer than so many percent of the axis stand above each other. */
 const APART_PERCENT = 4

@@ -1,6 +1,6 @@
-import type { Recording } from '../../../shared/recording/format.ts'
-import type { Closing } from '../../../shared/sim/model/shown/position.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { Closing } from '#shared/sim/model/shown/position.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
 
 /** A start position on the wall after its round: first the picture alone, then with the answer and how it went here. */

@@ -1,4 +1,4 @@
-import type { WallView } from '../../../shared/wire/messages.ts'
+import type { WallView } from '#shared/wire/messages.ts'
 import { spaced } from '../../components/class/code-boxes.tsx'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { SlideBox, SlideView } from '../../components/slides/slide.tsx'

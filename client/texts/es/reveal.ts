@@ -1,6 +1,6 @@
 import type { english } from '../reveal.ts'
 import type { Words } from '../language.ts'
-import { and } from '../../../shared/i18n/format.ts'
+import { and } from '#shared/i18n/format.ts'
 
 export const texts: Words<typeof english> = {
   lifting: 'La niebla se levanta.',

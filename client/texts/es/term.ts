@@ -1,4 +1,4 @@
-import { termWords } from '../../../shared/lesson/term/words-es.ts'
+import { termWords } from '#shared/lesson/term/words-es.ts'
 import type { english } from '../term.ts'
 import type { Words } from '../language.ts'
 

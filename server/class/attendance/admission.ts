@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto'
-import { cleanName, proposeName } from '../../../shared/classroom/names.ts'
-import { hasSeat, seatOf } from '../../../shared/classroom/seats.ts'
-import type { ClassRecord, Student } from '../../../shared/classroom/class-record.ts'
-import { REFUSED } from '../../../shared/wire/messages.ts'
-import { COCKPITS_MAX, STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
-import type { JoinOptions } from '../../../shared/wire/messages.ts'
+import { cleanName, proposeName } from '#shared/classroom/names.ts'
+import { hasSeat, seatOf } from '#shared/classroom/seats.ts'
+import type { ClassRecord, Student } from '#shared/classroom/class-record.ts'
+import { REFUSED } from '#shared/wire/messages.ts'
+import { COCKPITS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import type { JoinOptions } from '#shared/wire/messages.ts'
 import { fits, idOf } from '../../infra/secrets.ts'
 
 /** Who a page belongs to, once it has joined. */

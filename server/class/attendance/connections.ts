@@ -1,5 +1,5 @@
-import { CLOSED } from '../../../shared/wire/messages.ts'
-import type { ToClient } from '../../../shared/wire/messages.ts'
+import { CLOSED } from '#shared/wire/messages.ts'
+import type { ToClient } from '#shared/wire/messages.ts'
 import type { Who } from './admission.ts'
 import type { Page } from '../../round/page.ts'
 

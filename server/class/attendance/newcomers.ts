@@ -1,8 +1,8 @@
-import { joinClass, listStudent, removeStudent } from '../../../shared/classroom/students.ts'
-import { hasSeat, seatOf } from '../../../shared/classroom/seats.ts'
-import type { Change, ClassRecord } from '../../../shared/classroom/class-record.ts'
-import { STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
-import type { ToClient } from '../../../shared/wire/messages.ts'
+import { joinClass, listStudent, removeStudent } from '#shared/classroom/students.ts'
+import { hasSeat, seatOf } from '#shared/classroom/seats.ts'
+import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import type { ToClient } from '#shared/wire/messages.ts'
 import type { ClassContext } from '../context.ts'
 import { hashOf, newSeatToken } from '../../infra/secrets.ts'
 

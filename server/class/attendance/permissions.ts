@@ -1,4 +1,4 @@
-import type { ToServer } from '../../../shared/wire/messages.ts'
+import type { ToServer } from '#shared/wire/messages.ts'
 import type { Who } from './admission.ts'
 
 type Only = { role: Who['role']; refusal: string }

@@ -1,9 +1,9 @@
-import { seatOf } from '../../../shared/classroom/seats.ts'
-import type { Place } from '../../../shared/classroom/seats.ts'
-import type { PlayedBy, SeatReason } from '../../../shared/sim/model/types.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
+import type { Place } from '#shared/classroom/seats.ts'
+import type { PlayedBy, SeatReason } from '#shared/sim/model/types.ts'
 import { NotStored } from '../../round/class-log.ts'
 import type { ClassContext } from '../context.ts'
-import { NODE_IDS } from '../../../shared/sim/model/types.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
 
 type Needs = Pick<ClassContext, 'record' | 'round' | 'connections' | 'isServed'>
 

@@ -1,5 +1,5 @@
-import { applied, appliedMark } from '../../../shared/classroom/class-record.ts'
-import type { Change, ClassRecord, Commanded } from '../../../shared/classroom/class-record.ts'
+import { applied, appliedMark } from '#shared/classroom/class-record.ts'
+import type { Change, ClassRecord, Commanded } from '#shared/classroom/class-record.ts'
 import type { ClassContext } from '../context.ts'
 
 type Reckon = (record: ClassRecord) => Change

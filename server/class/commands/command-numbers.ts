@@ -1,7 +1,7 @@
-import { appliedMark, HOST } from '../../../shared/classroom/class-record.ts'
-import type { Commanded } from '../../../shared/classroom/class-record.ts'
+import { appliedMark, HOST } from '#shared/classroom/class-record.ts'
+import type { Commanded } from '#shared/classroom/class-record.ts'
 import type { ClassContext } from '../context.ts'
-import type { Refused } from '../../../shared/wire/refused.ts'
+import type { Refused } from '#shared/wire/refused.ts'
 
 /** Names what a command began, a fault or a plan. Its number is not enough: each page counts its own. */
 export const commandName = ({ author, seq }: Commanded): string =>

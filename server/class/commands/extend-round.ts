@@ -1,7 +1,7 @@
 // A recording's header, which holds the round's duration, is written only once, so an extension is recorded as an
 // input. The fault plan was fitted to the original duration and adds no faults for the extra time.
 
-import { minutesMost, simulatedMs } from '../../../shared/classroom/round-length.ts'
+import { minutesMost, simulatedMs } from '#shared/classroom/round-length.ts'
 import { hasRoomFor } from '../../round/cluster/replay-share.ts'
 import type { Round } from '../../round/round.ts'
 import type { Asked } from '../../round/round-log.ts'

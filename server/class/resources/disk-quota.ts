@@ -1,4 +1,4 @@
-import type { Entry } from '../../../shared/recording/format.ts'
+import type { Entry } from '#shared/recording/format.ts'
 import { WindowCounter } from '../../infra/rate-limits.ts'
 import type { NewRecord } from '../../store/types.ts'
 

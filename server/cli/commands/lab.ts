@@ -1,8 +1,8 @@
-import { expectedShare, LAB_LIMITS, labCurve, LESSON, wrongLab } from '../../../shared/lab/heartbeat.ts'
-import type { LabPoint, LabSettings } from '../../../shared/lab/heartbeat.ts'
+import { expectedShare, LAB_LIMITS, labCurve, LESSON, wrongLab } from '#shared/lab/heartbeat.ts'
+import type { LabPoint, LabSettings } from '#shared/lab/heartbeat.ts'
 import { table } from '../print.ts'
 import { parse, UsageError, whole } from '../usage.ts'
-import { inPercent } from '../../../shared/i18n/format.ts'
+import { inPercent } from '#shared/i18n/format.ts'
 
 const SECONDS_MAX = 100_000_000
 /** Seconds for each point of the curve beside the one that was asked for. */

@@ -1,14 +1,14 @@
-import { onOneLine } from '../../../shared/export/format.ts'
-import { missionOf, readRecording, replay, versionsOf } from '../../../shared/recording/replay.ts'
-import type { Replayed, Versions } from '../../../shared/recording/replay.ts'
-import { figureFolds, meets } from '../../../shared/analysis/figures.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { onOneLine } from '#shared/export/format.ts'
+import { missionOf, readRecording, replay, versionsOf } from '#shared/recording/replay.ts'
+import type { Replayed, Versions } from '#shared/recording/replay.ts'
+import { figureFolds, meets } from '#shared/analysis/figures.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { readText } from '../files.ts'
 import { breachLines, objectiveText, reportBreach, versionLines } from '../judged.ts'
 import type { BreachReport } from '../judged.ts'
 import { count, figureText, grouped } from '../print.ts'
 import { parse, UsageError } from '../usage.ts'
-import { clockText } from '../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const replayHelp = `netsplit replay FILE [--json]
 

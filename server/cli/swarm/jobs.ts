@@ -1,6 +1,6 @@
-import type { Failure } from '../../../shared/shrink/failure.ts'
-import type { RoundPlan } from '../../../shared/recording/play-headless.ts'
-import type { Shrunk } from '../../../shared/shrink/shrink.ts'
+import type { Failure } from '#shared/shrink/failure.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { Shrunk } from '#shared/shrink/shrink.ts'
 import type { Tally } from './tally.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { RoundPlan } from '../../../shared/recording/play-headless.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { JobFailed } from './worker-pool.ts'
 import type { Crew } from './worker-pool.ts'
 import { Totals } from './tally.ts'

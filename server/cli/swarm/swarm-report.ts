@@ -6,7 +6,7 @@ import { commandFor, titleOf } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
 import type { SimRequest } from '../sim-request.ts'
 import type { Totals } from './tally.ts'
-import { clockText, secondsText } from '../../../shared/i18n/format.ts'
+import { clockText, secondsText } from '#shared/i18n/format.ts'
 
 /** What a swarm of one set of rules came to. */
 export interface Swarmed {

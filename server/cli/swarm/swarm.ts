@@ -1,4 +1,4 @@
-import { SHRINK_RUNS_MAX } from '../../../shared/shrink/shrink.ts'
+import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
 import { Crew } from './worker-pool.ts'
 import { keepFirst } from './first-failure.ts'
 import { Interrupt, INTERRUPTED_STATUS } from './interrupt.ts'

@@ -1,12 +1,12 @@
-import { shownIn } from '../../../shared/shrink/failure.ts'
-import type { Failure, Round } from '../../../shared/shrink/failure.ts'
-import { figureFolds, foldFigures, meets } from '../../../shared/analysis/figures.ts'
-import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
-import type { RoundPlan } from '../../../shared/recording/play-headless.ts'
-import type { Seed, SimMs } from '../../../shared/sim/model/types.ts'
-import type { FactOf, Severity } from '../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { Figure } from '../../../shared/sim/model/figure.ts'
+import { shownIn } from '#shared/shrink/failure.ts'
+import type { Failure, Round } from '#shared/shrink/failure.ts'
+import { figureFolds, foldFigures, meets } from '#shared/analysis/figures.ts'
+import { playRound, startOf } from '#shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { Seed, SimMs } from '#shared/sim/model/types.ts'
+import type { FactOf, Severity } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Figure } from '#shared/sim/model/figure.ts'
 
 /** What one round of a swarm came to; plain JSON, small where nothing broke. */
 export interface Tally {

@@ -1,7 +1,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
-import { playRound } from '../../../shared/recording/play-headless.ts'
-import { missionOf } from '../../../shared/recording/replay.ts'
-import { shrink } from '../../../shared/shrink/shrink.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { missionOf } from '#shared/recording/replay.ts'
+import { shrink } from '#shared/shrink/shrink.ts'
 import type { Answers, CrewOptions, FromCrew, Job } from './jobs.ts'
 import { tallyOf } from './tally.ts'
 

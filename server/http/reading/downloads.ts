@@ -1,5 +1,5 @@
 import type { Writable } from 'node:stream'
-import type { Header } from '../../../shared/recording/format.ts'
+import type { Header } from '#shared/recording/format.ts'
 import { SerialQueue } from '../../infra/serial-queue.ts'
 import { readInParts } from '../../store/read-in-parts.ts'
 import { StoreError } from '../../store/types.ts'

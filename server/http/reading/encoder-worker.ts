@@ -4,9 +4,9 @@ import { buffer } from 'node:stream/consumers'
 import { parentPort } from 'node:worker_threads'
 import type { MessagePort } from 'node:worker_threads'
 import { createGzip } from 'node:zlib'
-import { withoutTypedWords } from '../../../shared/recording/anonymise.ts'
-import { encodeLine } from '../../../shared/recording/format.ts'
-import type { Entry, Header } from '../../../shared/recording/format.ts'
+import { withoutTypedWords } from '#shared/recording/anonymise.ts'
+import { encodeLine } from '#shared/recording/format.ts'
+import type { Entry, Header } from '#shared/recording/format.ts'
 
 /** The thread that turns stored records into the text of a recording, so that no class waits while it is done. */
 

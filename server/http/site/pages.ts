@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import express from 'express'
 import type { Express, Request, Response } from 'express'
 import sirv from 'sirv'
-import { looksLikeCode } from '../../../shared/classroom/class-code.ts'
+import { looksLikeCode } from '#shared/classroom/class-code.ts'
 import { refuse } from '../errors.ts'
 
 /** An asset carries its hash in its name: a year. */

@@ -1,7 +1,7 @@
 import type { Response } from 'express'
 import type { IncomingHttpHeaders } from 'node:http'
 import { refuse } from '../errors.ts'
-import { HOST_SEEN_HEADER } from '../../../shared/wire/headers.ts'
+import { HOST_SEEN_HEADER } from '#shared/wire/headers.ts'
 
 /** What keeps other sites out of our pages, and our pages with us. */
 

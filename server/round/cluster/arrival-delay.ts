@@ -1,5 +1,5 @@
-import type { SimMs } from '../../../shared/sim/model/types.ts'
-import type { Pace } from '../../../shared/classroom/sim-clock.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import type { Pace } from '#shared/classroom/sim-clock.ts'
 
 /**
  * A message may seem to travel this much faster than was drawn, in wall ms: so lateness dies out along a chain of

@@ -1,9 +1,9 @@
-import { RunningPlan } from '../../../shared/chaos/plan-runner.ts'
-import type { PlanInput, Scene } from '../../../shared/chaos/plan-runner.ts'
-import type { Seed, SimMs } from '../../../shared/sim/model/types.ts'
-import type { Input } from '../../../shared/sim/model/inputs.ts'
-import type { PlanBegun } from '../../../shared/wire/messages.ts'
-import type { MissionStep } from '../../../shared/sim/model/plan.ts'
+import { RunningPlan } from '#shared/chaos/plan-runner.ts'
+import type { PlanInput, Scene } from '#shared/chaos/plan-runner.ts'
+import type { Seed, SimMs } from '#shared/sim/model/types.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { PlanBegun } from '#shared/wire/messages.ts'
+import type { MissionStep } from '#shared/sim/model/plan.ts'
 
 /** The plan that a round has from its start: its steps, what stands before the names of its faults, and its chance. */
 export interface OwnPlan {

@@ -1,7 +1,7 @@
-import { FACTS_PER_DIGEST } from '../../../shared/recording/format.ts'
-import type { Entry } from '../../../shared/recording/format.ts'
-import { assert } from '../../../shared/sim/model/assert.ts'
-import type { FactNo } from '../../../shared/sim/model/types.ts'
+import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
+import type { Entry } from '#shared/recording/format.ts'
+import { assert } from '#shared/sim/model/assert.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 
 /** The digests of a cluster's facts in the log: what is restored must be what was shown. */
 export class Digests {

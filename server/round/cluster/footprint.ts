@@ -1,5 +1,5 @@
-import type { Disk } from '../../../shared/sim/engine/disk.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
+import type { Disk } from '#shared/sim/engine/disk.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 
 /** A fact with what the folds keep of it: 300 to 320 bytes were measured in V8, with seven bots at L3. */
 const FACT_BYTES = 350

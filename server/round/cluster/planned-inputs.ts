@@ -1,6 +1,6 @@
-import type { PlanInput, Scene } from '../../../shared/chaos/plan-runner.ts'
-import type { Input } from '../../../shared/sim/model/inputs.ts'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
+import type { PlanInput, Scene } from '#shared/chaos/plan-runner.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { ClusterPlans } from './cluster-plans.ts'
 import type { OwnPlan } from './cluster-plans.ts'
 

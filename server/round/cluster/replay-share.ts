@@ -1,5 +1,5 @@
-import { REPLAY_FACTS_MAX } from '../../../shared/recording/replay.ts'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
+import { REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 
 /** A replay holds only so many facts. No student may use up those that the rest of the round needs. */
 

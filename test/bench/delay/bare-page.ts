@@ -1,7 +1,7 @@
 import { Protocol } from '@colyseus/core'
 import { pack, unpack } from 'msgpackr'
 import { WebSocket } from 'ws'
-import type { JoinOptions, ToClient, ToServer } from '../../../shared/wire/messages.ts'
+import type { JoinOptions, ToClient, ToServer } from '#shared/wire/messages.ts'
 import { doubtMs } from './awake.ts'
 
 /** First byte of a MessagePack text of up to 31 bytes. */

@@ -1,7 +1,7 @@
-import { clockAt, trueClock } from '../../../shared/sim/engine/clock.ts'
-import type { Fact, FactOf } from '../../../shared/sim/model/facts.ts'
-import type { NodeId } from '../../../shared/sim/model/types.ts'
-import type { Seen } from '../../../shared/seat/visibility.ts'
+import { clockAt, trueClock } from '#shared/sim/engine/clock.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import type { Seen } from '#shared/seat/visibility.ts'
 
 /**
  * What a student's page was told of letters: what, when the frame came, on one clock for all pages, and how much too

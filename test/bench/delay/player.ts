@@ -1,5 +1,5 @@
-import type { Shape } from '../../../shared/sim/model/types.ts'
-import type { Seen } from '../../../shared/seat/visibility.ts'
+import type { Shape } from '#shared/sim/model/types.ts'
+import type { Seen } from '#shared/seat/visibility.ts'
 import type { Heard } from './bare-page.ts'
 
 /** How long a student looks before they click, in ms. */

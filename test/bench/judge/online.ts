@@ -1,5 +1,5 @@
-import { models } from '../../../shared/consistency/models/index.ts'
-import { startOnline, verdictOf } from '../../../shared/consistency/online/index.ts'
+import { models } from '#shared/consistency/models/index.ts'
+import { startOnline, verdictOf } from '#shared/consistency/online/index.ts'
 import { play, traffic } from '../../shared/consistency/online/events.ts'
 import type { Traffic } from '../../shared/consistency/online/events.ts'
 

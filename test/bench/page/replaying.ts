@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core'
-import { recordRound } from '../../../shared/recording/play-headless.ts'
-import { encodeRecording } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { median } from '../table.ts'
 import { framesOf, heapMb, open } from './browser.ts'
 

@@ -1,8 +1,8 @@
-import { faults } from '../../../shared/faults/index.ts'
-import { recordRound } from '../../../shared/recording/play-headless.ts'
-import { decodeRecording, encodeRecording, inputsOf } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import { start } from '../../../shared/sim/simulation.ts'
+import { faults } from '#shared/faults/index.ts'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import { decodeRecording, encodeRecording, inputsOf } from '#shared/recording/format.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { start } from '#shared/sim/simulation.ts'
 import type { Sample } from './memory.ts'
 
 /**

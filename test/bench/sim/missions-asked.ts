@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 /**
  * The command line of a bench that plays missions: `--mission ID`, once or more, `--rounds N` and `--json`. Without

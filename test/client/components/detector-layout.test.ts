@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { LINE_HEIGHT, layOut } from '../../../client/components/sheets/views/detector/layout.ts'
-import { ARROWS_MAX, WHEN_CHARS_MAX } from '../../../shared/lesson/sheets/detector/shape.ts'
-import { drawBetween } from '../../../shared/sim/engine/random.ts'
+import { LINE_HEIGHT, layOut } from '#client/components/sheets/views/detector/layout.ts'
+import { ARROWS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/shape.ts'
+import { drawBetween } from '#shared/sim/engine/random.ts'
 
 const WORDS = 'no new heartbeat for 18 s, twice Donaudampfschifffahrtsgesellschaftskapitän and it says so'
 

@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { glance, openClass } from '../../../client/link/api/classes.ts'
+import { glance, openClass } from '#client/link/api/classes.ts'
 import {
   addressOfSeat,
   codeInAddress,
@@ -13,10 +13,10 @@ import {
   keptTheme,
   seatInAddress,
   wayToPlay,
-} from '../../../client/link/storage/seats.ts'
-import { ensureBuilt } from '../../../server/tools/build.mjs'
+} from '#client/link/storage/seats.ts'
+import { ensureBuilt } from '#server/tools/build.mjs'
 import { top } from '../../tools/top.ts'
-import { isCode } from '../../../shared/classroom/class-code.ts'
+import { isCode } from '#shared/classroom/class-code.ts'
 
 describe('the code in the address', () => {
   const at = (search: string, hash = '', pathname = '/'): string => codeInAddress({ search, hash, pathname })

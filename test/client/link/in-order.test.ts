@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { inOrder } from '../../../client/link/room/in-order.ts'
+import { inOrder } from '#client/link/room/in-order.ts'
 
 /** Resolves when all that was due has run. */
 const settled = async (): Promise<void> => {

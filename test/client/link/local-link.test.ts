@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { localLink } from '../../../client/link/room/local-link.ts'
-import { settingsFor } from '../../../shared/recording/header.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import { LEVELS } from '../../../shared/sim/model/types.ts'
+import { localLink } from '#client/link/room/local-link.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
 
 test.each(LEVELS)('practice at %s tells the figures at its end, and before it only at L3', async level => {
   const scenario = scenarios['election']!,

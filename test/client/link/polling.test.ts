@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Asked } from '../../../client/link/api/http.ts'
-import { poll } from '../../../client/link/api/polling.ts'
-import type { Polled } from '../../../client/link/api/polling.ts'
+import type { Asked } from '#client/link/api/http.ts'
+import { poll } from '#client/link/api/polling.ts'
+import type { Polled } from '#client/link/api/polling.ts'
 
 const EVERY_MS = 1_000
 const yes = (...value: number[]): Asked<number[]> => ({ ok: true, value }),

@@ -6,11 +6,11 @@ import {
   sessionFragment,
   sessionInFile,
   sessionInFragment,
-} from '../../../client/link/storage/session-plans.ts'
-import { sessionErrorWords } from '../../../client/pages/host/session/plans/error-words.ts'
-import { SESSION_BYTES_MAX, STEPS_MAX } from '../../../shared/classroom/session/plan.ts'
-import { encodeSession, readSession } from '../../../shared/lesson/sessions/read-plan.ts'
-import { coursePlans, readyPlans } from '../../../shared/lesson/sessions/ready.ts'
+} from '#client/link/storage/session-plans.ts'
+import { sessionErrorWords } from '#client/pages/host/session/plans/error-words.ts'
+import { SESSION_BYTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
+import { encodeSession, readSession } from '#shared/lesson/sessions/read-plan.ts'
+import { coursePlans, readyPlans } from '#shared/lesson/sessions/ready.ts'
 
 const { lesson } = readyPlans
 const withStep = (step: object): string =>

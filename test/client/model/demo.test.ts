@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { demoScenes } from '../../../client/model/cluster/demo.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { demoScenes } from '#client/model/cluster/demo.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 const election = scenarios['election'] as Scenario
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { tryLine } from '../../../client/pages/preflight/probe.ts'
+import { tryLine } from '#client/pages/preflight/probe.ts'
 import {
   clockFinding,
   findingsOf,
@@ -9,9 +9,9 @@ import {
   overallOf,
   pictureFinding,
   reportOf,
-} from '../../../client/pages/preflight/findings.ts'
-import type { ClockSeen, JoinSeen, LineSeen, PictureSeen } from '../../../client/pages/preflight/findings.ts'
-import { numberOf, questionOf } from '../../../shared/wire/preflight.ts'
+} from '#client/pages/preflight/findings.ts'
+import type { ClockSeen, JoinSeen, LineSeen, PictureSeen } from '#client/pages/preflight/findings.ts'
+import { numberOf, questionOf } from '#shared/wire/preflight.ts'
 
 const line: LineSeen = { state: 'open', roundTripsMs: [12, 9, 40], waitsMs: 0, openMs: 45_000, cutAfterMs: null }
 const join: JoinSeen = { state: 'joined', why: '', lacks: [], keepsNothing: false }

@@ -1,12 +1,12 @@
 import { isValidElement, toChildArray } from 'preact'
 import type { ComponentChildren, ComponentProps, VNode } from 'preact'
 import { expect, test } from 'vitest'
-import { momentWords } from '../../../client/localized/reveal-words.ts'
-import { Keys } from '../../../client/pages/play/round/keys.tsx'
-import { Requests } from '../../../client/pages/play/round/requests.tsx'
-import { runThrough } from '../../../shared/recording/run-steps.ts'
-import { revealSteps } from '../../../shared/reveal/reveal.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
+import { momentWords } from '#client/localized/reveal-words.ts'
+import { Keys } from '#client/pages/play/round/keys.tsx'
+import { Requests } from '#client/pages/play/round/requests.tsx'
+import { runThrough } from '#shared/recording/run-steps.ts'
+import { revealSteps } from '#shared/reveal/reveal.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { sit } from '../../shared/reveal/students.ts'
 
 const within = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =>

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { howManyFit, islandPlaces, ringOf, rimOf, sizeIn } from '../../../client/pages/wall/places.ts'
-import type { Place, Spot } from '../../../client/pages/wall/places.ts'
-import { CLUSTERS_MAX } from '../../../shared/classroom/limits.ts'
-import { CLUSTER_NAMES } from '../../../shared/classroom/names.ts'
+import { howManyFit, islandPlaces, ringOf, rimOf, sizeIn } from '#client/pages/wall/places.ts'
+import type { Place, Spot } from '#client/pages/wall/places.ts'
+import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
+import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
 
 /** What the wall has between its head and its foot on three projectors: before a round, and in one. */
 const seas = {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { firstView } from '../../../client/pages/report/document.tsx'
-import { Island, Wrong, wrongIn } from '../../../client/pages/wall/island.tsx'
-import { Scores } from '../../../client/pages/play/round/scores.tsx'
-import type { NamedSeat } from '../../../shared/report/names.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { WallCluster } from '../../../shared/wire/messages.ts'
+import { firstView } from '#client/pages/report/document.tsx'
+import { Island, Wrong, wrongIn } from '#client/pages/wall/island.tsx'
+import { Scores } from '#client/pages/play/round/scores.tsx'
+import type { NamedSeat } from '#shared/report/names.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { WallCluster } from '#shared/wire/messages.ts'
 
 const place = { x: 300, y: 200, width: 600, height: 400 },
   seats = [{ node: 'A', here: true, bot: false }]

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { choiceIn, searchOf } from '../../../client/solo/choice-address.ts'
-import type { SoloChoice } from '../../../client/solo/solo-game.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
+import { choiceIn, searchOf } from '#client/solo/choice-address.ts'
+import type { SoloChoice } from '#client/solo/solo-game.ts'
+import { scenarios } from '#shared/missions/index.ts'
 
 test.each(Object.values(scenarios).map(mission => [mission.id, mission] as const))(
   '[SOLO-4] %s: the address of a practice round brings the same round back',

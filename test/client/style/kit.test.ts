@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { bandRows } from '../../../client/model/timeline.ts'
+import { bandRows } from '#client/model/timeline.ts'
 import { top } from '../../tools/top.ts'
-import { cleanCode } from '../../../shared/classroom/class-code.ts'
+import { cleanCode } from '#shared/classroom/class-code.ts'
 
 const css = readFileSync(join(top, 'client/style/tokens.css'), 'utf8')
 const theme = (name: string) =>

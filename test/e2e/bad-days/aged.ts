@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module'
 import type { CompatData, Identifier } from '@mdn/browser-compat-data'
 import type { BrowserContext } from 'playwright-core'
-import { OLDEST } from '../../../client/boot/oldest.ts'
+import { OLDEST } from '#client/boot/oldest.ts'
 
 /** Whether one of the oldest browsers lacks a feature altogether. */
 const isTooNew = ({ __compat }: Identifier): boolean =>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { CARD_IDS } from '../../../shared/lesson/cards/ids.ts'
+import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { CARD_IDS } from '../../../shared/lesson/cards/ids.ts'
+import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { site } from '../browser.ts'
 import { blemishes } from './blemishes.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readSolution } from '../../../shared/lesson/homework/code/solution.ts'
+import { readSolution } from '#shared/lesson/homework/code/solution.ts'
 import { needs } from '../../needs.ts'
 import { taskOf } from '../../shared/lesson/homework/solved.ts'
 import { site } from '../browser.ts'

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core'
-import { WARNED_MS_LEAST } from '../../../client/model/student/selection.ts'
-import type { Exercise, WantedExercise } from '../../../shared/classroom/exercises.ts'
-import { KEYS_HEADER } from '../../../shared/wire/headers.ts'
-import { exercisePath } from '../../../shared/wire/homework.ts'
+import { WARNED_MS_LEAST } from '#client/model/student/selection.ts'
+import type { Exercise, WantedExercise } from '#shared/classroom/exercises.ts'
+import { KEYS_HEADER } from '#shared/wire/headers.ts'
+import { exercisePath } from '#shared/wire/homework.ts'
 import { openAt } from '../../server/harness/classroom.ts'
 
 /** What people do on the pages of homework. */

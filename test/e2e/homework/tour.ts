@@ -1,4 +1,4 @@
-import { codeOf } from '../../../shared/lesson/homework/code/solution.ts'
+import { codeOf } from '#shared/lesson/homework/code/solution.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import type { Walk } from '../../shots/tour-class.ts'
 import { beginAndSuspect, classWithHomework, endAndWrite, paste, press, withTypo } from './steps.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
-import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { needs } from '../../needs.ts'
 import { classOf, done, startRound } from '../../server/harness/classroom.ts'
 import { fortyAt } from '../../server/harness/forty.ts'

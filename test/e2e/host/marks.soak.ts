@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { askClassWork, markPiece, pieceWriter } from '../../../client/link/api/work.ts'
-import { STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
+import { askClassWork, markPiece, pieceWriter } from '#client/link/api/work.ts'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { needs } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { aSheet } from '../../server/harness/sheet.ts'

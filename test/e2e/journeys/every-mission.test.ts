@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../shared/missions/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { sit } from '../../shared/reveal/students.ts'
 import { fitsAt, low, site } from '../browser.ts'
 import { takeUp } from '../student/played-so-far.ts'

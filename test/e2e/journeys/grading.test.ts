@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { askClassWork, pieceWriter } from '../../../client/link/api/work.ts'
+import { askClassWork, pieceWriter } from '#client/link/api/work.ts'
 import { aSheet } from '../../server/harness/sheet.ts'
 import { classAtWork, ITEM, pagesAsk, sure } from '../../server/work/class-at-work.ts'
 import { site } from '../browser.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { RIGHT_OPTIONS } from '../../../shared/lesson/survey/key.ts'
-import { SURVEY_QUESTIONS } from '../../../shared/lesson/survey/questions.ts'
-import { words } from '../../../shared/lesson/survey/words/en.ts'
+import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
+import { words } from '#shared/lesson/survey/words/en.ts'
 import { classOf, done } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { ClassWork, ReadPiece } from '../../../shared/wire/work.ts'
+import type { ClassWork, ReadPiece } from '#shared/wire/work.ts'
 import { ask } from '../../server/harness/shared-class.ts'
 import { site } from '../browser.ts'
 import { cutClass, holdSeat } from '../lesson/cut-class.ts'

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
-import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
-import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { done, factsOf, joinAt, openAt, startRound, until } from '../../server/harness/classroom.ts'
 
 const plan: ChaosPlan = {

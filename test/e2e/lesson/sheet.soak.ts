@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { SHEET_IDS } from '../../../shared/lesson/sheets/ids.ts'
-import { missionOf } from '../../../shared/recording/replay.ts'
+import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
+import { missionOf } from '#shared/recording/replay.ts'
 import { needs } from '../../needs.ts'
 import { done, joinAt } from '../../server/harness/classroom.ts'
 import { sit } from '../../shared/reveal/students.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { STEADY_MS } from '../../../client/model/student/selection.ts'
+import { STEADY_MS } from '#client/model/student/selection.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
 import { site } from '../browser.ts'
 import { takeUp } from '../student/played-so-far.ts'

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
-import { encodeRecording } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { AboutViewer, RecordingAbout } from '../../../shared/wire/about.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { AboutViewer, RecordingAbout } from '#shared/wire/about.ts'
 import { play } from '../../shared/analysis/decisions.ts'
 
 /**

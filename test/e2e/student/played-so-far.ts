@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core'
-import { searchOf } from '../../../client/solo/choice-address.ts'
-import type { Recording } from '../../../shared/recording/format.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
-import { encodeRecording } from '../../../shared/recording/format.ts'
+import { searchOf } from '#client/solo/choice-address.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
 
 /** Has a page of `/solo` take up a recording of a round of practice at some time, as after a reload: it waits there. */
 export async function takeUp(

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import type { Level } from '../../../shared/sim/model/types.ts'
+import type { Level } from '#shared/sim/model/types.ts'
 import { classOf, done, until } from '../../server/harness/classroom.ts'
 import type { Site } from '../browser.ts'
 

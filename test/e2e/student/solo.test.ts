@@ -3,7 +3,7 @@ import { needs } from '../../needs.ts'
 import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import { barriers } from '../../shots/axe.ts'
 import { site } from '../browser.ts'
-import { WARNED_MS_LEAST } from '../../../client/model/student/selection.ts'
+import { WARNED_MS_LEAST } from '#client/model/student/selection.ts'
 
 describe.skipIf(needs('chromium'))('practice alone', () => {
   const at = site('solo')

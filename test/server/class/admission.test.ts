@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import type { ClassSession } from '../../../server/class/class-session.ts'
-import { seatOf } from '../../../shared/classroom/seats.ts'
-import { REFUSED } from '../../../shared/wire/messages.ts'
+import type { ClassSession } from '#server/class/class-session.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
+import { REFUSED } from '#shared/wire/messages.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
 
 let session: ClassSession, host: Visitor, eve: Visitor

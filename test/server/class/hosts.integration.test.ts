@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { WallView } from '../../../shared/wire/messages.ts'
+import type { WallView } from '#shared/wire/messages.ts'
 import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 

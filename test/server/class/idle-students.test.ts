@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { ClassSession } from '../../../server/class/class-session.ts'
-import type { HostCommand } from '../../../shared/wire/messages.ts'
+import type { ClassSession } from '#server/class/class-session.ts'
+import type { HostCommand } from '#shared/wire/messages.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
 
 /** Students who let things wait: who sees it, when their node plays by its rules, and how they take it back. */

@@ -1,8 +1,8 @@
-import { readFacts } from '../../../shared/recording/cached-facts.ts'
-import { readRecording, replay } from '../../../shared/recording/replay.ts'
+import { readFacts } from '#shared/recording/cached-facts.ts'
+import { readRecording, replay } from '#shared/recording/replay.ts'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { decodeRecording } from '../../../shared/recording/format.ts'
-import { REFUSED } from '../../../shared/wire/messages.ts'
+import { decodeRecording } from '#shared/recording/format.ts'
+import { REFUSED } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
 

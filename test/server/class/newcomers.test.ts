@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import type { ClassSession } from '../../../server/class/class-session.ts'
-import { runCommand } from '../../../server/class/commands/run-command.ts'
-import type { Who } from '../../../server/class/attendance/admission.ts'
-import { lobbyClusters } from '../../../server/class/lobby.ts'
-import type { Page } from '../../../server/round/page.ts'
-import { remove } from '../../../server/class/commands/roster.ts'
-import { STUDENTS_MAX } from '../../../shared/classroom/limits.ts'
+import type { ClassSession } from '#server/class/class-session.ts'
+import { runCommand } from '#server/class/commands/run-command.ts'
+import type { Who } from '#server/class/attendance/admission.ts'
+import { lobbyClusters } from '#server/class/lobby.ts'
+import type { Page } from '#server/round/page.ts'
+import { remove } from '#server/class/commands/roster.ts'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { sessionOf } from '../harness/session.ts'
 
 /**

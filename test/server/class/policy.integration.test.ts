@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { figureFolds } from '../../../shared/analysis/figures.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { figureFolds } from '#shared/analysis/figures.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { classOf, done, factsOf, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { dropFrames, framesOf, keepFrames, textOf } from '../harness/frames.ts'
-import { startOf } from '../../../shared/recording/play-headless.ts'
+import { startOf } from '#shared/recording/play-headless.ts'
 
 beforeAll(keepFrames)
 afterAll(dropFrames)

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Page } from '../../../server/round/page.ts'
-import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
-import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
-import type { HostCommand } from '../../../shared/wire/messages.ts'
+import type { Page } from '#server/round/page.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { HostCommand } from '#shared/wire/messages.ts'
 import { sessionOf } from '../harness/session.ts'
 
 /** A page without a socket: it keeps the answers to its commands. */

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { checks } from '../../../shared/consistency/index.ts'
+import { checks } from '#shared/consistency/index.ts'
 import { netsplit } from './run.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-foreign-'))

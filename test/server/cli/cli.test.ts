@@ -1,4 +1,4 @@
-import { scenarios } from '../../../shared/missions/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { encodeRecording, RECORDING_CHARS_MAX } from '../../../shared/recording/format.ts'
-import { readRecording } from '../../../shared/recording/replay.ts'
+import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
+import { readRecording } from '#shared/recording/replay.ts'
 import { netsplit, program } from './run.ts'
 
 const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), words: z.string() })).min(1)

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { commandFor, requestOf } from '../../../server/cli/sim-request.ts'
+import { commandFor, requestOf } from '#server/cli/sim-request.ts'
 import { netsplit } from './run.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-')),

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import type { ChildProcessByStdio } from 'node:child_process'
 import { join } from 'node:path'
 import type { Readable } from 'node:stream'
-import { outcomeOf } from '../../../server/cli/command.ts'
+import { outcomeOf } from '#server/cli/command.ts'
 
 /** What a run of the command line left behind. */
 export interface Ran {

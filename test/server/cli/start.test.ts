@@ -15,6 +15,7 @@ function readFirst(entry: string): string[] {
     for (const statement of parseSync(path, stripTypeScriptTypes(readFileSync(path, 'utf8'))).program.body) {
       const imported = 'source' in statement ? statement.source?.value : undefined
       if (imported?.startsWith('.') === true) open.push(resolve(path, '..', imported))
+      if (imported?.startsWith('#') === true) open.push(join(top, imported.slice(1)))
     }
   }
   return [...read].map(path => relative(top, path).replaceAll('\\', '/'))

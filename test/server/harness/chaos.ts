@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
-import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
-import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
-import type { FactOf } from '../../../shared/sim/model/facts.ts'
-import type { PlannedFault, PlanStep } from '../../../shared/sim/model/plan.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FactOf } from '#shared/sim/model/facts.ts'
+import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import { factsOf, until } from './classroom.ts'
 import type { Answer, TestPage } from './classroom.ts'
 

@@ -2,9 +2,9 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { connect } from '../../../client/link/room/connection.ts'
-import type { Link } from '../../../client/link/room/connection.ts'
-import { dialAt } from '../../../client/link/room/join-room.ts'
+import { connect } from '#client/link/room/connection.ts'
+import type { Link } from '#client/link/room/connection.ts'
+import { dialAt } from '#client/link/room/join-room.ts'
 import { Air } from './air.ts'
 
 /**

@@ -1,5 +1,5 @@
-import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
-import type { HostCommand } from '../../../shared/wire/messages.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { HostCommand } from '#shared/wire/messages.ts'
 
 /** A plan of 3 KB for all clusters, in place of the one before. Nothing of it happens in the first four minutes. */
 export const LONG_PLAN: HostCommand = {

@@ -1,6 +1,6 @@
-import type { RecordingAbout } from '../../../shared/wire/about.ts'
-import type { OpenedClass } from '../../../shared/wire/messages.ts'
-import type { RecordingShare } from '../../../shared/wire/share.ts'
+import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { OpenedClass } from '#shared/wire/messages.ts'
+import type { RecordingShare } from '#shared/wire/share.ts'
 import { classOf, done, startRound, until } from './classroom.ts'
 import type { TestPage } from './classroom.ts'
 

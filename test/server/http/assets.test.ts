@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { app } from '../../../server/http/app.ts'
-import { Classes } from '../../../server/ownership/classes.ts'
+import { app } from '#server/http/app.ts'
+import { Classes } from '#server/ownership/classes.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const script = 'export const words = "lorem ipsum"\n'.repeat(100)

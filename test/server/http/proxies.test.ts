@@ -1,7 +1,7 @@
 import { request } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { journal } from '../../../server/infra/journal.ts'
+import { journal } from '#server/infra/journal.ts'
 import { classOf, serve } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { RecordingReader } from '../../../server/http/recording-reader.ts'
+import { RecordingReader } from '#server/http/recording-reader.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test("[READ-1] recordings are read one at a time, and once for all who ask meanwhile; a failure is nobody else's", async () => {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { openSqliteStore } from '../../../server/store/sqlite.ts'
+import { openSqliteStore } from '#server/store/sqlite.ts'
 import { Programs } from '../harness/program.ts'
 import { about, ask, namesIn, playedClass, share } from '../harness/shared-class.ts'
 

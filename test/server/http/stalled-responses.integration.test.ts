@@ -6,7 +6,7 @@ import type { AddressInfo, Socket } from 'node:net'
 import { setTimeout as wait } from 'node:timers/promises'
 import express from 'express'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { patience } from '../../../server/http/stalled-responses.ts'
+import { patience } from '#server/http/stalled-responses.ts'
 
 /** More than both ends of a line take by themselves. */
 const LONG_BYTES = 32 * 2 ** 20

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { newSeatToken, newSecret } from '../../../server/infra/secrets.ts'
-import { journalTo, readable } from '../../../server/infra/journal.ts'
-import type { About } from '../../../server/infra/journal.ts'
+import { newSeatToken, newSecret } from '#server/infra/secrets.ts'
+import { journalTo, readable } from '#server/infra/journal.ts'
+import type { About } from '#server/infra/journal.ts'
 
 const told = (tell: (journal: ReturnType<typeof journalTo>) => void, level = 'info'): string => {
   let lines = ''

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { reachableHosts } from '../../../server/infra/reachable-hosts.ts'
+import { reachableHosts } from '#server/infra/reachable-hosts.ts'
 
 test.each(['127.0.0.1', '127.8.8.8', 'localhost', '::1'])('a server on %s is reached by nobody else', async host =>
   expect(await reachableHosts(host)).toEqual([]),

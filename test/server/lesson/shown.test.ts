@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { readyPlans } from '../../../shared/lesson/sessions/ready.ts'
-import type { WallView } from '../../../shared/wire/messages.ts'
+import { readyPlans } from '#shared/lesson/sessions/ready.ts'
+import type { WallView } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, until } from '../harness/classroom.ts'
 import { ask } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'

@@ -1,6 +1,6 @@
-import { oneHolder } from '../../../shared/invariants/index.ts'
-import type { Holding } from '../../../shared/invariants/locks/mutual-exclusion.ts'
-import type { Claim } from '../../../shared/sim/model/claim.ts'
+import { oneHolder } from '#shared/invariants/index.ts'
+import type { Holding } from '#shared/invariants/locks/mutual-exclusion.ts'
+import type { Claim } from '#shared/sim/model/claim.ts'
 import { noted, script } from '../../shared/invariants/stage.ts'
 import type { Step } from '../../shared/invariants/stage.ts'
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { SeenDates } from '../../../server/store/types.ts'
-import { DAY_MS, seen, sentenceOf, WallClock } from '../../../server/ownership/wall-clock.ts'
+import type { SeenDates } from '#server/store/types.ts'
+import { DAY_MS, seen, sentenceOf, WallClock } from '#server/ownership/wall-clock.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** What is remembered after a server ran at each of these dates, in days; and on which of them it doubted. */

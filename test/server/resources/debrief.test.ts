@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import type { WallView } from '../../../shared/wire/messages.ts'
+import type { WallView } from '#shared/wire/messages.ts'
 import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 

@@ -1,9 +1,9 @@
 import { PassThrough } from 'node:stream'
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
-import { diskLimits, DiskQuota } from '../../../server/class/resources/disk-quota.ts'
-import { Downloads } from '../../../server/http/reading/downloads.ts'
-import { whoGivesWay } from '../../../server/ownership/giving-way.ts'
+import { diskLimits, DiskQuota } from '#server/class/resources/disk-quota.ts'
+import { Downloads } from '#server/http/reading/downloads.ts'
+import { whoGivesWay } from '#server/ownership/giving-way.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('[QUOTA-2] plans have a quota by class and by network, which leaves each class its first MB and its play', () => {

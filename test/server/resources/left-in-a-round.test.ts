@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { playableIn, replay } from '../../../shared/recording/replay.ts'
-import type { PlayedRounds } from '../../../shared/wire/rounds.ts'
+import { playableIn, replay } from '#shared/recording/replay.ts'
+import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { classOf, done, serve, startRound } from '../harness/classroom.ts'
 import { ask } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { ArrivalDelays } from '../../../server/round/cluster/arrival-delay.ts'
-import { Pace } from '../../../shared/classroom/sim-clock.ts'
+import { ArrivalDelays } from '#server/round/cluster/arrival-delay.ts'
+import { Pace } from '#shared/classroom/sim-clock.ts'
 
 /** A world that runs at `speed` and was at 0 at wall time 1,000. */
 function paceAt(speed: number): Pace {

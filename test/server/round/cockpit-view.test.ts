@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { CockpitView } from '../../../server/round/cockpit-view.ts'
-import type { Page } from '../../../server/round/page.ts'
+import { CockpitView } from '#server/round/cockpit-view.ts'
+import type { Page } from '#server/round/page.ts'
 
 beforeEach(() => {
   vi.useFakeTimers()

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { unpackedAll } from '../../../shared/recording/compact-facts.ts'
-import { readRecording, replay } from '../../../shared/recording/replay.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
+import { unpackedAll } from '#shared/recording/compact-facts.ts'
+import { readRecording, replay } from '#shared/recording/replay.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { classOf, done, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { hasUsedShare } from '../../../server/round/cluster/replay-share.ts'
-import { ROUND_MS_MAX } from '../../../shared/classroom/round-length.ts'
+import { hasUsedShare } from '#server/round/cluster/replay-share.ts'
+import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 
 test.each([
   ['nobody, after an hour of quick hands', 380_000, 0, [7_000, 5_000, 4_000], []],

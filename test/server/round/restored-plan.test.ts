@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { Cluster } from '../../../server/round/cluster/cluster.ts'
-import { NO_PLAN } from '../../../server/round/cluster/cluster-plans.ts'
-import type { Entry } from '../../../shared/recording/format.ts'
-import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Input } from '../../../shared/sim/model/inputs.ts'
-import type { PlannedFault } from '../../../shared/sim/model/plan.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { Cluster } from '#server/round/cluster/cluster.ts'
+import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import type { Entry } from '#shared/recording/format.ts'
+import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { PlannedFault } from '#shared/sim/model/plan.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 /** Watermarks are written up to a second ahead, which is four seconds of the game at four times the pace. */
 const WATERMARK: Entry = { t: 'watermark', toMs: 10_000 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { broken, explain, paused, running, still } from '../../../server/round/round-state.ts'
-import type { RoundState } from '../../../server/round/round-state.ts'
+import { broken, explain, paused, running, still } from '#server/round/round-state.ts'
+import type { RoundState } from '#server/round/round-state.ts'
 
 const disposed: RoundState = { is: 'disposed' }
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { Cluster } from '../../../server/round/cluster/cluster.ts'
-import { NO_PLAN } from '../../../server/round/cluster/cluster-plans.ts'
-import { headerOf, settingsFor } from '../../../shared/recording/header.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import { drawBetween } from '../../../shared/sim/engine/random.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { Cluster } from '#server/round/cluster/cluster.ts'
+import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { drawBetween } from '#shared/sim/engine/random.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 const mission = scenarios['election'] as Scenario
 const SECONDS = 240,

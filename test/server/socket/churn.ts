@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { inputsOf } from '../../../shared/recording/format.ts'
-import { readRecording, replay } from '../../../shared/recording/replay.ts'
+import { inputsOf } from '#shared/recording/format.ts'
+import { readRecording, replay } from '#shared/recording/replay.ts'
 import { done, joinAt, openAt } from '../harness/classroom.ts'
 import { Laptops, LEAVINGS } from '../harness/laptops.ts'
 import type { Told } from '../harness/laptops.ts'

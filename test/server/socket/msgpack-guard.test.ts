@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { Packr, unpack } from 'msgpackr'
 import { describe, expect, test } from 'vitest'
-import { isPlain } from '../../../server/socket/msgpack-guard.ts'
+import { isPlain } from '#server/socket/msgpack-guard.ts'
 
 /** As the SDK writes the messages of our pages. */
 const sdk = new Packr()

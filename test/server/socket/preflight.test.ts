@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
-import { ANSWER_BYTES, CLOSED_BUSY, numberOf, PREFLIGHT_PATH, questionOf } from '../../../shared/wire/preflight.ts'
+import { ANSWER_BYTES, CLOSED_BUSY, numberOf, PREFLIGHT_PATH, questionOf } from '#shared/wire/preflight.ts'
 import { serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'

@@ -1,5 +1,5 @@
-import { openPostgresStore } from '../../../server/store/postgres.ts'
-import { openSqliteStore } from '../../../server/store/sqlite.ts'
+import { openPostgresStore } from '#server/store/postgres.ts'
+import { openSqliteStore } from '#server/store/sqlite.ts'
 
 /**
  * A process to be killed in the middle of its work: appends to class C of the folder, or the database, named by its

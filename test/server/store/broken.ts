@@ -1,4 +1,4 @@
-import type { Share, Store } from '../../../server/store/types.ts'
+import type { Share, Store } from '#server/store/types.ts'
 import { memoryStore } from './memory.ts'
 
 /** A store that lets a stale owner write: it puts the current epoch in the place of the one it was given. */

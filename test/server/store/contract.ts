@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import type { Store } from '../../../server/store/types.ts'
+import type { Store } from '#server/store/types.ts'
 import { keepingPromises } from './keeping-contract.ts'
 import { modelOf, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import type { Store } from '../../../server/store/types.ts'
+import type { Store } from '#server/store/types.ts'
 import { aClass, aShare, expectRefusal } from './samples.ts'
 
 /** What every store promises of how long a class is kept, of the bin, and of dates. `made`: the store of the test. */

@@ -1,7 +1,7 @@
-import { storeOver } from '../../../server/store/as-text.ts'
-import { groupCommit } from '../../../server/store/groups.ts'
-import { sqliteConnection } from '../../../server/store/sqlite-connection.ts'
-import type { Store } from '../../../server/store/types.ts'
+import { storeOver } from '#server/store/as-text.ts'
+import { groupCommit } from '#server/store/groups.ts'
+import { sqliteConnection } from '#server/store/sqlite-connection.ts'
+import type { Store } from '#server/store/types.ts'
 
 /**
  * Creates an empty store that runs the production SQL and group commit on an in-memory SQLite database. It uses no

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { Store } from '../../../server/store/types.ts'
+import type { Store } from '#server/store/types.ts'
 
 /** A store so simple that it is plainly right: what two classes hold, and nothing about how. */
 interface ModelClass {

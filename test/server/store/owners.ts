@@ -1,4 +1,4 @@
-import type { Store } from '../../../server/store/types.ts'
+import type { Store } from '#server/store/types.ts'
 
 /**
  * What an owner of class C does, in order: takes the class over, or writes to it with the last epoch that it was given.

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import type { NewRecord, Share, StoreErrorCode } from '../../../server/store/types.ts'
+import type { NewRecord, Share, StoreErrorCode } from '#server/store/types.ts'
 
 /** What the tests of the stores put into them, and how they expect a refusal. */
 

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs'
 import { afterAll } from 'vitest'
-import { openSqliteStore } from '../../../server/store/sqlite.ts'
+import { openSqliteStore } from '#server/store/sqlite.ts'
 import {
   storeThatCountsWrites,
   storeThatKeepsShares,

@@ -1,8 +1,8 @@
 import { vi } from 'vitest'
-import type { Asked } from '../../../client/link/api/http.ts'
-import { enrol } from '../../../client/link/api/work.ts'
-import type { Access } from '../../../client/link/api/access.ts'
-import type { Item } from '../../../shared/wire/work.ts'
+import type { Asked } from '#client/link/api/http.ts'
+import { enrol } from '#client/link/api/work.ts'
+import type { Access } from '#client/link/api/access.ts'
+import type { Item } from '#shared/wire/work.ts'
 import { openAt } from '../harness/classroom.ts'
 
 /** A class that hands in work through the very functions that its pages use. */

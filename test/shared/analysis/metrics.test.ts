@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { faults } from '../../../shared/faults/index.ts'
-import { settingsFor } from '../../../shared/recording/header.ts'
-import { recordRound } from '../../../shared/recording/play-headless.ts'
-import { ERROR_CAUSES, PERCENTILES } from '../../../shared/analysis/load.ts'
+import { faults } from '#shared/faults/index.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import { ERROR_CAUSES, PERCENTILES } from '#shared/analysis/load.ts'
 import {
   BUCKET_MS,
   BUCKETS_KEPT,
@@ -10,16 +10,16 @@ import {
   metricsOf,
   newMetrics,
   WINDOW_BUCKETS,
-} from '../../../shared/analysis/metrics.ts'
-import type { MetricsState } from '../../../shared/analysis/metrics.ts'
-import { replay } from '../../../shared/recording/replay.ts'
-import { cursorOf } from '../../../shared/recording/cursor.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import { nodeIds } from '../../../shared/sim/create.ts'
-import type { Fact, FactOf } from '../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { start } from '../../../shared/sim/simulation.ts'
-import { STEP_MS } from '../../../shared/missions/percentiles.ts'
+} from '#shared/analysis/metrics.ts'
+import type { MetricsState } from '#shared/analysis/metrics.ts'
+import { replay } from '#shared/recording/replay.ts'
+import { cursorOf } from '#shared/recording/cursor.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { start } from '#shared/sim/simulation.ts'
+import { STEP_MS } from '#shared/missions/percentiles.ts'
 
 const mission = scenarios['election']!
 

@@ -1,10 +1,10 @@
-import { watchEarned } from '../../../shared/analysis/earned.ts'
-import type { Earned } from '../../../shared/analysis/earned.ts'
-import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import { proposing } from '../../../shared/missions/paxos/rules.ts'
-import type { Rule, Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { Shape } from '../../../shared/sim/model/types.ts'
+import { watchEarned } from '#shared/analysis/earned.ts'
+import type { Earned } from '#shared/analysis/earned.ts'
+import { playRound, startOf } from '#shared/recording/play-headless.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { proposing } from '#shared/missions/paxos/rules.ts'
+import type { Rule, Scenario } from '#shared/sim/model/scenario.ts'
+import type { Shape } from '#shared/sim/model/types.ts'
 
 /**
  * Whole classes that play in one way, under the plan of their mission every other night, and under random faults else:

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { RECENT_MS, watchFigures } from '../../../shared/analysis/recent-figures.ts'
-import { faults } from '../../../shared/faults/index.ts'
-import { settingsFor } from '../../../shared/recording/header.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import { start } from '../../../shared/sim/simulation.ts'
+import { RECENT_MS, watchFigures } from '#shared/analysis/recent-figures.ts'
+import { faults } from '#shared/faults/index.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { start } from '#shared/sim/simulation.ts'
 
 const LATE_MS = 20 * 60_000
 

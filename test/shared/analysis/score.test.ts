@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '../../../shared/recording/play-headless.ts'
-import { foldScore, newScore, publicScoreOf, SAFETY_COST, scoreOf } from '../../../shared/analysis/score.ts'
-import type { Draft, Fact, Severity } from '../../../shared/sim/model/facts.ts'
-import type { Need, Scenario } from '../../../shared/sim/model/scenario.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import { STEP_MS } from '../../../shared/missions/percentiles.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { foldScore, newScore, publicScoreOf, SAFETY_COST, scoreOf } from '#shared/analysis/score.ts'
+import type { Draft, Fact, Severity } from '#shared/sim/model/facts.ts'
+import type { Need, Scenario } from '#shared/sim/model/scenario.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { STEP_MS } from '#shared/missions/percentiles.ts'
 
 const ids = ['A', 'B', 'C', 'D', 'E']
 const deadlineMs = 20_000

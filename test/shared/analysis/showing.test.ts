@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { watchLeaderless } from '../../../shared/chaos/leaderless.ts'
-import { watchLeaders } from '../../../shared/chaos/leaders.ts'
-import { playRound } from '../../../shared/recording/play-headless.ts'
-import { worthShowing } from '../../../shared/analysis/worst-first.ts'
-import type { Played } from '../../../shared/analysis/worst-first.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
+import { watchLeaderless } from '#shared/chaos/leaderless.ts'
+import { watchLeaders } from '#shared/chaos/leaders.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { worthShowing } from '#shared/analysis/worst-first.ts'
+import type { Played } from '#shared/analysis/worst-first.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 
 const calm = (cluster: number, rest: Partial<Played> = {}): Played => ({
   cluster,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { worstFirst } from '../../../shared/analysis/worst-first.ts'
+import { worstFirst } from '#shared/analysis/worst-first.ts'
 
 test('[WORST-1] two leaders come before the small things that broke after them; of equal ones the newest is first', () => {
   const breaches = [

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
-import type { ChaosPlan } from '../../../shared/chaos/plan.ts'
-import { wrongPlan } from '../../../shared/chaos/validate-plan.ts'
-import { planErrorWords } from '../../../shared/describe/plan-errors.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { PlanCondition, PlanStep } from '../../../shared/sim/model/plan.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import { wrongPlan } from '#shared/chaos/validate-plan.ts'
+import { planErrorWords } from '#shared/describe/plan-errors.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 test('[POSITION-22] a plan that waits for what cannot come in its round is refused', () => {
   const wrong = (when: PlanCondition, id: string, position: string | null = null): string | null => {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { PLAN_FORMAT } from '../../../shared/chaos/plan.ts'
-import { playRound } from '../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Input } from '../../../shared/sim/model/inputs.ts'
-import type { PlannedFault, PlanStep } from '../../../shared/sim/model/plan.ts'
-import type { Badge } from '../../../shared/sim/model/shown/screen.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
+import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 
 const english = scenarios['election'] as Scenario,

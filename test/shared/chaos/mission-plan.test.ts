@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { drawnSteps, fittedSteps, missionSteps } from '../../../shared/chaos/mission-plan.ts'
-import { LAP_MS } from '../../../shared/chaos/repeat-plan.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { MissionStep } from '../../../shared/sim/model/plan.ts'
+import { drawnSteps, fittedSteps, missionSteps } from '#shared/chaos/mission-plan.ts'
+import { LAP_MS } from '#shared/chaos/repeat-plan.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { MissionStep } from '#shared/sim/model/plan.ts'
 
 const seeds = Array.from({ length: 200 }, (_, n) => n + 1)
 const timesOf = (steps: readonly MissionStep[]): number[] => steps.map(({ atMs }) => atMs)

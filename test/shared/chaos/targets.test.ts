@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { resolve } from '../../../shared/chaos/targets.ts'
-import { readPlan } from '../../../shared/chaos/validate-plan.ts'
-import { oneWay } from '../../../shared/faults/network/one-way.ts'
-import { drawBetween } from '../../../shared/sim/engine/random.ts'
+import { resolve } from '#shared/chaos/targets.ts'
+import { readPlan } from '#shared/chaos/validate-plan.ts'
+import { oneWay } from '#shared/faults/network/one-way.ts'
+import { drawBetween } from '#shared/sim/engine/random.ts'
 
 const ids = ['A', 'B', 'C', 'D', 'E'],
   list = (value: unknown): string[] => value as string[]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cleanCode, leftOut, readCode } from '../../../shared/classroom/class-code.ts'
+import { cleanCode, leftOut, readCode } from '#shared/classroom/class-code.ts'
 
 test.each([
   'ＨＴ５ＭＱＭ',

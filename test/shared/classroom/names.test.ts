@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { cleanName, CLUSTER_NAMES, NAME_LENGTH_MAX, proposeName } from '../../../shared/classroom/names.ts'
+import { cleanName, CLUSTER_NAMES, NAME_LENGTH_MAX, proposeName } from '#shared/classroom/names.ts'
 import { runs } from '../../draws.ts'
-import { distinctName } from '../../../shared/classroom/distinct-name.ts'
-import { charactersOf } from '../../../shared/classroom/legible.ts'
+import { distinctName } from '#shared/classroom/distinct-name.ts'
+import { charactersOf } from '#shared/classroom/legible.ts'
 
 const cleaned = (raw: string): string | null => {
   const result = cleanName(raw)

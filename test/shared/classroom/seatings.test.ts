@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { brief, debrief, setUp, startRound } from '../../../shared/classroom/class-phases.ts'
-import { joinClass, removeStudent } from '../../../shared/classroom/students.ts'
-import { moveStudent } from '../../../shared/classroom/seats.ts'
-import { newClass } from '../../../shared/classroom/class-record.ts'
-import type { Change, ClassRecord } from '../../../shared/classroom/class-record.ts'
-import { EARLIER_SEATINGS_MAX, SEATINGS_KEPT_MAX, seatingOf } from '../../../shared/classroom/seatings.ts'
-import { headersOf } from '../../../server/round/recordings.ts'
+import { brief, debrief, setUp, startRound } from '#shared/classroom/class-phases.ts'
+import { joinClass, removeStudent } from '#shared/classroom/students.ts'
+import { moveStudent } from '#shared/classroom/seats.ts'
+import { newClass } from '#shared/classroom/class-record.ts'
+import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
+import { EARLIER_SEATINGS_MAX, SEATINGS_KEPT_MAX, seatingOf } from '#shared/classroom/seatings.ts'
+import { headersOf } from '#server/round/recordings.ts'
 
 const must = (change: Change): ClassRecord => {
   if (!change.ok) throw new Error(change.reason)

@@ -1,5 +1,5 @@
-import type { History, Operation, Status } from '../../../shared/consistency/history.ts'
-import type { Json } from '../../../shared/sim/model/json.ts'
+import type { History, Operation, Status } from '#shared/consistency/history.ts'
+import type { Json } from '#shared/sim/model/json.ts'
 
 /** A `history/1` file, read without any check: for files that are known to be right. */
 export function loadHistory(text: string): History {

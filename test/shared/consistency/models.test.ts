@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Operation } from '../../../shared/consistency/history.ts'
-import type { Model, ModelKind } from '../../../shared/consistency/model.ts'
-import { models } from '../../../shared/consistency/models/index.ts'
-import type { Json } from '../../../shared/sim/model/json.ts'
+import type { Operation } from '#shared/consistency/history.ts'
+import type { Model, ModelKind } from '#shared/consistency/model.ts'
+import { models } from '#shared/consistency/models/index.ts'
+import type { Json } from '#shared/sim/model/json.ts'
 import { randomOf, toys } from './random.ts'
 
 // What an unordered queue answers is not settled by its state: `collections.test.ts` holds it to its definition.

@@ -1,6 +1,6 @@
-import type { History, Operation } from '../../../shared/consistency/history.ts'
-import type { Json } from '../../../shared/sim/model/json.ts'
-import { finish } from '../../../shared/sim/engine/hash.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
+import type { Json } from '#shared/sim/model/json.ts'
+import { finish } from '#shared/sim/engine/hash.ts'
 
 /** Whole numbers below a bound, the same ones for the same seed. */
 export type Random = (below: number) => number

@@ -1,6 +1,6 @@
-import type { Operation } from '../../../shared/consistency/history.ts'
-import type { Witness } from '../../../shared/consistency/verdict.ts'
-import type { Json } from '../../../shared/sim/model/json.ts'
+import type { Operation } from '#shared/consistency/history.ts'
+import type { Witness } from '#shared/consistency/verdict.ts'
+import type { Json } from '#shared/sim/model/json.ts'
 
 /**
  * What the sentence of a witness says, read back from its words and asked of the whole history: written apart from the

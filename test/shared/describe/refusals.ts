@@ -1,5 +1,5 @@
-import { registry } from '../../../shared/faults/index.ts'
-import type { ActionRefusal, Expected, FaultRefusal } from '../../../shared/sim/model/refusals.ts'
+import { registry } from '#shared/faults/index.ts'
+import type { ActionRefusal, Expected, FaultRefusal } from '#shared/sim/model/refusals.ts'
 
 /** A refusal of every code, with values that both languages must name. A code without its line does not compile. */
 type EachOf<R extends { code: string }> = { readonly [C in R['code']]: Omit<Extract<R, { code: C }>, 'code'> }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { formats } from '../../../shared/export/index.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { formats } from '#shared/export/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { historyComplaints, transactionComplaints } from './accepts.ts'
 import { shop, shopWith, textOf, wildRound } from './shop.ts'
 

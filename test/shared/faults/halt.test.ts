@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { faults } from '../../../shared/faults/index.ts'
-import type { ChaosLimits, Scenario } from '../../../shared/sim/model/scenario.ts'
+import { faults } from '#shared/faults/index.ts'
+import type { ChaosLimits, Scenario } from '#shared/sim/model/scenario.ts'
 import { probe } from '../sim/probe.ts'
 import { ensureCalm, halted } from './halt.ts'
 import type { Halted, Stage } from './halt.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { faults } from '../../../shared/faults/index.ts'
+import { faults } from '#shared/faults/index.ts'
 import { withPlanted } from './defined/definition.ts'
 import { definitions } from './defined/index.ts'
 import { Deviation, ensureDistribution, normalAtMost } from './statistics.ts'

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { faults } from '../../../shared/faults/index.ts'
-import { settingsFor } from '../../../shared/recording/header.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { fork, start } from '../../../shared/sim/simulation.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { Json } from '../../../shared/sim/model/types.ts'
+import { faults } from '#shared/faults/index.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { fork, start } from '#shared/sim/simulation.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Json } from '#shared/sim/model/types.ts'
 
 /** A room halts all its clusters in one turn: twelve times this, and nothing else happens on the server meanwhile. */
 const RELEASE_MS_MAX = 80

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { Watch } from '../../../shared/fork/watch.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
+import { Watch } from '#shared/fork/watch.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 
 const timer = (n: number, atMs: number, name = 'beat'): Fact => ({
   kind: 'timer',

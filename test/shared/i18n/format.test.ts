@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { and, capital, clockText, inPercent, inSeconds, lengthText, secondsText } from '../../../shared/i18n/format.ts'
-import type { ClockStyle, SecondsStyle } from '../../../shared/i18n/format.ts'
+import { and, capital, clockText, inPercent, inSeconds, lengthText, secondsText } from '#shared/i18n/format.ts'
+import type { ClockStyle, SecondsStyle } from '#shared/i18n/format.ts'
 
 test.each<[string[], string]>([
   [[], ''],

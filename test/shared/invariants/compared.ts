@@ -6,13 +6,13 @@ import {
   strongConvergence,
   vectorExactness,
   writesApart,
-} from '../../../shared/invariants/index.ts'
-import type { Delivery } from '../../../shared/invariants/causality/causal-delivery.ts'
-import type { Shows } from '../../../shared/invariants/common/observed.ts'
-import type { VectorStamped } from '../../../shared/invariants/causality/vector-exactness.ts'
-import type { Claim } from '../../../shared/sim/model/claim.ts'
-import { nodeIds } from '../../../shared/sim/create.ts'
-import type { NodeId, SimMs } from '../../../shared/sim/model/types.ts'
+} from '#shared/invariants/index.ts'
+import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
+import type { Shows } from '#shared/invariants/common/observed.ts'
+import type { VectorStamped } from '#shared/invariants/causality/vector-exactness.ts'
+import type { Claim } from '#shared/sim/model/claim.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { chanceOf } from '../sim/wild.ts'
 import type { Chance } from '../sim/wild.ts'
 import { complaints } from './contract.ts'

@@ -1,8 +1,8 @@
-import { sameJson } from '../../../shared/consistency/json.ts'
-import type { Claim, ClusterInfo, Judge } from '../../../shared/sim/model/claim.ts'
-import type { Fact, FactKind, FactOf } from '../../../shared/sim/model/facts.ts'
-import { cloneJson } from '../../../shared/sim/model/json.ts'
-import type { FactNo, Json, SimMs } from '../../../shared/sim/model/types.ts'
+import { sameJson } from '#shared/consistency/json.ts'
+import type { Claim, ClusterInfo, Judge } from '#shared/sim/model/claim.ts'
+import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
+import { cloneJson } from '#shared/sim/model/json.ts'
+import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
 import type { Told } from './stage.ts'
 
 /** What a claim said of some facts. */

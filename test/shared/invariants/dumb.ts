@@ -1,11 +1,11 @@
-import type { Delivery } from '../../../shared/invariants/causality/causal-delivery.ts'
-import type { Stamped } from '../../../shared/invariants/causality/clock-condition.ts'
-import type { Replica } from '../../../shared/invariants/replication/convergence.ts'
-import type { Fenced } from '../../../shared/invariants/locks/fencing-monotonic.ts'
-import type { Holding, Landed } from '../../../shared/invariants/locks/mutual-exclusion.ts'
-import type { VectorStamped } from '../../../shared/invariants/causality/vector-exactness.ts'
-import { sameJson } from '../../../shared/consistency/json.ts'
-import type { SimMs } from '../../../shared/sim/model/types.ts'
+import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
+import type { Stamped } from '#shared/invariants/causality/clock-condition.ts'
+import type { Replica } from '#shared/invariants/replication/convergence.ts'
+import type { Fenced } from '#shared/invariants/locks/fencing-monotonic.ts'
+import type { Holding, Landed } from '#shared/invariants/locks/mutual-exclusion.ts'
+import type { VectorStamped } from '#shared/invariants/causality/vector-exactness.ts'
+import { sameJson } from '#shared/consistency/json.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 
 /**
  * What each claim says, once more, in the words of its definition: all pairs and triples of events are looked at, and

@@ -1,4 +1,4 @@
-import type { Claim } from '../../../shared/sim/model/claim.ts'
+import type { Claim } from '#shared/sim/model/claim.ts'
 import { script } from './stage.ts'
 import type { Stage, Step, Recorded } from './stage.ts'
 

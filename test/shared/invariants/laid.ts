@@ -1,8 +1,8 @@
-import type { Shows } from '../../../shared/invariants/common/observed.ts'
-import type { Claim } from '../../../shared/sim/model/claim.ts'
-import { nodeIds } from '../../../shared/sim/create.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { NodeId, SimMs } from '../../../shared/sim/model/types.ts'
+import type { Shows } from '#shared/invariants/common/observed.ts'
+import type { Claim } from '#shared/sim/model/claim.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { judged } from './contract.ts'
 import type { Told } from './stage.ts'
 

@@ -1,8 +1,8 @@
-import { playRound, startOf } from '../../../shared/recording/play-headless.ts'
-import type { RoundPlan } from '../../../shared/recording/play-headless.ts'
-import { clusterOf } from '../../../shared/sim/create.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { playRound, startOf } from '#shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { clusterOf } from '#shared/sim/create.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { Told } from './stage.ts'
 
 /** The facts of a round of a mission, and whose they are. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { outcomeOf } from '../../../server/cli/command.ts'
-import { expectedShare, gapsOf, labCurve, labStrips, LESSON, wrongLab } from '../../../shared/lab/heartbeat.ts'
-import type { LabSettings } from '../../../shared/lab/heartbeat.ts'
+import { outcomeOf } from '#server/cli/command.ts'
+import { expectedShare, gapsOf, labCurve, labStrips, LESSON, wrongLab } from '#shared/lab/heartbeat.ts'
+import type { LabSettings } from '#shared/lab/heartbeat.ts'
 import { runs } from '../../draws.ts'
 
 const shareAt = (timeoutS: number, seconds: number): number =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { newClass } from '../../../shared/classroom/class-record.ts'
-import { missions, stops } from '../../../shared/missions/registry.ts'
+import { newClass } from '#shared/classroom/class-record.ts'
+import { missions, stops } from '#shared/missions/registry.ts'
 
 test('the course begins as the lesson does, and so does a new class', () => {
   expect(stops.slice(0, 3).map(({ id }) => id)).toEqual(['quorum-store', 'heartbeat', 'logical-clocks'])

@@ -1,8 +1,8 @@
-import type { Claim, ClusterInfo } from '../../../shared/sim/model/claim.ts'
-import { nodeIds } from '../../../shared/sim/create.ts'
-import type { Draft, Fact, FactKind, FactOf } from '../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { FactNo, Json, NodeId, Shape, SimMs } from '../../../shared/sim/model/types.ts'
+import type { Claim, ClusterInfo } from '#shared/sim/model/claim.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { Draft, Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { FactNo, Json, NodeId, Shape, SimMs } from '#shared/sim/model/types.ts'
 import { ofBreach } from '../invariants/contract.ts'
 
 interface Verdict {

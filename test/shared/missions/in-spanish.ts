@@ -1,5 +1,5 @@
-import { missions } from '../../../shared/missions/registry.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { missions } from '#shared/missions/registry.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 /** All missions in Spanish. */
 export const inSpanish: { readonly [id: string]: Scenario } = Object.fromEntries(

@@ -1,8 +1,8 @@
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import { faults } from '../../../shared/faults/index.ts'
-import { faultRefusalWords, refusalWords } from '../../../shared/describe/refusals.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import type { FactNo, NodeId } from '../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { faults } from '#shared/faults/index.ts'
+import { faultRefusalWords, refusalWords } from '#shared/describe/refusals.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**
  * A round as a text that a person reads from top to bottom: who decided what, what was said, what broke. Chores

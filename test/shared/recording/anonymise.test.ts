@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { CRASH_QUESTIONS_FROM } from '../../../shared/seat/prediction.ts'
-import type { Entry } from '../../../shared/recording/format.ts'
-import type { Input } from '../../../shared/sim/model/inputs.ts'
-import { withoutTypedWords } from '../../../shared/recording/anonymise.ts'
+import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
+import type { Entry } from '#shared/recording/format.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import { withoutTypedWords } from '#shared/recording/anonymise.ts'
 
 const entry = (input: Input): Entry => ({ t: 'input', input })
 const answer = (n: number, question: string, given: string, seat = 0): Entry =>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { recordRound } from '../../../shared/recording/play-headless.ts'
-import type { Recording } from '../../../shared/recording/format.ts'
-import { fromCache, readFacts } from '../../../shared/recording/cached-facts.ts'
-import { cursorOf } from '../../../shared/recording/cursor.ts'
-import { missionOf, replay } from '../../../shared/recording/replay.ts'
-import type { Fact } from '../../../shared/sim/model/facts.ts'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { fromCache, readFacts } from '#shared/recording/cached-facts.ts'
+import { cursorOf } from '#shared/recording/cursor.ts'
+import { missionOf, replay } from '#shared/recording/replay.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 
 /** Facts that were kept with a recording, for a reader whose version is another one. */
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { recordRound } from '../../../shared/recording/play-headless.ts'
-import { decodeRecording, encodeLine, encodeRecording, endOf } from '../../../shared/recording/format.ts'
-import type { Decoded } from '../../../shared/recording/format.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import { decodeRecording, encodeLine, encodeRecording, endOf } from '#shared/recording/format.ts'
+import type { Decoded } from '#shared/recording/format.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 const recording = recordRound(scenarios['election'] as Scenario, {
   seed: 11,

@@ -1,10 +1,10 @@
-import { faults } from '../../../shared/faults/index.ts'
-import { inputsOf } from '../../../shared/recording/format.ts'
-import { missionOf } from '../../../shared/recording/replay.ts'
-import type { Replayed } from '../../../shared/recording/replay.ts'
-import { offsetAt } from '../../../shared/sim/engine/clock.ts'
-import type { Fact, FactOf } from '../../../shared/sim/model/facts.ts'
-import { start } from '../../../shared/sim/simulation.ts'
+import { faults } from '#shared/faults/index.ts'
+import { inputsOf } from '#shared/recording/format.ts'
+import { missionOf } from '#shared/recording/replay.ts'
+import type { Replayed } from '#shared/recording/replay.ts'
+import { offsetAt } from '#shared/sim/engine/clock.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import { start } from '#shared/sim/simulation.ts'
 
 /**
  * The figures of a round once more, as simply as possible: everything is looked up anew for every stretch between two

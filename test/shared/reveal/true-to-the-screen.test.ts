@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { inputsOf } from '../../../shared/recording/format.ts'
-import { runThrough } from '../../../shared/recording/run-steps.ts'
-import { revealSteps } from '../../../shared/reveal/reveal.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
+import { inputsOf } from '#shared/recording/format.ts'
+import { runThrough } from '#shared/recording/run-steps.ts'
+import { revealSteps } from '#shared/reveal/reveal.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { sit } from './students.ts'
 
 const election = scenarios['election']!

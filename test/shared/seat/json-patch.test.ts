@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { applyPatch } from 'fast-json-patch'
 import { expect, test } from 'vitest'
-import { patchBetween } from '../../../shared/seat/json-patch.ts'
-import { copyDisk } from '../../../shared/sim/engine/disk.ts'
-import type { Disk } from '../../../shared/sim/engine/disk.ts'
-import { cloneJson } from '../../../shared/sim/model/json.ts'
+import { patchBetween } from '#shared/seat/json-patch.ts'
+import { copyDisk } from '#shared/sim/engine/disk.ts'
+import type { Disk } from '#shared/sim/engine/disk.ts'
+import { cloneJson } from '#shared/sim/model/json.ts'
 
 test('[JSON-PATCH-1] a patch turns one value into the other, read by another hand than wrote it', () => {
   const keys = fc.constantFrom('a', 'b', 'a/b', 'm~n', '', '0', 'constructor')

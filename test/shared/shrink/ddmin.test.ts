@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ddmin } from '../../../shared/shrink/ddmin.ts'
+import { ddmin } from '#shared/shrink/ddmin.ts'
 import { runs } from '../../draws.ts'
 
 const isPart = (some: readonly number[], of: readonly number[]): boolean => {

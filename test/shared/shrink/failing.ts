@@ -1,13 +1,13 @@
-import { faults } from '../../../shared/faults/index.ts'
-import { shownIn } from '../../../shared/shrink/failure.ts'
-import type { Failure, Round } from '../../../shared/shrink/failure.ts'
-import { playRound } from '../../../shared/recording/play-headless.ts'
-import type { Seed } from '../../../shared/sim/model/types.ts'
-import type { Input } from '../../../shared/sim/model/inputs.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
-import { start } from '../../../shared/sim/simulation.ts'
-import { wrongWith } from '../../../shared/shrink/shrink.ts'
-import type { Shrunk } from '../../../shared/shrink/shrink.ts'
+import { faults } from '#shared/faults/index.ts'
+import { shownIn } from '#shared/shrink/failure.ts'
+import type { Failure, Round } from '#shared/shrink/failure.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import type { Seed } from '#shared/sim/model/types.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { start } from '#shared/sim/simulation.ts'
+import { wrongWith } from '#shared/shrink/shrink.ts'
+import type { Shrunk } from '#shared/shrink/shrink.ts'
 
 /** What a misconception is known for: the claims that it breaks, or the figure that it misses. */
 export function failuresOf(scenario: Scenario, rules: string): Failure[] {

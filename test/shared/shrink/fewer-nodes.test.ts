@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { withoutSeats } from '../../../shared/shrink/fewer-nodes.ts'
-import type { Round } from '../../../shared/shrink/failure.ts'
-import { settingsFor } from '../../../shared/recording/header.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import type { Input } from '../../../shared/sim/model/inputs.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { withoutSeats } from '#shared/shrink/fewer-nodes.ts'
+import type { Round } from '#shared/shrink/failure.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 const election = scenarios['election'] as Scenario
 const fault = (type: string, params: Extract<Input, { kind: 'fault' }>['params']): Input => ({

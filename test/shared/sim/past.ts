@@ -1,5 +1,5 @@
-import type { Fact } from '../../../shared/sim/model/facts.ts'
-import type { FactNo } from '../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 
 /** All that is in the past of some facts, themselves included: by walking every edge, no clocks. */
 export function pastOf(facts: readonly Fact[], ...from: FactNo[]): Set<FactNo> {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { faults } from '../../../shared/faults/index.ts'
-import { botSettings, playRound } from '../../../shared/recording/play-headless.ts'
-import type { RoundPlan } from '../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../shared/missions/index.ts'
-import { createWorld } from '../../../shared/sim/create.ts'
-import type { Fact, FactKind, FactOf } from '../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../shared/sim/model/scenario.ts'
+import { faults } from '#shared/faults/index.ts'
+import { botSettings, playRound } from '#shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { createWorld } from '#shared/sim/create.ts'
+import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { physics } from './physics.ts'
 
 /** The laws are worth what they catch: a real round that was tampered with in one place must not pass. */

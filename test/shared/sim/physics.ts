@@ -1,10 +1,10 @@
-import { bend, clockAt, offsetAt, trueClock } from '../../../shared/sim/engine/clock.ts'
-import type { Clock, World } from '../../../shared/sim/model/world.ts'
-import type { Fact, FactOf } from '../../../shared/sim/model/facts.ts'
-import type { FaultParams, FaultRegistry, NodeEffect } from '../../../shared/sim/model/fault.ts'
-import { cloneJson } from '../../../shared/sim/model/json.ts'
-import { COPIES_MAX } from '../../../shared/sim/model/limits.ts'
-import type { FactNo, NodeId, RequestId, Settings, SimMs } from '../../../shared/sim/model/types.ts'
+import { bend, clockAt, offsetAt, trueClock } from '#shared/sim/engine/clock.ts'
+import type { Clock, World } from '#shared/sim/model/world.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import type { FaultParams, FaultRegistry, NodeEffect } from '#shared/sim/model/fault.ts'
+import { cloneJson } from '#shared/sim/model/json.ts'
+import { COPIES_MAX } from '#shared/sim/model/limits.ts'
+import type { FactNo, NodeId, RequestId, Settings, SimMs } from '#shared/sim/model/types.ts'
 
 /**
  * The laws that no input whatever may break, as one fold over facts that throws at the first fact that cannot be. It

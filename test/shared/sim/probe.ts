@@ -1,12 +1,12 @@
-import { choice, durable, integer, letter, peer, request } from '../../../shared/sim/model/fields.ts'
-import { faults } from '../../../shared/faults/index.ts'
-import type { Seed, Level, PlayedBy, Settings } from '../../../shared/sim/model/types.ts'
-import type { Fact, FactKind, FactOf } from '../../../shared/sim/model/facts.ts'
-import type { FaultRegistry } from '../../../shared/sim/model/fault.ts'
-import type { Input, RecordedAction } from '../../../shared/sim/model/inputs.ts'
-import type { Rule, Scenario } from '../../../shared/sim/model/scenario.ts'
-import { start } from '../../../shared/sim/simulation.ts'
-import type { Simulation } from '../../../shared/sim/simulation.ts'
+import { choice, durable, integer, letter, peer, request } from '#shared/sim/model/fields.ts'
+import { faults } from '#shared/faults/index.ts'
+import type { Seed, Level, PlayedBy, Settings } from '#shared/sim/model/types.ts'
+import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
+import type { FaultRegistry } from '#shared/sim/model/fault.ts'
+import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
+import type { Rule, Scenario } from '#shared/sim/model/scenario.ts'
+import { start } from '#shared/sim/simulation.ts'
+import type { Simulation } from '#shared/sim/simulation.ts'
 
 /**
  * The smallest mission in which every mechanism of the simulation shows: notes, a number on disk, one alarm, customers.

@@ -1,4 +1,4 @@
-import { RIGHT_OPTIONS } from '../../../shared/lesson/survey/key.ts'
+import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
 import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import type { Walk } from '../tour-class.ts'

@@ -1,5 +1,5 @@
-import { beginWork } from '../../../shared/lesson/sheets/sheet-work.ts'
-import { sheetOf } from '../../../shared/lesson/sheets/registry.ts'
+import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { ask, playedClass } from '../../server/harness/shared-class.ts'
 import type { Walk } from '../tour-class.ts'
 

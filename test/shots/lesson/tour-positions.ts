@@ -1,4 +1,4 @@
-import { cardsOfMission } from '../../../shared/lesson/cards/registry.ts'
+import { cardsOfMission } from '#shared/lesson/cards/registry.ts'
 import { takeUp } from '../../e2e/student/played-so-far.ts'
 import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
 import { sit } from '../../shared/reveal/students.ts'

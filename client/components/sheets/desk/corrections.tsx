@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { sheetOf } from '../../../../shared/lesson/sheets/registry.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { isMarkedAsItStands } from '../../../model/sheets/own-work.ts'
 import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
 import { texts } from '../../../texts/sheet.ts'

@@ -1,5 +1,5 @@
-import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
-import type { OwnHead } from '../../../../shared/wire/work.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { OwnHead } from '#shared/wire/work.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'

@@ -1,6 +1,6 @@
 import './printed-sheet.css'
-import { sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
-import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { stopOf, wordsOf } from '../../../localized/course.ts'
 import { sheetWords } from '../../../localized/sheets.ts'
 import { language } from '../../../texts/language.ts'

@@ -1,7 +1,7 @@
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import { clockText } from '../../../../shared/i18n/format.ts'
-import type { Origin } from '../../../../shared/lesson/sheets/sheet-work.ts'
+import { clockText } from '#shared/i18n/format.ts'
+import type { Origin } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { texts } from '../../../texts/sheet.ts'
 

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'preact'
-import type { SheetId } from '../../../../shared/lesson/sheets/ids.ts'
-import type { SheetWords, Worksheet } from '../../../../shared/lesson/sheets/worksheet.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import type { SheetWords, Worksheet } from '#shared/lesson/sheets/worksheet.ts'
 
 export interface PaperProps<Given, Answers, Words> {
   given: Given

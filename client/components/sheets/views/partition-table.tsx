@@ -1,6 +1,6 @@
 import './partition-table.css'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { PartitionWords } from '../../../../shared/lesson/sheets/partition-table/en.ts'
+import type { PartitionWords } from '#shared/lesson/sheets/partition-table/en.ts'
 import {
   EMPTY_ROW,
   HOW_CHARS_MAX,
@@ -8,10 +8,10 @@ import {
   ROWS_ADDED_MAX,
   ROWS_GIVEN,
   STATE_CHARS_MAX,
-} from '../../../../shared/lesson/sheets/partition-table/shape.ts'
-import type { Answers, Given, Row } from '../../../../shared/lesson/sheets/partition-table/shape.ts'
-import { partitionTable } from '../../../../shared/lesson/sheets/partition-table/sheet.ts'
-import { isWritten } from '../../../../shared/lesson/sheets/prose.ts'
+} from '#shared/lesson/sheets/partition-table/shape.ts'
+import type { Answers, Given, Row } from '#shared/lesson/sheets/partition-table/shape.ts'
+import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
+import { isWritten } from '#shared/lesson/sheets/prose.ts'
 import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
 import { useKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'

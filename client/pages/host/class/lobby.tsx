@@ -11,11 +11,11 @@ import { texts as directTexts } from '../../../texts/direct.ts'
 import { planRuns } from '../faults/plans.ts'
 import { planWords, Setup } from '../setup/setup.tsx'
 import { switchTheme, theme } from '../state/theme.ts'
-import { rulesAt } from '../../../../shared/missions/said-at.ts'
+import { rulesAt } from '#shared/missions/said-at.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { picked } from '../lesson/ask/picked.ts'
-import { positionOf } from '../../../../shared/sim/model/shown/position.ts'
+import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 /** A round trip above this, in ms, is worth a word. */
 const slowMs = 400

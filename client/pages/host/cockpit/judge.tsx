@@ -8,7 +8,7 @@ import { Runbook } from '../lesson/runbook-panel.tsx'
 import { followFacts, followTime } from '../state/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 import { Witness, witnessOf } from './witness.tsx'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.judge
 /** Breaches on the page at a time, where there is room; the head says how many there are, and the debrief has all. */

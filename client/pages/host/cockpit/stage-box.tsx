@@ -22,8 +22,8 @@ import type { Eyes } from '../state/see-as.ts'
 import { followTime } from '../state/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 import { theme } from '../state/theme.ts'
-import type { IdleSeat } from '../../../../shared/wire/messages.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import type { IdleSeat } from '#shared/wire/messages.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 /** A stage lower than this, in px, has room for one line below a node. */
 const stageHeightShort = 440

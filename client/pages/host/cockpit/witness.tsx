@@ -6,7 +6,7 @@ import { placeOf } from '../../../model/replay/fact-place.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
 import { aim } from '../faults/fault-commands.ts'
 import type { Session } from '../state/session.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.judge
 

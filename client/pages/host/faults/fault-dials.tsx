@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Fault } from '../../../../shared/sim/model/fault.ts'
+import type { Fault } from '#shared/sim/model/fault.ts'
 import { Button, Icon } from '../../../components/index.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
 import { asksWhoLeads, durationFor, durationsOf, presetsFor, lastsText } from '../../../model/faults/form.ts'
@@ -13,9 +13,9 @@ import { FormField } from '../../../components/fault-fields.tsx'
 import { followTime } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { signal } from '@preact/signals'
-import type { PlannedFault } from '../../../../shared/sim/model/plan.ts'
+import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { planFault } from './plan-draft.ts'
-import { lengthText } from '../../../../shared/i18n/format.ts'
+import { lengthText } from '#shared/i18n/format.ts'
 
 /** How much later a fault may begin, in ms; then it is planned, and stands on the timeline. */
 const startsInMs: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]

@@ -6,7 +6,7 @@ import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/host.ts'
 import { canUndo, chosenStep, comingIn, forgetUndo, moveStep, removeStep, undoPlan } from './plan-draft.ts'
 import type { Session } from '../state/session.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const words = texts.plans.edit
 

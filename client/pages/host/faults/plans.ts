@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals'
-import { monkeyLap } from '../../../../shared/chaos/repeat-plan.ts'
-import type { PlanUse } from '../../../../shared/chaos/validate-plan.ts'
-import { encodePlan, PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
-import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { monkeyLap } from '#shared/chaos/repeat-plan.ts'
+import type { PlanUse } from '#shared/chaos/validate-plan.ts'
+import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { fileName } from '../../../model/faults/plan-script.ts'
 import { texts } from '../../../texts/host.ts'
 import { planErrorWords } from '../../../localized/plan-errors.ts'
@@ -71,7 +71,7 @@ export function monkey(mission: Scenario, clusterSize: number): ChaosPlan {
 }
 
 /** The checks of plans know every mission, so they are loaded only when a plan is read or saved. */
-export const planChecks = () => import('../../../../shared/chaos/validate-plan.ts')
+export const planChecks = () => import('#shared/chaos/validate-plan.ts')
 
 /** Reads a plan from a file of this computer; what is wrong with it is said with the path of the field. */
 export async function readFile(file: File, use: PlanUse): Promise<Loaded> {

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks'
-import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
-import type { PlanCondition, PlanStep } from '../../../../shared/sim/model/plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import { Button, CopyLink, FilePick, Sheet, Timeline } from '../../../components/index.ts'
 import type { BandEdit } from '../../../components/timeline/timeline-band.tsx'
 import type { TimelineBand } from '../../../components/index.ts'
@@ -20,7 +20,7 @@ import { ownAddress } from '../../../link/api/origins.ts'
 import { planFragment } from '../../../link/storage/plan-link.ts'
 import { PlanBar } from './plan-bar.tsx'
 import { canUndo, chosenStep, comingIn, moveStep, removeStep } from './plan-draft.ts'
-import { clockText, inSeconds, lengthText } from '../../../../shared/i18n/format.ts'
+import { clockText, inSeconds, lengthText } from '#shared/i18n/format.ts'
 
 /** Marks on the line: every minute, and in a long round every ten. */
 const tickEveryMs = (durationMs: number): number => (durationMs > 1_200_000 ? 600_000 : 60_000)

@@ -1,4 +1,4 @@
-import { simulatedMs } from '../../../../shared/classroom/round-length.ts'
+import { simulatedMs } from '#shared/classroom/round-length.ts'
 import { MissionCards } from '../../../components/cards/card-links.tsx'
 import { Button } from '../../../components/index.ts'
 import { elapsedAt } from '../../../link/room/connection.ts'
@@ -14,8 +14,8 @@ import { planRuns } from '../faults/plans.ts'
 import { RoundGuide } from '../session/dock.tsx'
 import { followTime, selectedCluster } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
-import { positionOf } from '../../../../shared/sim/model/shown/position.ts'
+import { clockText } from '#shared/i18n/format.ts'
+import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 /** Where a session has put faults of its own in place of the mission's, the runbook keeps to them. */
 function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry) => Already | null): readonly Due[] {

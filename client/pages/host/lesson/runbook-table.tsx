@@ -1,4 +1,4 @@
-import type { SmallTable } from '../../../../shared/sim/model/shown/screen.ts'
+import type { SmallTable } from '#shared/sim/model/shown/screen.ts'
 
 /** Figures that go with what the runbook says. */
 export function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {

@@ -1,4 +1,4 @@
-import { cardsOfMission } from '../../../../shared/lesson/cards/registry.ts'
+import { cardsOfMission } from '#shared/lesson/cards/registry.ts'
 import { texts } from '../../../texts/host.ts'
 import { cardName } from '../session/names.ts'
 import type { Session } from '../state/session.ts'

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks'
-import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
+import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
 import { deck } from '../../../localized/cards.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { stepToShorten } from '../../../../shared/lesson/sessions/clock.ts'
+import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 import { isTaken } from '../cockpit/keys.ts'
 import type { InRound } from '../state/session.ts'

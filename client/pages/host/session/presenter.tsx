@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'preact/hooks'
-import type { Shown } from '../../../../shared/classroom/session/shown.ts'
-import { isCardId } from '../../../../shared/lesson/cards/ids.ts'
+import type { Shown } from '#shared/classroom/session/shown.ts'
+import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { CardNotes } from '../../../components/cards/card-notes.tsx'
 import { MarksLink } from '../../../components/class/marks-link.tsx'
 import { Button, Wordmark, spaced } from '../../../components/index.ts'

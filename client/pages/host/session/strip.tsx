@@ -1,14 +1,7 @@
-import type { RunningSession } from '../../../../shared/classroom/session/plan.ts'
-import { lengthText } from '../../../../shared/i18n/format.ts'
-import {
-  behindMs,
-  LATE_MS,
-  minutesOf,
-  stepLeftMs,
-  stepMinutes,
-  stepToShorten,
-} from '../../../../shared/lesson/sessions/clock.ts'
-import { firstCue } from '../../../../shared/lesson/sessions/cues.ts'
+import type { RunningSession } from '#shared/classroom/session/plan.ts'
+import { lengthText } from '#shared/i18n/format.ts'
+import { behindMs, LATE_MS, minutesOf, stepLeftMs, stepMinutes, stepToShorten } from '#shared/lesson/sessions/clock.ts'
+import { firstCue } from '#shared/lesson/sessions/cues.ts'
 import { Button } from '../../../components/index.ts'
 import { texts } from '../../../texts/session.ts'
 import { followTime } from '../state/session.ts'

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
-import type { RunningSession } from '../../../../shared/classroom/session/plan.ts'
-import { cueAt } from '../../../../shared/lesson/sessions/cues.ts'
+import type { RunningSession } from '#shared/classroom/session/plan.ts'
+import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import type { InRound } from '../state/session.ts'
 
 /** The cues whose vote this page has seen. */

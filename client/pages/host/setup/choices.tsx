@@ -1,5 +1,5 @@
-import { WRONG_COSTS, WRONG_COSTS_MAX } from '../../../../shared/sim/model/limits.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { WRONG_COSTS, WRONG_COSTS_MAX } from '#shared/sim/model/limits.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { ownChoices } from '../../../model/cluster/own-choices.ts'
 import { texts } from '../../../texts/host.ts'
 

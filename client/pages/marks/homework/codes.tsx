@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { unreachable } from '../../../../shared/sim/model/assert.ts'
+import { unreachable } from '#shared/sim/model/assert.ts'
 import { Button } from '../../../components/controls.tsx'
 import { FilePick } from '../../../components/file-pick.tsx'
 import { exerciseTitle } from '../../../components/homework/exercise-words.ts'

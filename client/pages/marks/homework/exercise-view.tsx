@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import type { Task } from '../../../../shared/lesson/homework/code/solution.ts'
-import { exercisePath, isPieceOf } from '../../../../shared/wire/homework.ts'
+import type { Task } from '#shared/lesson/homework/code/solution.ts'
+import { exercisePath, isPieceOf } from '#shared/wire/homework.ts'
 import { CopyLink } from '../../../components/class/copy-link.tsx'
 import { QrCode } from '../../../components/class/qr-code.tsx'
 import { Button } from '../../../components/controls.tsx'

@@ -1,6 +1,6 @@
-import { clockText } from '../../../../shared/i18n/format.ts'
-import type { CodeRefusal } from '../../../../shared/lesson/homework/check.ts'
-import { unreachable } from '../../../../shared/sim/model/assert.ts'
+import { clockText } from '#shared/i18n/format.ts'
+import type { CodeRefusal } from '#shared/lesson/homework/check.ts'
+import { unreachable } from '#shared/sim/model/assert.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 
 const say = texts.refusals

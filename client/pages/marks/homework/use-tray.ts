@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
-import { codesIn } from '../../../../shared/lesson/homework/code/letters.ts'
-import type { Task } from '../../../../shared/lesson/homework/code/solution.ts'
+import { codesIn } from '#shared/lesson/homework/code/letters.ts'
+import type { Task } from '#shared/lesson/homework/code/solution.ts'
 import type { Access } from '../../../link/api/access.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 import { texts } from '../../../texts/homework-tab.ts'

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { MARK_LEVELS, standingOf } from '../../../../shared/wire/work.ts'
-import type { ClassWork, HandedPiece, MarkLevel, WantedMark } from '../../../../shared/wire/work.ts'
+import { MARK_LEVELS, standingOf } from '#shared/wire/work.ts'
+import type { ClassWork, HandedPiece, MarkLevel, WantedMark } from '#shared/wire/work.ts'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
 import { Button, Notice } from '../../../components/index.ts'
 import { Example } from '../../../components/sheets/desk/example.tsx'

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks'
-import { standingOf } from '../../../../shared/wire/work.ts'
-import type { ClassWork, HandedPiece } from '../../../../shared/wire/work.ts'
+import { standingOf } from '#shared/wire/work.ts'
+import type { ClassWork, HandedPiece } from '#shared/wire/work.ts'
 import { waits } from '../../../model/marks/piles.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/marks.ts'

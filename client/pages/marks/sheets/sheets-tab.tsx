@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { sheetTitle } from '../../../../shared/lesson/sheets/ids.ts'
-import { readOccasion } from '../../../../shared/wire/work.ts'
+import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { readOccasion } from '#shared/wire/work.ts'
 import { Notice } from '../../../components/index.ts'
 import { markPiece } from '../../../link/api/work.ts'
 import { Outbox, pieceKey } from '../../../model/marks/outbox.ts'

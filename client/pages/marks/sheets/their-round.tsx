@@ -1,5 +1,5 @@
-import type { Origin } from '../../../../shared/lesson/sheets/sheet-work.ts'
-import type { Report } from '../../../../shared/report/report.ts'
+import type { Origin } from '#shared/lesson/sheets/sheet-work.ts'
+import type { Report } from '#shared/report/report.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { stopOf, wordsOf } from '../../../localized/course.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { GivenSeat } from '../../../../shared/wire/work.ts'
+import type { GivenSeat } from '#shared/wire/work.ts'
 import { Button, CopyLink, Notice, QrCode, Sheet } from '../../../components/index.ts'
 import { followOrigins, joinUrl } from '../../../link/api/origins.ts'
 import { renewSeat } from '../../../link/api/work.ts'

@@ -1,17 +1,17 @@
 import type { ComponentChildren } from 'preact'
-import { SURVEY_TIMES } from '../../../../shared/classroom/asking/sittings.ts'
-import { cardPlaces } from '../../../../shared/lesson/cards/registry.ts'
-import { RIGHT_OPTIONS } from '../../../../shared/lesson/survey/key.ts'
-import { fractionOf, HELD_ONE_IN } from '../../../../shared/lesson/survey/results.ts'
-import type { Share, SurveyResults } from '../../../../shared/lesson/survey/results.ts'
-import { ideas as english } from '../../../../shared/lesson/survey/words/ideas-en.ts'
+import { SURVEY_TIMES } from '#shared/classroom/asking/sittings.ts'
+import { cardPlaces } from '#shared/lesson/cards/registry.ts'
+import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import { fractionOf, HELD_ONE_IN } from '#shared/lesson/survey/results.ts'
+import type { Share, SurveyResults } from '#shared/lesson/survey/results.ts'
+import { ideas as english } from '#shared/lesson/survey/words/ideas-en.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { surveyWords } from '../../../localized/survey.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
 
 const texts = all.results,
-  ideas = language === 'en' ? english : (await import('../../../../shared/lesson/survey/words/ideas-es.ts')).ideas
+  ideas = language === 'en' ? english : (await import('#shared/lesson/survey/words/ideas-es.ts')).ideas
 
 export const percentOf = (share: Share): number => Math.round(100 * fractionOf(share))
 

@@ -1,17 +1,11 @@
 import type { ComponentChildren } from 'preact'
-import {
-  homeworkResult,
-  itemTitle,
-  latenessOf,
-  missionTitle,
-  occasionTitle,
-} from '../../../../shared/lesson/term/items.ts'
-import type { Naming } from '../../../../shared/lesson/term/items.ts'
-import type { Points } from '../../../../shared/lesson/term/points.ts'
-import { overPar, qualityIn, summaryOf } from '../../../../shared/lesson/term/table.ts'
-import type { Played, StudentRow, Term } from '../../../../shared/lesson/term/table.ts'
-import { itemKey, MARK_LEVELS, standingOf } from '../../../../shared/wire/work.ts'
-import type { HandedPiece } from '../../../../shared/wire/work.ts'
+import { homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from '#shared/lesson/term/items.ts'
+import type { Naming } from '#shared/lesson/term/items.ts'
+import type { Points } from '#shared/lesson/term/points.ts'
+import { overPar, qualityIn, summaryOf } from '#shared/lesson/term/table.ts'
+import type { Played, StudentRow, Term } from '#shared/lesson/term/table.ts'
+import { itemKey, MARK_LEVELS, standingOf } from '#shared/wire/work.ts'
+import type { HandedPiece } from '#shared/wire/work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'

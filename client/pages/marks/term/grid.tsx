@@ -1,4 +1,4 @@
-import type { StudentRow } from '../../../../shared/lesson/term/table.ts'
+import type { StudentRow } from '#shared/lesson/term/table.ts'
 import { texts } from '../../../texts/term.ts'
 import type { Column } from './columns.tsx'
 

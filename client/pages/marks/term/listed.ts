@@ -1,5 +1,5 @@
-import { readRoster, ROSTER_BYTES_MAX } from '../../../../shared/lesson/term/gradebook/roster.ts'
-import type { Roster, RosterRefusal } from '../../../../shared/lesson/term/gradebook/roster.ts'
+import { readRoster, ROSTER_BYTES_MAX } from '#shared/lesson/term/gradebook/roster.ts'
+import type { Roster, RosterRefusal } from '#shared/lesson/term/gradebook/roster.ts'
 
 /** The list that was read last, and what was wrong with a file that came after it. */
 export interface Listed {

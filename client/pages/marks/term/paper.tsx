@@ -1,6 +1,6 @@
 import { render } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
-import type { StudentRow } from '../../../../shared/lesson/term/table.ts'
+import type { StudentRow } from '#shared/lesson/term/table.ts'
 import type { Column } from './columns.tsx'
 import { Grid } from './grid.tsx'
 

@@ -2,8 +2,8 @@
 // replaying them on the server would take processor time from running rounds. Results are cached in the browser, so
 // another browser computes them again.
 
-import type { RoundFigures } from '../../../../shared/lesson/term/figures.ts'
-import type { Range } from '../../../../shared/report/par.ts'
+import type { RoundFigures } from '#shared/lesson/term/figures.ts'
+import type { Range } from '#shared/report/par.ts'
 import { recordingText } from '../../../link/api/recording-text.ts'
 import { watchWorker } from '../../../link/page/updates.ts'
 import type { TermAsked, TermTold } from '../../../workers/term-worker.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { Reckoned } from '../../../../shared/lesson/term/table.ts'
-import type { SeatedRound } from '../../../../shared/wire/rounds.ts'
+import type { Reckoned } from '#shared/lesson/term/table.ts'
+import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { askSeatings } from '../../../link/api/rounds.ts'
 import type { Access } from '../../../link/api/access.ts'

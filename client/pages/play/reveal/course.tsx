@@ -1,10 +1,10 @@
 import { faultTitle } from '../../../localized/fact-words.ts'
 import { texts } from '../../../texts/reveal.ts'
-import { COURSE_STEPS } from '../../../../shared/analysis/earned.ts'
-import type { Moment } from '../../../../shared/reveal/moments.ts'
-import type { Par } from '../../../../shared/report/par.ts'
-import type { Reveal } from '../../../../shared/reveal/reveal.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { COURSE_STEPS } from '#shared/analysis/earned.ts'
+import type { Moment } from '#shared/reveal/moments.ts'
+import type { Par } from '#shared/report/par.ts'
+import type { Reveal } from '#shared/reveal/reveal.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 /** A difference of so many points fills the line's height at least: a single customer is a small step. */
 const SPAN_LEAST = 6

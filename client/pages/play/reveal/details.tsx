@@ -1,10 +1,10 @@
 import { texts } from '../../../texts/reveal.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { MomentList } from './moment-list.tsx'
-import type { Reveal } from '../../../../shared/reveal/reveal.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
-import { isDoubtful } from '../../../../shared/reveal/moments.ts'
+import type { Reveal } from '#shared/reveal/reveal.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { clockText } from '#shared/i18n/format.ts'
+import { isDoubtful } from '#shared/reveal/moments.ts'
 
 const DOUBTFUL_SHOWN = 12
 

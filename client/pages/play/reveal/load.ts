@@ -3,7 +3,7 @@ import '../../../components/stage/true-map.css'
 import { useEffect } from 'preact/hooks'
 import { signal } from '@preact/signals'
 import type * as InClass from './in-class.tsx'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { loadAhead } from '../../../link/page/updates.ts'
 
 /** The reveal needs the whole simulation, which a class's page does not load at first. */

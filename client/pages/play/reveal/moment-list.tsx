@@ -1,8 +1,8 @@
 import { texts } from '../../../texts/reveal.ts'
-import type { Moment } from '../../../../shared/reveal/moments.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import type { SimMs } from '../../../../shared/sim/model/types.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import type { Moment } from '#shared/reveal/moments.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import { clockText } from '#shared/i18n/format.ts'
 import { momentWords } from '../../../localized/reveal-words.ts'
 
 /** The replay opens so long before a moment, in ms. */

@@ -1,11 +1,11 @@
 import { figureText, objectiveText } from '../../../model/cluster/figure-words.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/reveal.ts'
-import type { FiguresTold } from '../../../../shared/wire/messages.ts'
-import type { Par } from '../../../../shared/report/par.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { meets } from '../../../../shared/analysis/figures.ts'
-import type { Reveal } from '../../../../shared/reveal/reveal.ts'
+import type { FiguresTold } from '#shared/wire/messages.ts'
+import type { Par } from '#shared/report/par.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { meets } from '#shared/analysis/figures.ts'
+import type { Reveal } from '#shared/reveal/reveal.ts'
 
 /** The number beside par, what it is made of, and the try before. `figures`: the mission's, where they were told. */
 export function Result({

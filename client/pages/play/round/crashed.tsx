@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { predictionOf } from '../../../../shared/seat/prediction.ts'
+import { predictionOf } from '#shared/seat/prediction.ts'
 import { Segmented } from '../../../components/controls.tsx'
 import type { Crash, Seat } from '../../../model/student/known.ts'
 import { texts } from '../../../texts/play.ts'
@@ -7,7 +7,7 @@ import type { Game } from '../../../model/student/game.ts'
 import { HowSure } from './question.tsx'
 import type { Confidence } from './question.tsx'
 import { useTick } from '../../../components/hooks/use-tick.ts'
-import { lengthText } from '../../../../shared/i18n/format.ts'
+import { lengthText } from '#shared/i18n/format.ts'
 
 /** On the stage: the node is down, and for how long still. */
 export function Crashed({ game, speed }: { game: Game; speed: number }) {

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import type { ClockMs } from '../../../../shared/sim/model/types.ts'
+import type { ClockMs } from '#shared/sim/model/types.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { Desk } from '../../../model/student/desk.ts'
 import type { Seat } from '../../../model/student/known.ts'

@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import type { ClockMs, Level } from '../../../../shared/sim/model/types.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { ClockMs, Level } from '#shared/sim/model/types.ts'
 import { Card } from '../../../components/slips.tsx'
 import type { Desk, LetterCard } from '../../../model/student/desk.ts'
 import { texts } from '../../../texts/play.ts'
@@ -8,7 +8,7 @@ import { focusHot } from './focus-hot.ts'
 import { Glossed } from './glossed.tsx'
 import { Keys } from './keys.tsx'
 import { RuleCard } from './rule-card.tsx'
-import { secondsText } from '../../../../shared/i18n/format.ts'
+import { secondsText } from '#shared/i18n/format.ts'
 
 function Slip({
   game,

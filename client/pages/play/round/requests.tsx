@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import type { ClockMs, NodeId } from '../../../../shared/sim/model/types.ts'
+import type { ClockMs, NodeId } from '#shared/sim/model/types.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { RequestTicket } from '../../../components/slips.tsx'
@@ -12,7 +12,7 @@ import type { Game } from '../../../model/student/game.ts'
 import { Glossed } from './glossed.tsx'
 import type { Glossary } from './glossed.tsx'
 import { Keys } from './keys.tsx'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 /** No tick for an answer: the node does not know whether it was right. */
 const marks: Record<Outcome['how'], IconName> = { replied: 'said', redirected: 'right', expired: 'cross' }

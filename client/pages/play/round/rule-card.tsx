@@ -1,9 +1,9 @@
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import type { Level } from '../../../../shared/sim/model/types.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Level } from '#shared/sim/model/types.ts'
 import { useCardLinks } from '../../../components/cards/use-card-links.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { Sheet } from '../../../components/sheet.tsx'
-import { rulesAt, saidAt } from '../../../../shared/missions/said-at.ts'
+import { rulesAt, saidAt } from '#shared/missions/said-at.ts'
 import { texts } from '../../../texts/play.ts'
 import { Glossed } from './glossed.tsx'
 

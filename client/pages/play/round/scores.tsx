@@ -1,9 +1,9 @@
-import type { Score } from '../../../../shared/analysis/public-figures.ts'
+import type { Score } from '#shared/analysis/public-figures.ts'
 import { Meter } from '../../../components/panels.tsx'
 import { safetyText } from '../../../model/cluster/standing-words.ts'
 import { texts } from '../../../texts/play.ts'
-import { secondsText } from '../../../../shared/i18n/format.ts'
-import type { Range } from '../../../../shared/report/par.ts'
+import { secondsText } from '#shared/i18n/format.ts'
+import type { Range } from '#shared/report/par.ts'
 
 /**
  * The public numbers of the own cluster: live only if the instructor says so, else after the round. Where nobody asks

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { play } from '../../../sound/index.ts'
 import type { Desk } from '../../../model/student/desk.ts'
-import type { ClockMs, Level } from '../../../../shared/sim/model/types.ts'
+import type { ClockMs, Level } from '#shared/sim/model/types.ts'
 import type { Game } from '../../../model/student/game.ts'
 
 /** A request that has less time left than this, in ms, knocks once. */

@@ -1,4 +1,4 @@
-import { DO_NOT_KNOW, SURVEY_QUESTIONS } from '../../../../shared/lesson/survey/questions.ts'
+import { DO_NOT_KNOW, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
 
 /** Answers that are not sent yet. They outlive a round and a reload, in this tab alone: the server has no draft. */

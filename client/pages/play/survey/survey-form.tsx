@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { SurveyTime } from '../../../../shared/classroom/asking/sittings.ts'
-import { shuffledOptions, SURVEY_QUESTIONS } from '../../../../shared/lesson/survey/questions.ts'
+import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
+import { shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { Button } from '../../../components/controls.tsx'
 import { refusalWords } from '../../../localized/refusals.ts'
 import { surveyWords } from '../../../localized/survey.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
-import { SURVEY_QUESTIONS } from '../../../../shared/lesson/survey/questions.ts'
-import type { SurveyTold } from '../../../../shared/wire/survey.ts'
+import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
+import type { SurveyTold } from '#shared/wire/survey.ts'
 import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { Sheet } from '../../../components/sheet.tsx'

@@ -1,4 +1,4 @@
-import type { FactNo } from '../../../../shared/sim/model/types.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 import type { Geometry } from './geometry.ts'
 import { endsOf } from './paint/paint-messages.ts'
 import type { Picture } from './picture.ts'

@@ -1,4 +1,4 @@
-import type { FactNo, NodeId } from '../../../../shared/sim/model/types.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../../texts/replay.ts'
 
 const texts = all.spaceTime

@@ -3,8 +3,8 @@ import { EVENTS_MAX, LINES_MAX } from '../../../model/diagram/chart.ts'
 import { isLineLit, isLit } from '../../../model/diagram/lit.ts'
 import type { Lit } from '../../../model/diagram/lit.ts'
 import type { View } from '../../../model/diagram/view.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { FactNo, MessageId, NodeId } from '../../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo, MessageId, NodeId } from '#shared/sim/model/types.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 
 /** How far a node's knowledge of each node reaches: its last fact that the node could know; null for none. */

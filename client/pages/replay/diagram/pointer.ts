@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks'
 import { panned } from '../../../model/diagram/view.ts'
 import type { View } from '../../../model/diagram/view.ts'
-import type { FactNo, SimMs } from '../../../../shared/sim/model/types.ts'
+import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import type { Geometry } from './geometry.ts'
 import { factAt } from './hit.ts'
 import type { Picture } from './picture.ts'

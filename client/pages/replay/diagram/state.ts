@@ -6,8 +6,8 @@ import type { Line } from '../../../model/diagram/lines.ts'
 import { fitted, following } from '../../../model/diagram/view.ts'
 import type { View } from '../../../model/diagram/view.ts'
 import type { BreachWalk, Round } from '../../../model/replay/replay.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { FactNo, SimMs } from '../../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import type { KnownTo } from './picture.ts'
 
 /** Where the cursor stands on an axis: at its time, or at the last fact until then that a node lived through. */

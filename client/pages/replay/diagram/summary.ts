@@ -1,7 +1,7 @@
 import type { PlacedLine } from '../../../model/diagram/chart.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import type { Picture } from './picture.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.spaceTime
 

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks'
 import { matching, searchTexts } from '../../../model/diagram/search.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 import type { Round } from '../../../model/replay/replay.ts'
-import type { FactNo } from '../../../../shared/sim/model/types.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 
 export interface Search {
   query: string

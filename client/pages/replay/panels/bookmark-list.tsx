@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks'
 import { Button, Icon, Sheet, Tally } from '../../../components/index.ts'
-import type { SimMs } from '../../../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Foreseen } from '../../../model/replay/predictions.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
 import type { Asked, Bookmark } from '../../../model/replay/bookmarks.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.moments
 

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { formats } from '../../../../shared/export/index.ts'
-import type { FormatName } from '../../../../shared/export/index.ts'
+import { formats } from '#shared/export/index.ts'
+import type { FormatName } from '#shared/export/index.ts'
 import { Button } from '../../../components/index.ts'
 import { Sheet } from '../../../components/sheet.tsx'
 import { saveFile } from '../../../link/storage/save-file.ts'

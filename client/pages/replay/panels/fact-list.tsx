@@ -1,11 +1,11 @@
 import { factWords } from '../../../localized/fact-words.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import type { FactNo, NodeId } from '../../../../shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import { Icon, LampGlyph } from '../../../components/index.ts'
 import { factsAround } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const before = 3,
   after = 5

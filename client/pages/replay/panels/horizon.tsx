@@ -1,9 +1,9 @@
 import { factWords } from '../../../localized/fact-words.ts'
-import type { FactNo, NodeId } from '../../../../shared/sim/model/types.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import type { News } from '../../../model/replay/could-know.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.horizon
 

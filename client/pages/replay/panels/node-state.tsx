@@ -1,14 +1,14 @@
-import { bodyWords } from '../../../../shared/describe/facts.ts'
-import type { StateAt } from '../../../../shared/recording/cursor.ts'
-import type { NodeId, Self, SimMs } from '../../../../shared/sim/model/types.ts'
-import type { PeerView } from '../../../../shared/sim/model/shown/screen.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { bodyWords } from '#shared/describe/facts.ts'
+import type { StateAt } from '#shared/recording/cursor.ts'
+import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
+import type { PeerView } from '#shared/sim/model/shown/screen.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { Icon } from '../../../components/index.ts'
 import { offsetText } from '../../../model/cluster/figure-words.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
 import { texts as common } from '../../../texts/common.ts'
-import { clockText, inSeconds } from '../../../../shared/i18n/format.ts'
+import { clockText, inSeconds } from '#shared/i18n/format.ts'
 
 /** What the picked node knew at the cursor, and nothing else. */
 export function NodeState({

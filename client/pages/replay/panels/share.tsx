@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { RecordingAbout } from '../../../../shared/wire/about.ts'
-import type { RecordingShare } from '../../../../shared/wire/share.ts'
+import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingShare } from '#shared/wire/share.ts'
 import { Button, CopyLink, Segmented, Sheet } from '../../../components/index.ts'
 import { gzipped } from '../../../link/storage/gzip.ts'
 import { followOrigins, ownAddress } from '../../../link/api/origins.ts'

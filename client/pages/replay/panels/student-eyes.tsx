@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { NodeId, SimMs } from '../../../../shared/sim/model/types.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { eyesOf } from '../../../model/replay/student-screen.ts'
 import type { Player } from '../../../model/replay/player.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { Round as Screen } from '../../play/round/round.tsx'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.eyes
 

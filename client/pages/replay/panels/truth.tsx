@@ -1,7 +1,7 @@
 import type { ReadonlySignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
-import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
-import type { FactNo, NodeId, SimMs } from '../../../../shared/sim/model/types.ts'
+import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Stage } from '../../../components/index.ts'
 import { HeldTable } from '../../../components/stage/held-table.tsx'
 import { PacketLegend } from '../../../components/stage/packet-legend.tsx'
@@ -11,7 +11,7 @@ import type { BreachWalk, Round } from '../../../model/replay/replay.ts'
 import type { StageScene } from '../../../stage/scene.ts'
 import { texts } from '../../../texts/replay.ts'
 import { Witness } from './witness.tsx'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 /** A stage lower than this has no room for words below its nodes. */
 const HEIGHT_PX_FOR_WORDS = 300

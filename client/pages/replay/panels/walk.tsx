@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
-import type { FactNo } from '../../../../shared/sim/model/types.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 import { Button, Icon, LampGlyph } from '../../../components/index.ts'
 import { byWorst, witnessBeside } from '../../../model/replay/replay.ts'
 import type { BreachWalk, Round } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 export interface WalkProps {
   round: Round

@@ -1,5 +1,5 @@
-import { versionsOf } from '../../../../shared/recording/replay.ts'
-import type { Cursor } from '../../../../shared/recording/cursor.ts'
+import { versionsOf } from '#shared/recording/replay.ts'
+import type { Cursor } from '#shared/recording/cursor.ts'
 import { Segmented } from '../../../components/index.ts'
 import { versionWords } from '../../../model/replay/replay-words.ts'
 import { texts } from '../../../texts/replay.ts'

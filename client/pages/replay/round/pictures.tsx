@@ -1,4 +1,4 @@
-import type { FactNo } from '../../../../shared/sim/model/types.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 import { Stage } from '../../../components/index.ts'
 import { texts } from '../../../texts/replay.ts'
 import { Diagram } from '../diagram/diagram.tsx'

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks'
-import { cursorOf } from '../../../../shared/recording/cursor.ts'
+import { cursorOf } from '#shared/recording/cursor.ts'
 import { LampGlyph } from '../../../components/index.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { warnings } from '../../../model/replay/replay-words.ts'

@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks'
-import type { RecordingAbout } from '../../../../shared/wire/about.ts'
+import type { RecordingAbout } from '#shared/wire/about.ts'
 import { foreseenIn } from '../../../model/replay/predictions.ts'
 import { decisionsFrom } from '../../../model/what-if/alternatives.ts'
 import { Moments } from '../panels/bookmark-list.tsx'

@@ -1,4 +1,4 @@
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 import { FilePick, Icon, Segmented, TopBar } from '../../../components/index.ts'
 import { digestWords } from '../../../model/replay/replay-words.ts'
 import { texts } from '../../../texts/replay.ts'

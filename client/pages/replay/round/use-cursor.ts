@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { FactNo, NodeId, SimMs } from '../../../../shared/sim/model/types.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { PLAYER_SPEEDS, player } from '../../../model/replay/player.ts'
 import type { Player } from '../../../model/replay/player.ts'
 import { factBeside, factIndexAt } from '../../../model/replay/replay.ts'

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks'
-import type { SimMs } from '../../../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import {
   allBookmarks,
   askedIn,

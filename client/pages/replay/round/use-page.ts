@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
-import type { NodeId } from '../../../../shared/sim/model/types.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { byWorst, nextBreach, witnessBeside } from '../../../model/replay/replay.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { ALL_GOOD } from '../../../model/what-if/alternatives.ts'

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../shared/sim/model/types.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { Segmented } from '../../../components/index.ts'
 import { texts as all } from '../../../texts/replay.ts'
 

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { factWords } from '../../../localized/fact-words.ts'
-import type { FactNo } from '../../../../shared/sim/model/types.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 import { showAddress } from '../../../link/page/history-entry.ts'
 
 const texts = all.wall

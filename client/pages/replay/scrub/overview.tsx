@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'preact/hooks'
-import type { SimMs } from '../../../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { activityOf } from '../../../model/replay/activity.ts'
 import type { Round } from '../../../model/replay/replay.ts'

@@ -1,4 +1,4 @@
-import type { FactNo, SimMs } from '../../../../shared/sim/model/types.ts'
+import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import { Icon, Timeline } from '../../../components/index.ts'
 import type { IconName } from '../../../components/index.ts'
 import { PLAYER_SPEEDS } from '../../../model/replay/player.ts'
@@ -9,7 +9,7 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { Activity, Overview } from './overview.tsx'
 import type { MomentsHeld } from '../round/use-moments.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.scrub
 

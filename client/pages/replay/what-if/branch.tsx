@@ -1,6 +1,6 @@
-import { savedFork } from '../../../../shared/fork/run.ts'
-import { encodeRecording } from '../../../../shared/recording/format.ts'
-import type { FactNo, NodeId, SimMs } from '../../../../shared/sim/model/types.ts'
+import { savedFork } from '#shared/fork/run.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import type { Beside } from '../../../model/what-if/fork-view.ts'
@@ -9,7 +9,7 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { firstBreaches, namesOf } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FactList } from '../panels/fact-list.tsx'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.fork
 

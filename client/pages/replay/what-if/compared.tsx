@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { SimMs } from '../../../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
 import type { Beside } from '../../../model/what-if/fork-view.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
@@ -8,7 +8,7 @@ import { figuresBeside, namesOf } from '../../../model/replay/side-by-side.ts'
 import type { FigureRow } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FirstBreaches } from './branch.tsx'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.compare
 

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks'
-import type { NodeId } from '../../../../shared/sim/model/types.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { Button, Segmented, Slider } from '../../../components/index.ts'
 import { decidedAs } from '../../../model/what-if/alternatives.ts'
 import type { Alternative, Decision } from '../../../model/what-if/alternatives.ts'
@@ -11,7 +11,7 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { texts as play } from '../../../texts/play.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { StampInput } from '../../play/round/keys.tsx'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.compose
 

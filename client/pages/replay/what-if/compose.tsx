@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks'
-import type { InputNo } from '../../../../shared/fork/change.ts'
-import type { NodeId, SimMs } from '../../../../shared/sim/model/types.ts'
+import type { InputNo } from '#shared/fork/change.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Button, Icon, Segmented, Sheet } from '../../../components/index.ts'
 import { FormField } from '../../../components/fault-fields.tsx'
 import { faults } from '../../../localized/faults.ts'
@@ -24,7 +24,7 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { texts as cockpit } from '../../../texts/cockpit.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { DecisionPart } from './compose-decision.tsx'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.compose
 /** A fault that is added lasts so long at first, in ms. */

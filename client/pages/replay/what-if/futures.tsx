@@ -1,9 +1,9 @@
 import { useRef } from 'preact/hooks'
-import type { SimMs } from '../../../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { FUTURES } from '../../../model/what-if/what-if.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
 const leftPx = 30,

@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks'
-import { cursorOf } from '../../../../shared/recording/cursor.ts'
-import type { NodeId, SimMs } from '../../../../shared/sim/model/types.ts'
+import { cursorOf } from '#shared/recording/cursor.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { AS_PLAYED, alternativesAt, planAt } from '../../../model/what-if/alternatives.ts'
 import type { Alternative, SelfAt } from '../../../model/what-if/alternatives.ts'
 import { branchSteps } from '../../../model/what-if/fork-view.ts'

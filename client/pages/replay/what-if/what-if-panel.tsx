@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { SimMs } from '../../../../shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
 import { AS_PLAYED } from '../../../model/what-if/alternatives.ts'
 import type { Alternative } from '../../../model/what-if/alternatives.ts'
@@ -9,7 +9,7 @@ import { claimsDiffer, partingMs } from '../../../model/what-if/what-differs.ts'
 import { FIRST_FUTURES, WhatIf, claimsIn, percentOf } from '../../../model/what-if/what-if.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FutureCurve, FutureGrid } from './futures.tsx'
-import { clockText } from '../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
 /** The cursor is dragged: futures are asked for when it has stood still for so long. */

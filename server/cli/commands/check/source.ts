@@ -1,12 +1,12 @@
-import type { History } from '../../../../shared/consistency/history.ts'
-import { models } from '../../../../shared/consistency/models/index.ts'
-import { readHistory } from '../../../../shared/consistency/read/index.ts'
-import type { ReadOptions } from '../../../../shared/consistency/read/index.ts'
-import { initOf } from '../../../../shared/consistency/read/init.ts'
-import { historyOf } from '../../../../shared/export/history.ts'
-import type { Replayed } from '../../../../shared/recording/replay.ts'
-import { assert } from '../../../../shared/sim/model/assert.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import type { History } from '#shared/consistency/history.ts'
+import { models } from '#shared/consistency/models/index.ts'
+import { readHistory } from '#shared/consistency/read/index.ts'
+import type { ReadOptions } from '#shared/consistency/read/index.ts'
+import { initOf } from '#shared/consistency/read/init.ts'
+import { historyOf } from '#shared/export/history.ts'
+import type { Replayed } from '#shared/recording/replay.ts'
+import { assert } from '#shared/sim/model/assert.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { readInput } from '../../files.ts'
 import { grouped } from '../../print.ts'
 
@@ -25,7 +25,7 @@ export async function sourceOf(file: string, options: ReadOptions): Promise<Sour
   if (!input.ok) return { ok: false, line: null, error: `cannot be read: ${input.why}.` }
   if (!RECORDING.test(input.text)) return readHistory(input.text, options)
   // Only here, for it brings all missions with it.
-  const { missionOf, readRecording, replay } = await import('../../../../shared/recording/replay.ts')
+  const { missionOf, readRecording, replay } = await import('#shared/recording/replay.ts')
   const read = readRecording(input.text)
   if (!read.ok) return { ok: false, line: null, error: read.error }
   const scenario = missionOf(read.recording.header)

@@ -1,5 +1,5 @@
-import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
-import type { HostCommand } from '../../../../shared/wire/messages.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { HostCommand } from '#shared/wire/messages.ts'
 import { classOf, factsOf, startRound } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,5 +1,5 @@
 import { setTimeout as rest } from 'node:timers/promises'
-import { COCKPITS_MAX } from '../../../../shared/classroom/limits.ts'
+import { COCKPITS_MAX } from '#shared/classroom/limits.ts'
 import { classOf, done } from '../../../server/harness/classroom.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine } from '../../raw-line.ts'

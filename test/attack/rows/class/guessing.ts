@@ -1,4 +1,4 @@
-import { CODE_ALPHABET } from '../../../../shared/classroom/limits.ts'
+import { CODE_ALPHABET } from '#shared/classroom/limits.ts'
 import { joinAt, openAt } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

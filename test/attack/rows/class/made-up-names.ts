@@ -1,4 +1,4 @@
-import { STUDENTS_MAX } from '../../../../shared/classroom/limits.ts'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'

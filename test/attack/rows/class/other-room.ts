@@ -1,6 +1,6 @@
 import { classOf, done, openAt, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
 import { ask, namesIn } from '../../../server/harness/shared-class.ts'
-import type { RecordingAbout } from '../../../../shared/wire/about.ts'
+import type { RecordingAbout } from '#shared/wire/about.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine } from '../../raw-line.ts'

@@ -1,4 +1,4 @@
-import { CLOSED } from '../../../../shared/wire/messages.ts'
+import { CLOSED } from '#shared/wire/messages.ts'
 import { classOf, done, factsOf, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,4 +1,4 @@
-import { isVouched, playableIn, replay } from '../../../../shared/recording/replay.ts'
+import { isVouched, playableIn, replay } from '#shared/recording/replay.ts'
 import { classOf, done, joinAt, startRound } from '../../../server/harness/classroom.ts'
 import { ask } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'

@@ -1,5 +1,5 @@
-import { COCKPITS_MAX } from '../../../../shared/classroom/limits.ts'
-import { REFUSED } from '../../../../shared/wire/messages.ts'
+import { COCKPITS_MAX } from '#shared/classroom/limits.ts'
+import { REFUSED } from '#shared/wire/messages.ts'
 import { classOf, joinAt } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

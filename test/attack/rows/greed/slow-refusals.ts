@@ -1,4 +1,4 @@
-import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { classOf, until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,4 +1,4 @@
-import { scenarios } from '../../../../shared/missions/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { classOf, done, startRound } from '../../../server/harness/classroom.ts'
 import { ask } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'

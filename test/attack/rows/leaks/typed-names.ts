@@ -1,4 +1,4 @@
-import { isVouched, playableIn, replay } from '../../../../shared/recording/replay.ts'
+import { isVouched, playableIn, replay } from '#shared/recording/replay.ts'
 import { done } from '../../../server/harness/classroom.ts'
 import { allAnswers, ask, playedClass, share } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'

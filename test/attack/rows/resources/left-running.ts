@@ -1,6 +1,6 @@
 import { setTimeout as rest } from 'node:timers/promises'
 import { classOf, done, joinAt, until } from '../../../server/harness/classroom.ts'
-import type { OpenedClass } from '../../../../shared/wire/messages.ts'
+import type { OpenedClass } from '#shared/wire/messages.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 

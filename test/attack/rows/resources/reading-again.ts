@@ -1,4 +1,4 @@
-import { openSqliteStore } from '../../../../server/store/sqlite.ts'
+import { openSqliteStore } from '#server/store/sqlite.ts'
 import { classOf, done, startRound } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,4 +1,4 @@
-import { STUDENTS_MAX } from '../../../../shared/classroom/limits.ts'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { classOf, until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,5 +1,5 @@
-import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
-import type { HostCommand } from '../../../../shared/wire/messages.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { HostCommand } from '#shared/wire/messages.ts'
 import { done, joinAt, openAt, startRound } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,5 +1,5 @@
 import { Protocol } from '@colyseus/core'
-import { CLOSED } from '../../../../shared/wire/messages.ts'
+import { CLOSED } from '#shared/wire/messages.ts'
 import { classOf, startRound, until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,5 +1,5 @@
 import { Protocol } from '@colyseus/core'
-import type { OpenedClass } from '../../../../shared/wire/messages.ts'
+import type { OpenedClass } from '#shared/wire/messages.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'

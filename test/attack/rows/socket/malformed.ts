@@ -1,5 +1,5 @@
 import { connect } from 'node:net'
-import { MESSAGE_BYTES_MAX } from '../../../../shared/wire/messages.ts'
+import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { classOf, done, startRound, until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,5 +1,5 @@
 import { WebSocket } from 'ws'
-import { PREFLIGHT_PATH, questionOf } from '../../../../shared/wire/preflight.ts'
+import { PREFLIGHT_PATH, questionOf } from '#shared/wire/preflight.ts'
 import { until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,5 +1,5 @@
-import type { Json } from '../../../../shared/sim/model/types.ts'
-import type { GivenSeat } from '../../../../shared/wire/work.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import type { GivenSeat } from '#shared/wire/work.ts'
 import { openAt } from '../../../server/harness/classroom.ts'
 import { ask } from '../../../server/harness/shared-class.ts'
 import type { Answered } from '../../../server/harness/shared-class.ts'

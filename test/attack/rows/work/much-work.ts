@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
-import { CONTENT_BYTES_MAX, STUDENT_BYTES_MAX } from '../../../../shared/wire/work.ts'
+import { CONTENT_BYTES_MAX, STUDENT_BYTES_MAX } from '#shared/wire/work.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { adaAndEve, SHEET, writeOf } from './hand-in.ts'

@@ -1,4 +1,4 @@
-import { keysOf } from '../../../../server/infra/secrets.ts'
+import { keysOf } from '#server/infra/secrets.ts'
 import { aSheet } from '../../../server/harness/sheet.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,4 +1,4 @@
-import type { ClassWork } from '../../../../shared/wire/work.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
 import { aSheet } from '../../../server/harness/sheet.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

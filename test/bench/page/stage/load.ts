@@ -1,6 +1,6 @@
-import '../../../../client/style/tokens.css'
-import { mountStage } from '../../../../client/stage/mount.ts'
-import type { StageNode, StagePacket, StageScene } from '../../../../client/stage/scene.ts'
+import '#client/style/tokens.css'
+import { mountStage } from '#client/stage/mount.ts'
+import type { StageNode, StagePacket, StageScene } from '#client/stage/scene.ts'
 
 /**
  * Seven nodes and sixty packets that are under way all the time, as the address asks:

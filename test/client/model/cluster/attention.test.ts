@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { needsOf } from '../../../../client/model/cluster/attention.ts'
-import type { ClusterSeen } from '../../../../client/model/cluster/cockpit.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { IdleSeat } from '../../../../shared/wire/messages.ts'
+import { needsOf } from '#client/model/cluster/attention.ts'
+import type { ClusterSeen } from '#client/model/cluster/cockpit.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { IdleSeat } from '#shared/wire/messages.ts'
 
 const election = scenarios['election']!
 

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { cockpit, PANELS_EVERY_MS } from '../../../../client/model/cluster/cockpit.ts'
-import type { Cockpit } from '../../../../client/model/cluster/cockpit.ts'
-import { safetyText, standingText } from '../../../../client/model/cluster/standing-words.ts'
-import { AHEAD_MS_MAX, cockpitClock } from '../../../../client/model/cluster/cockpit-clock.ts'
+import { cockpit, PANELS_EVERY_MS } from '#client/model/cluster/cockpit.ts'
+import type { Cockpit } from '#client/model/cluster/cockpit.ts'
+import { safetyText, standingText } from '#client/model/cluster/standing-words.ts'
+import { AHEAD_MS_MAX, cockpitClock } from '#client/model/cluster/cockpit-clock.ts'
 import {
   asksWhoLeads,
   castOf,
@@ -13,19 +13,19 @@ import {
   presetsFor,
   usualValues,
   wordsOf,
-} from '../../../../client/model/faults/form.ts'
-import { neverAllowed, previewOf } from '../../../../client/model/faults/preview.ts'
-import { readHash } from '../../../../client/link/room/host-link.ts'
-import { faults, registry } from '../../../../shared/faults/index.ts'
-import { inSpanish } from '../../../../shared/faults/spanish.ts'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Fault, FaultRegistry } from '../../../../shared/sim/model/fault.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import { wrongDuration, wrongParams } from '../../../../shared/sim/fault-check.ts'
-import type { Json } from '../../../../shared/sim/model/types.ts'
-import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+} from '#client/model/faults/form.ts'
+import { neverAllowed, previewOf } from '#client/model/faults/preview.ts'
+import { readHash } from '#client/link/room/host-link.ts'
+import { faults, registry } from '#shared/faults/index.ts'
+import { inSpanish } from '#shared/faults/spanish.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Fault, FaultRegistry } from '#shared/sim/model/fault.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { wrongDuration, wrongParams } from '#shared/sim/fault-check.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 const election = scenarios['election'] as Scenario
 const ids = ['A', 'B', 'C', 'D', 'E']

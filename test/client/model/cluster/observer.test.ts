@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { above } from '../../../../client/model/cluster/observer.ts'
-import type { Look } from '../../../../client/model/cluster/observer.ts'
-import { measuredWords } from '../../../../client/model/cluster/fault-effects.ts'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Badge } from '../../../../shared/sim/model/shown/screen.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
+import { above } from '#client/model/cluster/observer.ts'
+import type { Look } from '#client/model/cluster/observer.ts'
+import { measuredWords } from '#client/model/cluster/fault-effects.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { scenarios } from '#shared/missions/index.ts'
 
 const election = scenarios['election'] as Scenario
 const ids = ['A', 'B', 'C', 'D', 'E']

@@ -1,4 +1,4 @@
-import type { Part, Stop } from '../../../../shared/missions/place.ts'
+import type { Part, Stop } from '#shared/missions/place.ts'
 
 /** The course as it is planned, in its order, whichever of its missions exist. */
 const PLANNED: readonly [id: string, part: Part, ...needs: string[]][] = [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { classMinutes, nextStop, stopsIn } from '../../../../client/model/course/ready-courses.ts'
-import type { Course } from '../../../../client/model/course/ready-courses.ts'
+import { classMinutes, nextStop, stopsIn } from '#client/model/course/ready-courses.ts'
+import type { Course } from '#client/model/course/ready-courses.ts'
 import { eight, fourteen } from './planned.ts'
 
 test('an hour is the first lesson, three weeks are nine classes, and a term is all', () => {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { LINES_MAX, NO_FILTER, chartOf, shows } from '../../../../client/model/diagram/chart.ts'
-import type { Chart, Filter } from '../../../../client/model/diagram/chart.ts'
-import { lamportClocks } from '../../../../client/model/diagram/axis.ts'
-import { intervals } from '../../../../client/model/diagram/intervals.ts'
-import { linesOf, usualMsMax } from '../../../../client/model/diagram/lines.ts'
-import { isLineLit, isLit, litBy } from '../../../../client/model/diagram/lit.ts'
-import { matchBeside, matching, searchTexts } from '../../../../client/model/diagram/search.ts'
-import { downOf, tearsOf } from '../../../../client/model/diagram/spans.ts'
+import { LINES_MAX, NO_FILTER, chartOf, shows } from '#client/model/diagram/chart.ts'
+import type { Chart, Filter } from '#client/model/diagram/chart.ts'
+import { lamportClocks } from '#client/model/diagram/axis.ts'
+import { intervals } from '#client/model/diagram/intervals.ts'
+import { linesOf, usualMsMax } from '#client/model/diagram/lines.ts'
+import { isLineLit, isLit, litBy } from '#client/model/diagram/lit.ts'
+import { matchBeside, matching, searchTexts } from '#client/model/diagram/search.ts'
+import { downOf, tearsOf } from '#client/model/diagram/spans.ts'
 import {
   STRETCH_MS_MAX,
   fitted,
@@ -16,17 +16,17 @@ import {
   whole,
   within,
   zoomed,
-} from '../../../../client/model/diagram/view.ts'
-import { roundSteps } from '../../../../client/model/replay/replay.ts'
-import type { Round } from '../../../../client/model/replay/replay.ts'
-import { factWords } from '../../../../client/localized/fact-words.ts'
-import { recordRound } from '../../../../shared/recording/play-headless.ts'
-import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
-import { Knowledge } from '../../../../shared/analysis/causality/causal-past.ts'
-import { replay } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { FactNo } from '../../../../shared/sim/model/types.ts'
-import { runThrough } from '../../../../shared/recording/run-steps.ts'
+} from '#client/model/diagram/view.ts'
+import { roundSteps } from '#client/model/replay/replay.ts'
+import type { Round } from '#client/model/replay/replay.ts'
+import { factWords } from '#client/localized/fact-words.ts'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import { replay } from '#shared/recording/replay.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
+import { runThrough } from '#shared/recording/run-steps.ts'
 
 function roundOf(id: string, plan: Partial<RoundPlan> = {}): Round {
   const scenario = scenarios[id]

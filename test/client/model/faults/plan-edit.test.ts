@@ -1,26 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import {
-  comingOf,
-  moved,
-  notBegun,
-  restOf,
-  stillToCome,
-  withAdded,
-  without,
-} from '../../../../client/model/faults/plan-edit.ts'
-import { FRAGMENT_MAX } from '../../../../client/link/storage/packed-fragment.ts'
-import { planFragment, planInFragment } from '../../../../client/link/storage/plan-link.ts'
-import { drawnSteps } from '../../../../shared/chaos/mission-plan.ts'
-import { lapsOf, monkeyLap } from '../../../../shared/chaos/repeat-plan.ts'
-import { readPlan } from '../../../../shared/chaos/validate-plan.ts'
-import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
-import type { ChaosPlan } from '../../../../shared/chaos/plan.ts'
-import { ROUND_MS_MAX } from '../../../../shared/classroom/round-length.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import type { PlannedFault, PlanStep } from '../../../../shared/sim/model/plan.ts'
-import type { PlanBegun } from '../../../../shared/wire/messages.ts'
-import type { FaultSeen } from '../../../../client/model/cluster/fault-effects.ts'
+import { comingOf, moved, notBegun, restOf, stillToCome, withAdded, without } from '#client/model/faults/plan-edit.ts'
+import { FRAGMENT_MAX } from '#client/link/storage/packed-fragment.ts'
+import { planFragment, planInFragment } from '#client/link/storage/plan-link.ts'
+import { drawnSteps } from '#shared/chaos/mission-plan.ts'
+import { lapsOf, monkeyLap } from '#shared/chaos/repeat-plan.ts'
+import { readPlan } from '#shared/chaos/validate-plan.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
+import type { PlanBegun } from '#shared/wire/messages.ts'
+import type { FaultSeen } from '#client/model/cluster/fault-effects.ts'
 
 const election = scenarios['election'] as Scenario,
   endMs = 600_000

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { figureOf } from '../../../../client/model/student/digit-key.ts'
-import { already, dueIn, firstSentence, onlyCaused } from '../../../../client/model/faults/runbook.ts'
-import type { Due, RunbookEntry } from '../../../../client/model/faults/runbook.ts'
-import { familiesOf } from '../../../../client/components/stage/packet-legend.tsx'
-import { missionSteps } from '../../../../shared/chaos/mission-plan.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import type { PlanStep } from '../../../../shared/sim/model/plan.ts'
+import { figureOf } from '#client/model/student/digit-key.ts'
+import { already, dueIn, firstSentence, onlyCaused } from '#client/model/faults/runbook.ts'
+import type { Due, RunbookEntry } from '#client/model/faults/runbook.ts'
+import { familiesOf } from '#client/components/stage/packet-legend.tsx'
+import { missionSteps } from '#shared/chaos/mission-plan.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { PlanStep } from '#shared/sim/model/plan.ts'
 
 const heartbeat = scenarios['heartbeat'] as Scenario,
   { runbook } = heartbeat.lesson

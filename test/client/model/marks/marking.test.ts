@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Asked } from '../../../../client/link/api/http.ts'
-import { Outbox } from '../../../../client/model/marks/outbox.ts'
-import type { Post } from '../../../../client/model/marks/outbox.ts'
-import { nextWaiting, pilesOf } from '../../../../client/model/marks/piles.ts'
-import type { HandedPiece, Marked } from '../../../../shared/wire/work.ts'
+import type { Asked } from '#client/link/api/http.ts'
+import { Outbox } from '#client/model/marks/outbox.ts'
+import type { Post } from '#client/model/marks/outbox.ts'
+import { nextWaiting, pilesOf } from '#client/model/marks/piles.ts'
+import type { HandedPiece, Marked } from '#shared/wire/work.ts'
 
 /** `markedOf`: the hand-in that has a mark; the latest is the second. */
 const piece = (student: string, firstAtMs: number, markedOf: number | null = null, occasion = 'r1'): HandedPiece => ({

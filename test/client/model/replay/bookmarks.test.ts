@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { LONG_MS, PART_MS, activityOf, partAt } from '../../../../client/model/replay/activity.ts'
+import { LONG_MS, PART_MS, activityOf, partAt } from '#client/model/replay/activity.ts'
 import {
   BOOKMARKS_MAX,
   BOOKMARK_CHARS_MAX,
@@ -12,13 +12,13 @@ import {
   recordedBookmarks,
   toggledBookmark,
   withBookmarks,
-} from '../../../../client/model/replay/bookmarks.ts'
-import type { Bookmark, Keeping } from '../../../../client/model/replay/bookmarks.ts'
-import { encodeRecording } from '../../../../shared/recording/format.ts'
-import type { Recording } from '../../../../shared/recording/format.ts'
-import { readRecording, replay } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Input } from '../../../../shared/sim/model/inputs.ts'
+} from '#client/model/replay/bookmarks.ts'
+import type { Bookmark, Keeping } from '#client/model/replay/bookmarks.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { readRecording, replay } from '#shared/recording/replay.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 /** Bookmarks, questions, and how much happened when. */

@@ -1,11 +1,11 @@
 import { afterEach, expect, test } from 'vitest'
-import { cockpit } from '../../../../client/model/cluster/cockpit.ts'
-import type { Cockpit } from '../../../../client/model/cluster/cockpit.ts'
-import { evidence, NAMED_MOST } from '../../../../client/model/replay/evidence.ts'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { cockpit } from '#client/model/cluster/cockpit.ts'
+import type { Cockpit } from '#client/model/cluster/cockpit.ts'
+import { evidence, NAMED_MOST } from '#client/model/replay/evidence.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { playedBy } from '../../../shared/analysis/nights.ts'
 
 const election = scenarios['election'] as Scenario

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { player } from '../../../../client/model/replay/player.ts'
+import { player } from '#client/model/replay/player.ts'
 import {
   BAND_ROWS_MAX,
   factBeside,
@@ -9,16 +9,16 @@ import {
   nodesOf,
   roundSteps,
   witnessBeside,
-} from '../../../../client/model/replay/replay.ts'
-import type { Round } from '../../../../client/model/replay/replay.ts'
-import { bandRows } from '../../../../client/model/timeline.ts'
-import { digestWords, warnings } from '../../../../client/model/replay/replay-words.ts'
-import { recordRound } from '../../../../shared/recording/play-headless.ts'
-import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
-import { replay, REPLAY_FACTS_MAX } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import { runThrough } from '../../../../shared/recording/run-steps.ts'
+} from '#client/model/replay/replay.ts'
+import type { Round } from '#client/model/replay/replay.ts'
+import { bandRows } from '#client/model/timeline.ts'
+import { digestWords, warnings } from '#client/model/replay/replay-words.ts'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { runThrough } from '#shared/recording/run-steps.ts'
 import { draws } from '../../../draws.ts'
 
 const { election } = scenarios

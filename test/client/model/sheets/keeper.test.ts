@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { pieceWriter } from '../../../../client/link/api/work.ts'
-import type { DraftSlot } from '../../../../client/link/storage/drafts.ts'
-import { RETRY_EVERY_MS, SAVE_EVERY_MS, SheetKeeper } from '../../../../client/model/sheets/keeper.ts'
-import { roundMeant } from '../../../../client/model/sheets/occasion.ts'
-import { drafted, handedIn, ownHead, ownPiece, pieceOf, standingOfWrite } from '../../../../server/work/piece.ts'
-import { beginWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
-import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
-import type { Item, Write } from '../../../../shared/wire/work.ts'
+import { pieceWriter } from '#client/link/api/work.ts'
+import type { DraftSlot } from '#client/link/storage/drafts.ts'
+import { RETRY_EVERY_MS, SAVE_EVERY_MS, SheetKeeper } from '#client/model/sheets/keeper.ts'
+import { roundMeant } from '#client/model/sheets/occasion.ts'
+import { drafted, handedIn, ownHead, ownPiece, pieceOf, standingOfWrite } from '#server/work/piece.ts'
+import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { Item, Write } from '#shared/wire/work.ts'
 
 const item: Item = { kind: 'sheet', name: 'explain', occasion: 'r1' }
 const saying = (text: string): SheetWork => ({ ...beginWork('explain'), answers: { product: '', text } })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { isMarkedAsItStands, markedSheets, sheetToDo } from '../../../../client/model/sheets/own-work.ts'
-import type { Mark, OwnHead } from '../../../../shared/wire/work.ts'
+import { isMarkedAsItStands, markedSheets, sheetToDo } from '#client/model/sheets/own-work.ts'
+import type { Mark, OwnHead } from '#shared/wire/work.ts'
 
 const handed = { n: 1, atMs: 1, firstAtMs: 1, by: 'student', found: null } as const
 const mark = (atMs: number): Mark => ({ level: 'target', line: '', of: 1, atMs })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { sceneOf } from '../../../../client/model/student/scene.ts'
-import { faults } from '../../../../shared/faults/index.ts'
-import { botSettings } from '../../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { start } from '../../../../shared/sim/simulation.ts'
-import type { StageNode } from '../../../../client/stage/scene.ts'
+import { sceneOf } from '#client/model/student/scene.ts'
+import { faults } from '#shared/faults/index.ts'
+import { botSettings } from '#shared/recording/play-headless.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { start } from '#shared/sim/simulation.ts'
+import type { StageNode } from '#client/stage/scene.ts'
 
 const mission = scenarios['election'] as Scenario
 

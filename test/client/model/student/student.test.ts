@@ -1,13 +1,13 @@
 import { compare } from 'fast-json-patch'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { FLIGHTS_KEPT } from '../../../../client/model/student/flights.ts'
-import { OUTCOMES_KEPT, makeStudent } from '../../../../client/model/student/student.ts'
-import type { Did, Student } from '../../../../client/model/student/known.ts'
-import { loadMission } from '../../../../client/localized/missions.ts'
-import { election } from '../../../../shared/missions/election/index.ts'
-import type { Self } from '../../../../shared/sim/model/types.ts'
-import type { Seen } from '../../../../shared/seat/visibility.ts'
-import type { SelfSnapshot } from '../../../../shared/seat/messages.ts'
+import { FLIGHTS_KEPT } from '#client/model/student/flights.ts'
+import { OUTCOMES_KEPT, makeStudent } from '#client/model/student/student.ts'
+import type { Did, Student } from '#client/model/student/known.ts'
+import { loadMission } from '#client/localized/missions.ts'
+import { election } from '#shared/missions/election/index.ts'
+import type { Self } from '#shared/sim/model/types.ts'
+import type { Seen } from '#shared/seat/visibility.ts'
+import type { SelfSnapshot } from '#shared/seat/messages.ts'
 
 const dice = { between: (_purpose: string, _key: string, least: number) => least }
 function self(clockMs: number): Self {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { decidedAs, decisionsFrom, faultsFrom, planAt } from '../../../../client/model/what-if/alternatives.ts'
+import { decidedAs, decisionsFrom, faultsFrom, planAt } from '#client/model/what-if/alternatives.ts'
 import {
   addedFault,
   goneIn,
@@ -8,20 +8,20 @@ import {
   refusalOf,
   withPart,
   withoutFaults,
-} from '../../../../client/model/what-if/composed.ts'
-import { branchSteps } from '../../../../client/model/what-if/fork-view.ts'
-import { refuserAt } from '../../../../client/model/what-if/open-action.ts'
-import { roundSteps } from '../../../../client/model/replay/replay.ts'
-import type { Round } from '../../../../client/model/replay/replay.ts'
-import { faults } from '../../../../client/localized/faults.ts'
-import { foundBy, originOf, savedFork } from '../../../../shared/fork/run.ts'
-import { encodeRecording, inputsOf } from '../../../../shared/recording/format.ts'
-import { cursorOf } from '../../../../shared/recording/cursor.ts'
-import { readRecording, replay } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { RecordedAction } from '../../../../shared/sim/model/inputs.ts'
-import type { Level } from '../../../../shared/sim/model/types.ts'
-import { runThrough } from '../../../../shared/recording/run-steps.ts'
+} from '#client/model/what-if/composed.ts'
+import { branchSteps } from '#client/model/what-if/fork-view.ts'
+import { refuserAt } from '#client/model/what-if/open-action.ts'
+import { roundSteps } from '#client/model/replay/replay.ts'
+import type { Round } from '#client/model/replay/replay.ts'
+import { faults } from '#client/localized/faults.ts'
+import { foundBy, originOf, savedFork } from '#shared/fork/run.ts'
+import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
+import { cursorOf } from '#shared/recording/cursor.ts'
+import { readRecording, replay } from '#shared/recording/replay.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { RecordedAction } from '#shared/sim/model/inputs.ts'
+import type { Level } from '#shared/sim/model/types.ts'
+import { runThrough } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 /** What-ifs that are put together by hand, and kept as files. */

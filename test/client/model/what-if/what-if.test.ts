@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { alternativesAt, planAt } from '../../../../client/model/what-if/alternatives.ts'
-import { Crew } from '../../../../client/model/what-if/worker-pool.ts'
-import type { Hand } from '../../../../client/model/what-if/worker-pool.ts'
-import { branchSteps, firstDifference } from '../../../../client/model/what-if/fork-view.ts'
-import { claimsDiffer, partingMs } from '../../../../client/model/what-if/what-differs.ts'
-import { roundSteps } from '../../../../client/model/replay/replay.ts'
-import type { Round } from '../../../../client/model/replay/replay.ts'
+import { alternativesAt, planAt } from '#client/model/what-if/alternatives.ts'
+import { Crew } from '#client/model/what-if/worker-pool.ts'
+import type { Hand } from '#client/model/what-if/worker-pool.ts'
+import { branchSteps, firstDifference } from '#client/model/what-if/fork-view.ts'
+import { claimsDiffer, partingMs } from '#client/model/what-if/what-differs.ts'
+import { roundSteps } from '#client/model/replay/replay.ts'
+import type { Round } from '#client/model/replay/replay.ts'
 import {
   CURVE_TIMES,
   FIRST_FUTURES,
@@ -14,16 +14,16 @@ import {
   claimsIn,
   coarseToFine,
   percentOf,
-} from '../../../../client/model/what-if/what-if.ts'
-import type { ToWorker } from '../../../../client/workers/futures-worker.ts'
-import { NO_SHARES, counted, futuresOf } from '../../../../shared/fork/futures.ts'
-import { originOf } from '../../../../shared/fork/run.ts'
-import { inputsOf } from '../../../../shared/recording/format.ts'
-import { cursorOf } from '../../../../shared/recording/cursor.ts'
-import { replay } from '../../../../shared/recording/replay.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import { runThrough } from '../../../../shared/recording/run-steps.ts'
+} from '#client/model/what-if/what-if.ts'
+import type { ToWorker } from '#client/workers/futures-worker.ts'
+import { NO_SHARES, counted, futuresOf } from '#shared/fork/futures.ts'
+import { originOf } from '#shared/fork/run.ts'
+import { inputsOf } from '#shared/recording/format.ts'
+import { cursorOf } from '#shared/recording/cursor.ts'
+import { replay } from '#shared/recording/replay.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { runThrough } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!

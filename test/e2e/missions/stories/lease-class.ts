@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { STEADY_MS } from '../../../../client/model/student/selection.ts'
+import { STEADY_MS } from '#client/model/student/selection.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import type { site } from '../../browser.ts'
 

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, test } from 'vitest'
-import { STEADY_MS } from '../../../../client/model/student/selection.ts'
+import { STEADY_MS } from '#client/model/student/selection.ts'
 import { needs } from '../../../needs.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import { site } from '../../browser.ts'

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS } from '../../../../client/model/student/selection.ts'
+import { STEADY_MS } from '#client/model/student/selection.ts'
 import { needs } from '../../../needs.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import { fitsAt, low, site } from '../../browser.ts'

@@ -1,6 +1,6 @@
-import type { Operation } from '../../../../shared/consistency/history.ts'
-import type { Model } from '../../../../shared/consistency/model.ts'
-import type { Json } from '../../../../shared/sim/model/json.ts'
+import type { Operation } from '#shared/consistency/history.ts'
+import type { Model } from '#shared/consistency/model.ts'
+import type { Json } from '#shared/sim/model/json.ts'
 
 /**
  * Whether a history is linearizable, by trying every order: no memory, nothing left out, all partitions in one order.

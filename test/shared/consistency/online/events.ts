@@ -1,9 +1,9 @@
-import type { Operation, Status } from '../../../../shared/consistency/history.ts'
-import type { Model } from '../../../../shared/consistency/model.ts'
-import { answered, called, startOnline } from '../../../../shared/consistency/online/index.ts'
-import type { Outcome } from '../../../../shared/consistency/online/index.ts'
-import type { OnlineState } from '../../../../shared/consistency/online/state.ts'
-import type { Json } from '../../../../shared/sim/model/json.ts'
+import type { Operation, Status } from '#shared/consistency/history.ts'
+import type { Model } from '#shared/consistency/model.ts'
+import { answered, called, startOnline } from '#shared/consistency/online/index.ts'
+import type { Outcome } from '#shared/consistency/online/index.ts'
+import type { OnlineState } from '#shared/consistency/online/state.ts'
+import type { Json } from '#shared/sim/model/json.ts'
 import { randomOf } from '../random.ts'
 
 /** One event of a history: an operation is called, or it is answered, or it is known that it never will be. */

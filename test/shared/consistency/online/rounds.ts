@@ -1,6 +1,6 @@
-import type { Operation, Status } from '../../../../shared/consistency/history.ts'
-import { models } from '../../../../shared/consistency/models/index.ts'
-import type { Json } from '../../../../shared/sim/model/json.ts'
+import type { Operation, Status } from '#shared/consistency/history.ts'
+import { models } from '#shared/consistency/models/index.ts'
+import type { Json } from '#shared/sim/model/json.ts'
 import type { Event } from './events.ts'
 import { randomOf, toys } from '../random.ts'
 

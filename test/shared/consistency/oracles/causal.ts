@@ -1,6 +1,6 @@
 // Causal consistency as Bouajjani, Enea, Guerraoui and Hamza define it ("On verifying causal consistency", 2017), by
 // trying all causal orders of up to five operations. Nothing here knows of bad patterns.
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
 import { before, choices, orders, subsets } from './small.ts'
 
 export type Level = 'weak' | 'memory' | 'convergence'

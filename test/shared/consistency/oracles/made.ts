@@ -1,4 +1,4 @@
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
 import { randomHistory } from '../random.ts'
 import { replicaHistory, spoiled } from './replicas.ts'
 

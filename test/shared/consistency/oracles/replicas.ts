@@ -1,5 +1,5 @@
 // Longer histories of registers, made by copies that hand on writes to each other in causal order.
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
 import { chance } from './small.ts'
 
 export interface Room {

@@ -1,6 +1,6 @@
 // Causal memory as Ahamad, Neiger, Burns, Kohli and Hutto define it ("Causal memory: definitions, implementation and
 // programming", 1995), for histories in which it is clear which write each read read, of up to ten operations or so.
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
 import { before } from './small.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
 import { before, choices, orders, subsets } from './small.ts'
 
 export type Guarantee = 'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads'

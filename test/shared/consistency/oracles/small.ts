@@ -1,5 +1,5 @@
 // Small random histories of registers, and what the dumb checkers share. A history is a function of its seed.
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
 
 /** Whole numbers from 0 to below `n`, the same for the same seed (mulberry32, a well-known public domain generator). */
 export function chance(seed: number): (n: number) => number {

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
-import type { Check, Witness } from '../../../../shared/consistency/verdict.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
+import type { Check, Witness } from '#shared/consistency/verdict.ts'
 import { show } from './small.ts'
 
 /** An operation relaxed: a read is left out; a write may have happened or not. */

@@ -1,4 +1,4 @@
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
 
 /**
  * A history from lines such as `c1 w x 1` and `c2 r x 1`, one operation after the other; `w?` is a write that was never

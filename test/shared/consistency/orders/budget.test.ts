@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { History } from '../../../../shared/consistency/history.ts'
-import { orders } from '../../../../shared/consistency/orders.ts'
-import { STEPS_USUAL } from '../../../../shared/consistency/verdict.ts'
-import type { Check } from '../../../../shared/consistency/verdict.ts'
+import type { History } from '#shared/consistency/history.ts'
+import { orders } from '#shared/consistency/orders.ts'
+import { STEPS_USUAL } from '#shared/consistency/verdict.ts'
+import type { Check } from '#shared/consistency/verdict.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { written } from '../oracles/write.ts'
 

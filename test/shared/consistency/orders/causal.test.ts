@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { causalChecks } from '../../../../shared/consistency/causal.ts'
-import type { History } from '../../../../shared/consistency/history.ts'
+import { causalChecks } from '#shared/consistency/causal.ts'
+import type { History } from '#shared/consistency/history.ts'
 import { causalByEnumeration } from '../oracles/causal.ts'
 import { longer } from '../oracles/made.ts'
 import { replicaHistory } from '../oracles/replicas.ts'

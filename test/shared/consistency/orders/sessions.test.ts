@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { History } from '../../../../shared/consistency/history.ts'
-import { sessionChecks } from '../../../../shared/consistency/sessions.ts'
+import type { History } from '#shared/consistency/history.ts'
+import { sessionChecks } from '#shared/consistency/sessions.ts'
 import { sessionsByEnumeration } from '../oracles/sessions.ts'
 import type { Guarantee } from '../oracles/sessions.ts'
 import { replicaHistory } from '../oracles/replicas.ts'

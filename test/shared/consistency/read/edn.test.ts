@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import fc from 'fast-check'
-import { literal } from '../../../../shared/consistency/json.ts'
-import { ednJson, ednText } from '../../../../shared/consistency/read/edn-json.ts'
-import { readEdn } from '../../../../shared/consistency/read/edn.ts'
-import type { Edn } from '../../../../shared/consistency/read/edn-json.ts'
-import { Unreadable } from '../../../../shared/consistency/read/text.ts'
+import { literal } from '#shared/consistency/json.ts'
+import { ednJson, ednText } from '#shared/consistency/read/edn-json.ts'
+import { readEdn } from '#shared/consistency/read/edn.ts'
+import type { Edn } from '#shared/consistency/read/edn-json.ts'
+import { Unreadable } from '#shared/consistency/read/text.ts'
 import { runs } from '../../../draws.ts'
 
 /** The JSON of every value of a text. */

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import fc from 'fast-check'
-import { readHistory } from '../../../../shared/consistency/read/index.ts'
-import type { ReadHistory, ReadOptions } from '../../../../shared/consistency/read/index.ts'
-import { readJson } from '../../../../shared/consistency/read/json-text.ts'
-import { Unreadable } from '../../../../shared/consistency/read/text.ts'
+import { readHistory } from '#shared/consistency/read/index.ts'
+import type { ReadHistory, ReadOptions } from '#shared/consistency/read/index.ts'
+import { readJson } from '#shared/consistency/read/json-text.ts'
+import { Unreadable } from '#shared/consistency/read/text.ts'
 import { runs } from '../../../draws.ts'
 
 const asItSays: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
-import type { Json } from '../../../../shared/sim/model/json.ts'
+import type { Json } from '#shared/sim/model/json.ts'
 import { top } from '../../../tools/top.ts'
 
 /**

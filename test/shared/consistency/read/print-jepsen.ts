@@ -1,5 +1,5 @@
-import type { History, Operation } from '../../../../shared/consistency/history.ts'
-import type { Json } from '../../../../shared/sim/model/json.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
+import type { Json } from '#shared/sim/model/json.ts'
 
 /** Formats one event of a Jepsen history as an EDN map. */
 export const line = (process: number | string, type: string, f: string, value: string, more = ''): string =>

@@ -1,4 +1,4 @@
-import type { FaultParams, FaultRegistry } from '../../../../shared/sim/model/fault.ts'
+import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { bench } from '../../sim/probe.ts'
 import { altered, fromTo, misled } from './definition.ts'
 import type { Definition } from './definition.ts'

@@ -1,5 +1,5 @@
-import type { Fault, FaultParams, FaultRegistry } from '../../../../shared/sim/model/fault.ts'
-import type { NodeId } from '../../../../shared/sim/model/types.ts'
+import type { Fault, FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 
 /** Whom a fault touches: nodes it acts on, and directions of links. */
 export interface Touched {

@@ -1,4 +1,4 @@
-import type { FaultId } from '../../../../shared/faults/index.ts'
+import type { FaultId } from '#shared/faults/index.ts'
 import { clockBump, clockDrift, clockStrobe } from './clocks.ts'
 import { corrupt, duplicate } from './copies.ts'
 import { bridge, flapping, oneWay, partition, ring } from './cuts.ts'

@@ -1,4 +1,4 @@
-import type { FaultParams, FaultRegistry } from '../../../../shared/sim/model/fault.ts'
+import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { altered, fromTo, misled } from './definition.ts'
 import type { Definition } from './definition.ts'
 import { DRAWS, ensure, ensureDistribution, ensureMean, ensureShare, normalAtMost } from '../statistics.ts'

@@ -1,4 +1,4 @@
-import type { Fault, FaultRegistry, NodeEffect } from '../../../../shared/sim/model/fault.ts'
+import type { Fault, FaultRegistry, NodeEffect } from '#shared/sim/model/fault.ts'
 import { bench } from '../../sim/probe.ts'
 import type { Bench } from '../../sim/probe.ts'
 import { itsNodes } from './definition.ts'

@@ -1,5 +1,5 @@
-import type { FaultParams, FaultRegistry } from '../../../../shared/sim/model/fault.ts'
-import { PARKED_MAX } from '../../../../shared/sim/model/limits.ts'
+import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
+import { PARKED_MAX } from '#shared/sim/model/limits.ts'
 import { bench } from '../../sim/probe.ts'
 import type { Bench } from '../../sim/probe.ts'
 import { altered, fromTo, misled } from './definition.ts'

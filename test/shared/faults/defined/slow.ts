@@ -1,4 +1,4 @@
-import type { FaultRegistry } from '../../../../shared/sim/model/fault.ts'
+import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import { bench } from '../../sim/probe.ts'
 import { itsNodes, misled } from './definition.ts'
 import type { Definition } from './definition.ts'

@@ -1,14 +1,7 @@
-import type { LogEntry } from '../../../../shared/invariants/consensus/logs.ts'
-import type {
-  Acted,
-  Command,
-  Disk,
-  Message,
-  Operation,
-  Reply,
-} from '../../../../shared/missions/replicated-log/types.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { NodeId } from '../../../../shared/sim/model/types.ts'
+import type { LogEntry } from '#shared/invariants/consensus/logs.ts'
+import type { Acted, Command, Disk, Message, Operation, Reply } from '#shared/missions/replicated-log/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 
 /**
  * The oracle for the Raft invariants: true where one holds. It follows the paper's definitions literally and looks at

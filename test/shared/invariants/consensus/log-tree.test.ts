@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { EMPTY_LOG, cutTo, extended, newLogTree, termAt } from '../../../../shared/invariants/consensus/log-tree.ts'
-import type { LogTree } from '../../../../shared/invariants/consensus/log-tree.ts'
+import { EMPTY_LOG, cutTo, extended, newLogTree, termAt } from '#shared/invariants/consensus/log-tree.ts'
+import type { LogTree } from '#shared/invariants/consensus/log-tree.ts'
 
 /** Add an entry of a term to one of the logs so far, or cut one. */
 type Step = { do: 'extend'; log: number; term: number } | { do: 'cut'; log: number; length: number }

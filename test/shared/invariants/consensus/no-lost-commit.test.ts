@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { court } from '../../missions/court.ts'
-import type { FactNo } from '../../../../shared/sim/model/types.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 import { mission, sentences, violations, witnessErrors } from './raft-mission.ts'
 import { RaftScript } from './raft-script.ts'
 

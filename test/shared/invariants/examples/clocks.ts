@@ -1,4 +1,4 @@
-import { clockCondition, vectorExactness } from '../../../../shared/invariants/index.ts'
+import { clockCondition, vectorExactness } from '#shared/invariants/index.ts'
 import { example, instead } from '../example.ts'
 import { noted } from '../stage.ts'
 import type { Step } from '../stage.ts'

@@ -1,5 +1,5 @@
-import { appliedEverywhere, mergeLaws, strongConvergence } from '../../../../shared/invariants/index.ts'
-import type { Merge } from '../../../../shared/invariants/replication/merge-laws.ts'
+import { appliedEverywhere, mergeLaws, strongConvergence } from '#shared/invariants/index.ts'
+import type { Merge } from '#shared/invariants/replication/merge-laws.ts'
 import { example, instead } from '../example.ts'
 import { noted } from '../stage.ts'
 import type { Step } from '../stage.ts'

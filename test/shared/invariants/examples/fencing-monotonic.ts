@@ -1,4 +1,4 @@
-import { fencingMonotonic } from '../../../../shared/invariants/index.ts'
+import { fencingMonotonic } from '#shared/invariants/index.ts'
 import { example, instead } from '../example.ts'
 import { noted } from '../stage.ts'
 import type { Step } from '../stage.ts'

@@ -1,6 +1,6 @@
-import { linearizable } from '../../../../shared/invariants/replication/linearizable.ts'
-import type { HistorySpec } from '../../../../shared/sim/model/scenario.ts'
-import type { Json, Shape } from '../../../../shared/sim/model/types.ts'
+import { linearizable } from '#shared/invariants/replication/linearizable.ts'
+import type { HistorySpec } from '#shared/sim/model/scenario.ts'
+import type { Json, Shape } from '#shared/sim/model/types.ts'
 import { example, instead } from '../example.ts'
 import type { Step } from '../stage.ts'
 

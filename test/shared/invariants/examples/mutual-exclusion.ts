@@ -1,4 +1,4 @@
-import { oneHolder, writesApart } from '../../../../shared/invariants/index.ts'
+import { oneHolder, writesApart } from '#shared/invariants/index.ts'
 import { example, instead } from '../example.ts'
 import { heard, noted } from '../stage.ts'
 import type { Step } from '../stage.ts'

@@ -1,4 +1,4 @@
-import { recordInputs } from '../../../../shared/recording/play-headless.ts'
+import { recordInputs } from '#shared/recording/play-headless.ts'
 import { mission } from '../consensus/raft-mission.ts'
 import {
   figure7AfterCommit,

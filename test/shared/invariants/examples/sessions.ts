@@ -1,10 +1,5 @@
-import {
-  monotonicReads,
-  monotonicWrites,
-  readYourWrites,
-  writesFollowReads,
-} from '../../../../shared/invariants/index.ts'
-import type { SessionStep } from '../../../../shared/invariants/replication/session-step.ts'
+import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from '#shared/invariants/index.ts'
+import type { SessionStep } from '#shared/invariants/replication/session-step.ts'
 import { example } from '../example.ts'
 import { noted } from '../stage.ts'
 import type { Step } from '../stage.ts'

@@ -1,13 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import {
-  monotonicReads,
-  monotonicWrites,
-  readYourWrites,
-  writesFollowReads,
-} from '../../../../shared/invariants/index.ts'
-import { compareVersions } from '../../../../shared/invariants/replication/session-step.ts'
-import type { SessionStep, Version } from '../../../../shared/invariants/replication/session-step.ts'
-import type { Claim } from '../../../../shared/sim/model/claim.ts'
+import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from '#shared/invariants/index.ts'
+import { compareVersions } from '#shared/invariants/replication/session-step.ts'
+import type { SessionStep, Version } from '#shared/invariants/replication/session-step.ts'
+import type { Claim } from '#shared/sim/model/claim.ts'
 import { chance } from '../../consistency/oracles/small.ts'
 import { complaints, judged } from '../contract.ts'
 import { laid, shown } from '../laid.ts'

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { SurveyTime } from '../../../../shared/classroom/asking/sittings.ts'
-import { newClass } from '../../../../shared/classroom/class-record.ts'
-import type { Change, ClassRecord } from '../../../../shared/classroom/class-record.ts'
-import { RIGHT_OPTIONS } from '../../../../shared/lesson/survey/key.ts'
-import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '../../../../shared/lesson/survey/questions.ts'
-import { fateOf, gainOf, resultsOf } from '../../../../shared/lesson/survey/results.ts'
+import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
+import { newClass } from '#shared/classroom/class-record.ts'
+import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
+import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
+import { fateOf, gainOf, resultsOf } from '#shared/lesson/survey/results.ts'
 import {
   answerSurvey,
   closeSurvey,
@@ -12,8 +12,8 @@ import {
   RECEIPTS_MAX,
   sittingsOf,
   surveyFor,
-} from '../../../../shared/lesson/survey/sittings.ts'
-import { words } from '../../../../shared/lesson/survey/words/en.ts'
+} from '#shared/lesson/survey/sittings.ts'
+import { words } from '#shared/lesson/survey/words/en.ts'
 
 function must(change: Change): ClassRecord {
   if (!change.ok) throw new Error(change.reason)

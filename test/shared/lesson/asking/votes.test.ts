@@ -1,19 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import {
-  answerAfter,
-  ask,
-  closeQuestion,
-  markAnswer,
-  voteAgain,
-} from '../../../../shared/classroom/asking/questions.ts'
-import { newClass } from '../../../../shared/classroom/class-record.ts'
-import type { Change, ClassRecord } from '../../../../shared/classroom/class-record.ts'
-import { adviceOn } from '../../../../shared/lesson/asking/advice.ts'
-import { answers as english } from '../../../../shared/lesson/asking/answers-en.ts'
-import { answers as spanish } from '../../../../shared/lesson/asking/answers-es.ts'
-import { questionsOf } from '../../../../shared/lesson/asking/mission-questions.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import { WHY_LENGTH_MAX } from '../../../../shared/wire/question.ts'
+import { answerAfter, ask, closeQuestion, markAnswer, voteAgain } from '#shared/classroom/asking/questions.ts'
+import { newClass } from '#shared/classroom/class-record.ts'
+import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
+import { adviceOn } from '#shared/lesson/asking/advice.ts'
+import { answers as english } from '#shared/lesson/asking/answers-en.ts'
+import { answers as spanish } from '#shared/lesson/asking/answers-es.ts'
+import { questionsOf } from '#shared/lesson/asking/mission-questions.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { WHY_LENGTH_MAX } from '#shared/wire/question.ts'
 
 function must(change: Change): ClassRecord {
   if (!change.ok) throw new Error(change.reason)

@@ -1,9 +1,9 @@
-import type { OwnRound } from '../../../../shared/lesson/sheets/worksheet.ts'
-import { headerOf } from '../../../../shared/recording/header.ts'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
-import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
-import { missionOf } from '../../../../shared/recording/replay.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
+import { headerOf } from '#shared/recording/header.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { missionOf } from '#shared/recording/replay.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 
 /** A round that bots played, as if the student had been its second node. */
 export function botsRound(mission: string, plan: Partial<RoundPlan> = {}): OwnRound {

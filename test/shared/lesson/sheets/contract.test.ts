@@ -1,13 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import {
-  isFilledBy,
-  missionsOfSheet,
-  SHEET_IDS,
-  sheetsAfter,
-  sheetTitle,
-} from '../../../../shared/lesson/sheets/ids.ts'
-import { sheets } from '../../../../shared/lesson/sheets/registry.ts'
+import { isFilledBy, missionsOfSheet, SHEET_IDS, sheetsAfter, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { sheets } from '#shared/lesson/sheets/registry.ts'
 import {
   beginWork,
   countsOf,
@@ -16,11 +10,11 @@ import {
   markersCountsOf,
   readWork,
   SHEET_CHARS_MAX,
-} from '../../../../shared/lesson/sheets/sheet-work.ts'
-import type { SheetWork } from '../../../../shared/lesson/sheets/sheet-work.ts'
-import { atLeast } from '../../../../shared/lesson/sheets/worksheet.ts'
-import type { OwnRound } from '../../../../shared/lesson/sheets/worksheet.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
+} from '#shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { atLeast } from '#shared/lesson/sheets/worksheet.ts'
+import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { draws } from '../../../draws.ts'
 import { botsRound } from './bots-round.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { explain } from '../../../../shared/lesson/sheets/explain/sheet.ts'
-import { wordCount } from '../../../../shared/lesson/sheets/prose.ts'
-import { reflection } from '../../../../shared/lesson/sheets/reflection/sheet.ts'
-import type { Count } from '../../../../shared/lesson/sheets/worksheet.ts'
+import { explain } from '#shared/lesson/sheets/explain/sheet.ts'
+import { wordCount } from '#shared/lesson/sheets/prose.ts'
+import { reflection } from '#shared/lesson/sheets/reflection/sheet.ts'
+import type { Count } from '#shared/lesson/sheets/worksheet.ts'
 import { botsRound } from './bots-round.ts'
 
 const lacking = (counts: Count[]): string[] => counts.flatMap(({ code, isMet }) => (isMet ? [] : [code]))

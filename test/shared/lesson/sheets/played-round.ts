@@ -1,7 +1,7 @@
-import type { OwnRound } from '../../../../shared/lesson/sheets/worksheet.ts'
-import type { Recording } from '../../../../shared/recording/format.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { sit } from '../../reveal/students.ts'
 import type { Sitting } from '../../reveal/students.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { gradebookCsv } from '../../../../shared/lesson/term/gradebook/gradebook.ts'
-import { matchAll, personOf } from '../../../../shared/lesson/term/gradebook/match.ts'
-import type { Choices } from '../../../../shared/lesson/term/gradebook/match.ts'
-import { PEOPLE_MAX, readRoster } from '../../../../shared/lesson/term/gradebook/roster.ts'
+import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
+import { matchAll, personOf } from '#shared/lesson/term/gradebook/match.ts'
+import type { Choices } from '#shared/lesson/term/gradebook/match.ts'
+import { PEOPLE_MAX, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import { gradebookFor, LISTS, POINTS, rosterOf, term } from './small-term.ts'
 
 describe('the list of a platform', () => {

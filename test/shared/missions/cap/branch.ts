@@ -1,8 +1,8 @@
-import { cap } from '../../../../shared/missions/cap/index.ts'
-import type { Action, Cap, Message, Operation, Reply, Request, Self } from '../../../../shared/missions/cap/types.ts'
-import { timingsOf } from '../../../../shared/sim/create.ts'
-import type { ActionSpec } from '../../../../shared/sim/model/scenario.ts'
-import type { NodeId, Settings } from '../../../../shared/sim/model/types.ts'
+import { cap } from '#shared/missions/cap/index.ts'
+import type { Action, Cap, Message, Operation, Reply, Request, Self } from '#shared/missions/cap/types.ts'
+import { timingsOf } from '#shared/sim/create.ts'
+import type { ActionSpec } from '#shared/sim/model/scenario.ts'
+import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 
 /** One node of three, without a world: a test carries its letters by hand. */
 export interface Branch {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { balanceOf, ownPart } from '../../../../shared/missions/cap/account.ts'
-import { cap } from '../../../../shared/missions/cap/index.ts'
-import { stepOf } from '../../../../shared/missions/cap/steps.ts'
-import type { Post } from '../../../../shared/missions/cap/types.ts'
+import { balanceOf, ownPart } from '#shared/missions/cap/account.ts'
+import { cap } from '#shared/missions/cap/index.ts'
+import { stepOf } from '#shared/missions/cap/steps.ts'
+import type { Post } from '#shared/missions/cap/types.ts'
 import { branch, tellsNews } from './branch.ts'
 import type { Branch } from './branch.ts'
 

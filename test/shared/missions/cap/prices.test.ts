@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { watchEarned } from '../../../../shared/analysis/earned.ts'
-import { playRound, startOf } from '../../../../shared/recording/play-headless.ts'
-import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
-import { cap } from '../../../../shared/missions/cap/index.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { watchEarned } from '#shared/analysis/earned.ts'
+import { playRound, startOf } from '#shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { cap } from '#shared/missions/cap/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 
 const NIGHTS = draws({ test: 2, soak: 200 }),

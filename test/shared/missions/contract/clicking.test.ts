@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/missions/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { draws } from '../../../draws.ts'
 import { clickAtRandom } from './clicking.ts'
 import { searchedMissions } from '../../../missions.ts'

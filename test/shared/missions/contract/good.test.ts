@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/missions/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playGood } from './good.ts'
 import { goodPlan, playWatched } from './rounds.ts'

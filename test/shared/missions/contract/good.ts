@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import type { Seed } from '../../../../shared/sim/model/types.ts'
+import type { Seed } from '#shared/sim/model/types.ts'
 import { goodPlan, inWords, playWatched, repeat, scenarioOf, sharedFigures } from './rounds.ts'
 
 /**

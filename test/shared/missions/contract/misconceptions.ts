@@ -1,9 +1,9 @@
-import { figureFold, meets } from '../../../../shared/analysis/figures.ts'
-import { playRound, startOf, whereItShows } from '../../../../shared/recording/play-headless.ts'
-import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
-import type { Seed } from '../../../../shared/sim/model/types.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { figureFold, meets } from '#shared/analysis/figures.ts'
+import { playRound, startOf, whereItShows } from '#shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { Seed } from '#shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { nodesFor } from './rounds.ts'
 
 /** Seeds within which a misconception must show. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { requestOf } from '../../../../server/cli/sim-request.ts'
+import { requestOf } from '#server/cli/sim-request.ts'
 import { pinned } from './pinned.ts'
 import { goodPlan, inWords, playWatched, repeat, scenarioOf, sharedFigures } from './rounds.ts'
 

@@ -1,4 +1,4 @@
-import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
 
 /**
  * Rounds that once went wrong, or that come close to it, and what they are kept for. Nothing is ever taken off this

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { faults } from '../../../../shared/faults/index.ts'
-import { settingsFor } from '../../../../shared/recording/header.ts'
-import { election } from '../../../../shared/missions/election/index.ts'
-import { timeoutOf } from '../../../../shared/missions/election/state.ts'
-import type { Self } from '../../../../shared/missions/election/types.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { start } from '../../../../shared/sim/simulation.ts'
-import type { Simulation } from '../../../../shared/sim/simulation.ts'
+import { faults } from '#shared/faults/index.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { election } from '#shared/missions/election/index.ts'
+import { timeoutOf } from '#shared/missions/election/state.ts'
+import type { Self } from '#shared/missions/election/types.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { start } from '#shared/sim/simulation.ts'
+import type { Simulation } from '#shared/sim/simulation.ts'
 
 const scenario = scenarios['election'] as Scenario
 

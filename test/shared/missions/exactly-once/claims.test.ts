@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Charge, Message, Reply } from '../../../../shared/missions/exactly-once/types.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Charge, Message, Reply } from '#shared/missions/exactly-once/types.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 

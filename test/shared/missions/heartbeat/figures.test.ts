@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { recordRound } from '../../../../shared/recording/play-headless.ts'
-import { replay } from '../../../../shared/recording/replay.ts'
-import { reportOf } from '../../../../shared/report/index.ts'
-import { figures } from '../../../../shared/missions/heartbeat/figures.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import { nodeIds } from '../../../../shared/sim/create.ts'
-import type { Draft, Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import type { Figure } from '../../../../shared/sim/model/figure.ts'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import { replay } from '#shared/recording/replay.ts'
+import { reportOf } from '#shared/report/index.ts'
+import { figures } from '#shared/missions/heartbeat/figures.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { Draft, Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Figure } from '#shared/sim/model/figure.ts'
 
 const heartbeat = scenarios['heartbeat'] as Scenario
 const cluster = { nodes: nodeIds(3), timings: heartbeat.timings('L2'), majority: 2 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { faults } from '../../../../shared/faults/index.ts'
-import { botSettings } from '../../../../shared/recording/play-headless.ts'
-import { settingsFor } from '../../../../shared/recording/header.ts'
-import { tunedMs } from '../../../../shared/missions/heartbeat/state.ts'
-import type { Self } from '../../../../shared/missions/heartbeat/types.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { start } from '../../../../shared/sim/simulation.ts'
-import { deskOf } from '../../../../client/model/student/actions.ts'
+import { faults } from '#shared/faults/index.ts'
+import { botSettings } from '#shared/recording/play-headless.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { tunedMs } from '#shared/missions/heartbeat/state.ts'
+import type { Self } from '#shared/missions/heartbeat/types.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { start } from '#shared/sim/simulation.ts'
+import { deskOf } from '#client/model/student/actions.ts'
 
 const heartbeat = scenarios['heartbeat'] as Scenario
 

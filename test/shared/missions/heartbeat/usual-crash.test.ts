@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { PLAN_FORMAT } from '../../../../shared/chaos/plan.ts'
-import { faults } from '../../../../shared/faults/index.ts'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import { faults } from '#shared/faults/index.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { scenarios } from '#shared/missions/index.ts'
 
 /** In how many of twenty rounds it shows that one node never suspects a peer, where another crashes for so long. */
 function shown(durationMs: number): number {

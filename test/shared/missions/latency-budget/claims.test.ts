@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Message, Part } from '../../../../shared/missions/latency-budget/types.ts'
-import type { NodeId } from '../../../../shared/sim/model/types.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Message, Part } from '#shared/missions/latency-budget/types.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { compareEntries, insert, relationOf, statusOf } from '../../../../shared/missions/logical-clocks/state.ts'
-import type { Status } from '../../../../shared/missions/logical-clocks/state.ts'
-import { VERBS } from '../../../../shared/missions/logical-clocks/types.ts'
-import type { Entry, Verb } from '../../../../shared/missions/logical-clocks/types.ts'
+import { compareEntries, insert, relationOf, statusOf } from '#shared/missions/logical-clocks/state.ts'
+import type { Status } from '#shared/missions/logical-clocks/state.ts'
+import { VERBS } from '#shared/missions/logical-clocks/types.ts'
+import type { Entry, Verb } from '#shared/missions/logical-clocks/types.ts'
 import { entry, names, node } from './laid.ts'
 
 /** The order book: a log by stamps, and what becomes of the orders in it. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { clockCondition } from '../../../../shared/invariants/causality/clock-condition.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { clockCondition } from '#shared/invariants/causality/clock-condition.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { playAllByHand, playByHand } from './by-hand.ts'
 import { draws } from '../../../draws.ts'
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { figures } from '../../../../shared/missions/logical-clocks/figures.ts'
-import { logicalClocks } from '../../../../shared/missions/logical-clocks/index.ts'
-import { nodeIds } from '../../../../shared/sim/create.ts'
-import type { Draft, Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Figure } from '../../../../shared/sim/model/figure.ts'
+import { figures } from '#shared/missions/logical-clocks/figures.ts'
+import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { Draft, Fact } from '#shared/sim/model/facts.ts'
+import type { Figure } from '#shared/sim/model/figure.ts'
 import { entry } from './laid.ts'
 
 const cluster = { nodes: nodeIds(3), timings: logicalClocks.timings('L2'), majority: 2 }

@@ -1,5 +1,5 @@
-import { logicalClocks } from '../../../../shared/missions/logical-clocks/index.ts'
-import type { Refusal } from '../../../../shared/missions/logical-clocks/types.ts'
+import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
+import type { Refusal } from '#shared/missions/logical-clocks/types.ts'
 import type {
   Action,
   Entry,
@@ -8,11 +8,11 @@ import type {
   Operation,
   Self,
   Stamp,
-} from '../../../../shared/missions/logical-clocks/types.ts'
-import { LEAST } from '../../../../shared/sim/engine/dice.ts'
-import type { ActionSpec, Out } from '../../../../shared/sim/model/scenario.ts'
-import { NODE_IDS } from '../../../../shared/sim/model/types.ts'
-import type { Letter, NodeEvent, OpenRequest } from '../../../../shared/sim/model/types.ts'
+} from '#shared/missions/logical-clocks/types.ts'
+import { LEAST } from '#shared/sim/engine/dice.ts'
+import type { ActionSpec, Out } from '#shared/sim/model/scenario.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
+import type { Letter, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
 
 /** Nodes of this mission as a test lays them out, and what comes of their actions. */
 

@@ -1,6 +1,6 @@
-import type { Action, Message, Operation, Reply } from '../../../../shared/missions/logical-clocks/types.ts'
-import type { Fact, FactOf } from '../../../../shared/sim/model/facts.ts'
-import type { FactNo, NodeId } from '../../../../shared/sim/model/types.ts'
+import type { Action, Message, Operation, Reply } from '#shared/missions/logical-clocks/types.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**
  * An event that counts, with what its node wrote on it. `past`: all that happened before it, by place in the history.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/missions/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { sit } from '../../reveal/students.ts'
 
 test('[VERB-9] "which came first?" keeps its two operations while the book grows', () => {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { deskOf } from '../../../../client/model/student/actions.ts'
-import { makeHands } from '../../../../client/model/student/selection.ts'
-import { faults } from '../../../../shared/faults/index.ts'
-import { settingsFor } from '../../../../shared/recording/header.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import { actionOf } from '../../../../shared/seat/action.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import { start } from '../../../../shared/sim/simulation.ts'
+import { deskOf } from '#client/model/student/actions.ts'
+import { makeHands } from '#client/model/student/selection.ts'
+import { faults } from '#shared/faults/index.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { actionOf } from '#shared/seat/action.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { start } from '#shared/sim/simulation.ts'
 
 const mission = scenarios['logical-clocks']!
 /** With more customers than L1 has, so that several keys wait at once. */

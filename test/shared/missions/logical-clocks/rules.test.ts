@@ -1,19 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
-import { logicalClocks } from '../../../../shared/missions/logical-clocks/index.ts'
-import { nextAtMs } from '../../../../shared/missions/logical-clocks/rules.ts'
-import type {
-  Action,
-  LogicalClocks,
-  Message,
-  Operation,
-  Reply,
-  Self,
-} from '../../../../shared/missions/logical-clocks/types.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { LEAST } from '../../../../shared/sim/engine/dice.ts'
-import type { Letter, NodeEvent, OpenRequest } from '../../../../shared/sim/model/types.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
+import { nextAtMs } from '#shared/missions/logical-clocks/rules.ts'
+import type { Action, LogicalClocks, Message, Operation, Reply, Self } from '#shared/missions/logical-clocks/types.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { LEAST } from '#shared/sim/engine/dice.ts'
+import type { Letter, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
 import { compare, decides, entry, got, node, op, perform, place } from './laid.ts'
 
 /** When a node that plays well acts, what it chooses, and which choices the judge of decisions lets pass. */

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { deskOf } from '../../../../client/model/student/actions.ts'
-import type { Choice } from '../../../../client/model/student/desk.ts'
-import { logicalClocks } from '../../../../shared/missions/logical-clocks/index.ts'
-import type { Self } from '../../../../shared/missions/logical-clocks/types.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import type { Level } from '../../../../shared/sim/model/types.ts'
+import { deskOf } from '#client/model/student/actions.ts'
+import type { Choice } from '#client/model/student/desk.ts'
+import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
+import type { Self } from '#shared/missions/logical-clocks/types.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Level } from '#shared/sim/model/types.ts'
 import { compare, entry, got, node, op, place } from './laid.ts'
 
 /** What a student reads and can press. */

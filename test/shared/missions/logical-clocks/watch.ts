@@ -1,5 +1,5 @@
-import type { Fact, FactOf } from '../../../../shared/sim/model/facts.ts'
-import type { FactNo, NodeId } from '../../../../shared/sim/model/types.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import { CLAIMS, History } from './oracle.ts'
 import type { Judged } from './oracle.ts'
 

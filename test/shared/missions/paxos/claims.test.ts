@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import { isAllowedBy } from '../../../../shared/missions/paxos/proposals.ts'
-import { GATES } from '../../../../shared/missions/paxos/types.ts'
-import type { Gate, Message, Report } from '../../../../shared/missions/paxos/types.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { isAllowedBy } from '#shared/missions/paxos/proposals.ts'
+import { GATES } from '#shared/missions/paxos/types.ts'
+import type { Gate, Message, Report } from '#shared/missions/paxos/types.ts'
 import { court } from '../court.ts'
 
 const under = (number: number, gate: Gate): Report => ({ number, gate })

@@ -1,9 +1,9 @@
-import { paxos } from '../../../../shared/missions/paxos/index.ts'
-import { proposing } from '../../../../shared/missions/paxos/rules.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { paxos } from '#shared/missions/paxos/index.ts'
+import { proposing } from '#shared/missions/paxos/rules.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { sit } from '../../reveal/students.ts'
-import type { PaxosRule } from '../../../../shared/missions/paxos/rules.ts'
+import type { PaxosRule } from '#shared/missions/paxos/rules.ts'
 
 /** A rule that A follows wrongly. */
 const atA = (good: PaxosRule, wrong: PaxosRule): PaxosRule => ({

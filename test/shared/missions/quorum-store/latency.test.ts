@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/missions/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { latencyOf, OVERLAPS } from './latencies.ts'
 

@@ -1,7 +1,7 @@
-import type { Recording } from '../../../../shared/recording/format.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import type { SimMs } from '../../../../shared/sim/model/types.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { sit } from '../../reveal/students.ts'
 
 export const mission = scenarios['replicated-log']!

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { dialsOf } from '../../../../client/model/student/sliders.ts'
-import type { ClusterInfo } from '../../../../shared/sim/model/claim.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
+import { dialsOf } from '#client/model/student/sliders.ts'
+import type { ClusterInfo } from '#shared/sim/model/claim.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { mission, node } from './node.ts'
 
 test('recovery counts from the heal, and only while a customer waits', () => {

@@ -1,18 +1,11 @@
-import { deskOf } from '../../../../client/model/student/actions.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import { replicatedLog } from '../../../../shared/missions/replicated-log/index.ts'
-import type {
-  Action,
-  Append,
-  Entry,
-  Message,
-  ReplicatedLog,
-  Self,
-} from '../../../../shared/missions/replicated-log/types.ts'
-import { nodeIds } from '../../../../shared/sim/create.ts'
-import { LEAST } from '../../../../shared/sim/engine/dice.ts'
-import type { ActionSpec, Out } from '../../../../shared/sim/model/scenario.ts'
-import type { Level } from '../../../../shared/sim/model/types.ts'
+import { deskOf } from '#client/model/student/actions.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
+import type { Action, Append, Entry, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import { LEAST } from '#shared/sim/engine/dice.ts'
+import type { ActionSpec, Out } from '#shared/sim/model/scenario.ts'
+import type { Level } from '#shared/sim/model/types.ts'
 
 export const mission = scenarios['replicated-log']!
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
-import { callsForMore } from '../../../../shared/missions/replicated-log/actions/leader.ts'
-import { figures } from '../../../../shared/missions/replicated-log/figures.ts'
-import { indexOf } from '../../../../shared/missions/replicated-log/log.ts'
-import type { Acted, Action, Append, Disk, Operation } from '../../../../shared/missions/replicated-log/types.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { callsForMore } from '#shared/missions/replicated-log/actions/leader.ts'
+import { figures } from '#shared/missions/replicated-log/figures.ts'
+import { indexOf } from '#shared/missions/replicated-log/log.ts'
+import type { Acted, Action, Append, Disk, Operation } from '#shared/missions/replicated-log/types.ts'
 import { append, mission, node } from './node.ts'
 
 describe('a follower', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import { GRACE_MS } from '../../../../shared/missions/sharding/claims/no-lost-range.ts'
-import { RANGES } from '../../../../shared/missions/sharding/state.ts'
-import type { Disk, Reply } from '../../../../shared/missions/sharding/types.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { GRACE_MS } from '#shared/missions/sharding/claims/no-lost-range.ts'
+import { RANGES } from '#shared/missions/sharding/state.ts'
+import type { Disk, Reply } from '#shared/missions/sharding/types.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '../../../../shared/recording/play-headless.ts'
-import { lineOf } from '../../../../shared/missions/sharding/load.ts'
-import { rangeOf } from '../../../../shared/missions/sharding/state.ts'
-import type { Reply, Self } from '../../../../shared/missions/sharding/types.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { lineOf } from '#shared/missions/sharding/load.ts'
+import { rangeOf } from '#shared/missions/sharding/state.ts'
+import type { Reply, Self } from '#shared/missions/sharding/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { B, E, sharding, students } from './students.ts'
 
 const broken = (facts: readonly Fact[]): string[] => facts.flatMap(one => (one.kind === 'breached' ? one.claim : []))

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { deskOf } from '../../../../client/model/student/actions.ts'
-import { hintsOf } from '../../../../client/model/student/hint.ts'
-import { undealtOf } from '../../../../client/solo/solo-game.ts'
-import { truthOf } from '../../../../shared/reveal/truth.ts'
-import { lineOf, waitingFor } from '../../../../shared/missions/sharding/load.ts'
-import { CANVASES } from '../../../../shared/sim/model/shown/drawing.ts'
+import { deskOf } from '#client/model/student/actions.ts'
+import { hintsOf } from '#client/model/student/hint.ts'
+import { undealtOf } from '#client/solo/solo-game.ts'
+import { truthOf } from '#shared/reveal/truth.ts'
+import { lineOf, waitingFor } from '#shared/missions/sharding/load.ts'
+import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import { A, B, E, NOTHING_PICKED, sharding, students } from './students.ts'
 
 type Cluster = ReturnType<typeof students>

@@ -1,13 +1,13 @@
-import { deskOf } from '../../../../client/model/student/actions.ts'
-import { faults } from '../../../../shared/faults/index.ts'
-import { settingsFor } from '../../../../shared/recording/header.ts'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import type { Self } from '../../../../shared/missions/sharding/types.ts'
-import { nodeIds } from '../../../../shared/sim/create.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import type { RecordedAction } from '../../../../shared/sim/model/inputs.ts'
-import type { Level, PlayedBy } from '../../../../shared/sim/model/types.ts'
-import { start } from '../../../../shared/sim/simulation.ts'
+import { deskOf } from '#client/model/student/actions.ts'
+import { faults } from '#shared/faults/index.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Self } from '#shared/missions/sharding/types.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { RecordedAction } from '#shared/sim/model/inputs.ts'
+import type { Level, PlayedBy } from '#shared/sim/model/types.ts'
+import { start } from '#shared/sim/simulation.ts'
 
 export const sharding = scenarios['sharding']!,
   NOTHING_PICKED = { letter: null, request: null, taken: null, last: null },

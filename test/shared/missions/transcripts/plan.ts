@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { RoundPlan } from '../../../../shared/recording/play-headless.ts'
+import type { RoundPlan } from '#shared/recording/play-headless.ts'
 
 /** Where the transcripts are. */
 export const folder = fileURLToPath(new URL('.', import.meta.url))

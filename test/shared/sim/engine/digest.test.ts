@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '../../../../shared/missions/index.ts'
-import { faults } from '../../../../shared/faults/index.ts'
-import { digestHex, mixValue } from '../../../../shared/sim/engine/digest.ts'
-import { settingsFor } from '../../../../shared/recording/header.ts'
-import { start } from '../../../../shared/sim/simulation.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { faults } from '#shared/faults/index.ts'
+import { digestHex, mixValue } from '#shared/sim/engine/digest.ts'
+import { settingsFor } from '#shared/recording/header.ts'
+import { start } from '#shared/sim/simulation.ts'
 import { bench } from '../probe.ts'
 
 const election = scenarios['election']

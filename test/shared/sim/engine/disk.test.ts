@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { changedDisk, copyDisk, diskChange, isSame } from '../../../../shared/sim/engine/disk.ts'
-import type { Disk } from '../../../../shared/sim/engine/disk.ts'
-import { cloneJson } from '../../../../shared/sim/model/json.ts'
-import type { Json } from '../../../../shared/sim/model/types.ts'
+import { changedDisk, copyDisk, diskChange, isSame } from '#shared/sim/engine/disk.ts'
+import type { Disk } from '#shared/sim/engine/disk.ts'
+import { cloneJson } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/sim/model/types.ts'
 
 const json = fc.jsonValue({ maxDepth: 2 }).map(value => cloneJson(value) as Json)
 /** Two disks of the same parts: a value, and a list of which some entries are in both. */

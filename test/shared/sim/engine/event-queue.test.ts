@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { cloneJson } from '../../../../shared/sim/model/json.ts'
-import { pop, push } from '../../../../shared/sim/engine/event-queue.ts'
-import type { Queued } from '../../../../shared/sim/engine/event-queue.ts'
+import { cloneJson } from '#shared/sim/model/json.ts'
+import { pop, push } from '#shared/sim/engine/event-queue.ts'
+import type { Queued } from '#shared/sim/engine/event-queue.ts'
 
 test('the queue gives what a sorted list gives: by time, then by the order of scheduling, with clones in between', () => {
   const step = fc.oneof(fc.record({ push: fc.nat(20) }), fc.constant('pop' as const), fc.constant('clone' as const))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { draw, drawBetween, spread, threefry } from '../../../../shared/sim/engine/random.ts'
-import { finish, hashOnce, hashText, hexOfText } from '../../../../shared/sim/engine/hash.ts'
+import { draw, drawBetween, spread, threefry } from '#shared/sim/engine/random.ts'
+import { finish, hashOnce, hashText, hexOfText } from '#shared/sim/engine/hash.ts'
 
 /** The known answers of Random123 1.14 (`kat_vectors`, threefry2x32, 20 rounds): counter and key in, two words out. */
 const known = [

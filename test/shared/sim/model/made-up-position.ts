@@ -1,5 +1,5 @@
-import type { Position } from '../../../../shared/sim/model/shown/position.ts'
-import type { Shape } from '../../../../shared/sim/model/types.ts'
+import type { Position } from '#shared/sim/model/shown/position.ts'
+import type { Shape } from '#shared/sim/model/types.ts'
 
 /** A start position of three nodes that is the mission's beginning, but for what is given. */
 export const madeUp = <S extends Shape = Shape>(own: Partial<Position<S>>): Position<S> => ({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { draw } from '../../../../shared/sim/engine/random.ts'
-import { LOG_NORMAL_QUANTILES, latencyMs } from '../../../../shared/sim/network/latency.ts'
-import type { LatencyShape } from '../../../../shared/sim/model/types.ts'
+import { draw } from '#shared/sim/engine/random.ts'
+import { LOG_NORMAL_QUANTILES, latencyMs } from '#shared/sim/network/latency.ts'
+import type { LatencyShape } from '#shared/sim/model/types.ts'
 
 const human: LatencyShape = { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 }
 const shapes: Exclude<LatencyShape, { shape: 'tail' }>[] = [

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { faults } from '../../../../shared/faults/index.ts'
-import { faultRefusalWords } from '../../../../shared/describe/refusals.ts'
-import { letterIdOf } from '../../../../shared/sim/engine/inbox.ts'
+import { faults } from '#shared/faults/index.ts'
+import { faultRefusalWords } from '#shared/describe/refusals.ts'
+import { letterIdOf } from '#shared/sim/engine/inbox.ts'
 import type { Bench } from '../probe.ts'
 import { bench } from '../probe.ts'
 

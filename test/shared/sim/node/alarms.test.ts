@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { clockAt, trueAt, trueClock } from '../../../../shared/sim/engine/clock.ts'
-import { FIRED_MAX } from '../../../../shared/sim/model/limits.ts'
+import { clockAt, trueAt, trueClock } from '#shared/sim/engine/clock.ts'
+import { FIRED_MAX } from '#shared/sim/model/limits.ts'
 import { bench } from '../probe.ts'
 
 test('a clock shows true time shifted by its offset, and back', () => {

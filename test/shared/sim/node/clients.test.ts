@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { HOPS_MAX } from '../../../../shared/sim/model/limits.ts'
+import { HOPS_MAX } from '#shared/sim/model/limits.ts'
 import { bench, probe } from '../probe.ts'
 import type { Bench } from '../probe.ts'
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { FactsDigest } from '../../../../shared/sim/engine/digest.ts'
-import { HELD_MAX } from '../../../../shared/sim/model/limits.ts'
-import { faults } from '../../../../shared/faults/index.ts'
-import type { Fact } from '../../../../shared/sim/model/facts.ts'
-import { cloneJson } from '../../../../shared/sim/model/json.ts'
-import type { Scenario } from '../../../../shared/sim/model/scenario.ts'
-import { resume, start } from '../../../../shared/sim/simulation.ts'
+import { FactsDigest } from '#shared/sim/engine/digest.ts'
+import { HELD_MAX } from '#shared/sim/model/limits.ts'
+import { faults } from '#shared/faults/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { cloneJson } from '#shared/sim/model/json.ts'
+import type { Scenario } from '#shared/sim/model/scenario.ts'
+import { resume, start } from '#shared/sim/simulation.ts'
 import { bench, probe } from '../probe.ts'
 
 describe('a power cut', () => {

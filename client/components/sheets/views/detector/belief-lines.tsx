@@ -1,6 +1,6 @@
-import { clockText } from '../../../../../shared/i18n/format.ts'
-import type { DetectorWords } from '../../../../../shared/lesson/sheets/detector/en.ts'
-import type { Given, Line } from '../../../../../shared/lesson/sheets/detector/shape.ts'
+import { clockText } from '#shared/i18n/format.ts'
+import type { DetectorWords } from '#shared/lesson/sheets/detector/en.ts'
+import type { Given, Line } from '#shared/lesson/sheets/detector/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 

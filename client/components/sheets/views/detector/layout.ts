@@ -1,6 +1,6 @@
-import { namedIn, wholeArrows } from '../../../../../shared/lesson/sheets/detector/machine.ts'
-import type { WholeArrow } from '../../../../../shared/lesson/sheets/detector/machine.ts'
-import type { Answers } from '../../../../../shared/lesson/sheets/detector/shape.ts'
+import { namedIn, wholeArrows } from '#shared/lesson/sheets/detector/machine.ts'
+import type { WholeArrow } from '#shared/lesson/sheets/detector/machine.ts'
+import type { Answers } from '#shared/lesson/sheets/detector/shape.ts'
 
 /**
  * Where a student's states and arrows are drawn, in px, with x = 0 in the middle. States stand in one column, in the

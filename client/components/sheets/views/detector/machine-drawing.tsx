@@ -1,5 +1,5 @@
-import type { DetectorWords } from '../../../../../shared/lesson/sheets/detector/en.ts'
-import type { Answers } from '../../../../../shared/lesson/sheets/detector/shape.ts'
+import type { DetectorWords } from '#shared/lesson/sheets/detector/en.ts'
+import type { Answers } from '#shared/lesson/sheets/detector/shape.ts'
 import { HALF_WIDTH, LINE_HEIGHT, STATE_HEIGHT, STATE_WIDTH, WORDS_X, layOut } from './layout.ts'
 import type { PlacedArrow } from './layout.ts'
 

@@ -1,15 +1,10 @@
 import './detector.css'
-import type { DetectorWords } from '../../../../../shared/lesson/sheets/detector/en.ts'
-import { isWhole, namedIn } from '../../../../../shared/lesson/sheets/detector/machine.ts'
-import {
-  ARROWS_MAX,
-  EMPTY_ARROW,
-  STATE_CHARS_MAX,
-  WHEN_CHARS_MAX,
-} from '../../../../../shared/lesson/sheets/detector/shape.ts'
-import type { Answers, Arrow, Given } from '../../../../../shared/lesson/sheets/detector/shape.ts'
-import { detector } from '../../../../../shared/lesson/sheets/detector/sheet.ts'
-import { isWritten } from '../../../../../shared/lesson/sheets/prose.ts'
+import type { DetectorWords } from '#shared/lesson/sheets/detector/en.ts'
+import { isWhole, namedIn } from '#shared/lesson/sheets/detector/machine.ts'
+import { ARROWS_MAX, EMPTY_ARROW, STATE_CHARS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/shape.ts'
+import type { Answers, Arrow, Given } from '#shared/lesson/sheets/detector/shape.ts'
+import { detector } from '#shared/lesson/sheets/detector/sheet.ts'
+import { isWritten } from '#shared/lesson/sheets/prose.ts'
 import { Button } from '../../../controls.tsx'
 import { Lines, TextField } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'

@@ -1,14 +1,9 @@
 import './leader-map.css'
 import type { ComponentChildren } from 'preact'
-import type { LeaderMapWords } from '../../../../../shared/lesson/sheets/leader-map/en.ts'
-import {
-  OTHER_CHARS_MAX,
-  SIGN_CHARS_MAX,
-  WATCHERS,
-  WAYS,
-} from '../../../../../shared/lesson/sheets/leader-map/shape.ts'
-import type { Answers, Given, Row } from '../../../../../shared/lesson/sheets/leader-map/shape.ts'
-import { leaderMap } from '../../../../../shared/lesson/sheets/leader-map/sheet.ts'
+import type { LeaderMapWords } from '#shared/lesson/sheets/leader-map/en.ts'
+import { OTHER_CHARS_MAX, SIGN_CHARS_MAX, WATCHERS, WAYS } from '#shared/lesson/sheets/leader-map/shape.ts'
+import type { Answers, Given, Row } from '#shared/lesson/sheets/leader-map/shape.ts'
+import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { Lines, TextField, Tick } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
 import { viewOf } from '../../parts/view.ts'

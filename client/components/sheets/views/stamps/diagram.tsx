@@ -1,7 +1,7 @@
 import { useId } from 'preact/hooks'
-import type { StampsWords } from '../../../../../shared/lesson/sheets/stamps/en.ts'
-import { stampedAt } from '../../../../../shared/lesson/sheets/stamps/history.ts'
-import type { Given } from '../../../../../shared/lesson/sheets/stamps/shape.ts'
+import type { StampsWords } from '#shared/lesson/sheets/stamps/en.ts'
+import { stampedAt } from '#shared/lesson/sheets/stamps/history.ts'
+import type { Given } from '#shared/lesson/sheets/stamps/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 

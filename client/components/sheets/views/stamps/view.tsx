@@ -1,18 +1,12 @@
 import './stamps.css'
 import type { ComponentChildren } from 'preact'
-import type { StampsWords } from '../../../../../shared/lesson/sheets/stamps/en.ts'
-import {
-  PAIRS,
-  concurrencyOf,
-  hasVector,
-  stampsOf,
-  withZeros,
-} from '../../../../../shared/lesson/sheets/stamps/history.ts'
-import type { WrittenStamp } from '../../../../../shared/lesson/sheets/stamps/history.ts'
-import { judge, pointsOf } from '../../../../../shared/lesson/sheets/stamps/judge.ts'
-import { COUNTER_MAX, NOTE_CHARS_MAX } from '../../../../../shared/lesson/sheets/stamps/shape.ts'
-import type { Answers, Given } from '../../../../../shared/lesson/sheets/stamps/shape.ts'
-import { stamps } from '../../../../../shared/lesson/sheets/stamps/sheet.ts'
+import type { StampsWords } from '#shared/lesson/sheets/stamps/en.ts'
+import { PAIRS, concurrencyOf, hasVector, stampsOf, withZeros } from '#shared/lesson/sheets/stamps/history.ts'
+import type { WrittenStamp } from '#shared/lesson/sheets/stamps/history.ts'
+import { judge, pointsOf } from '#shared/lesson/sheets/stamps/judge.ts'
+import { COUNTER_MAX, NOTE_CHARS_MAX } from '#shared/lesson/sheets/stamps/shape.ts'
+import type { Answers, Given } from '#shared/lesson/sheets/stamps/shape.ts'
+import { stamps } from '#shared/lesson/sheets/stamps/sheet.ts'
 import { Icon } from '../../../icon.tsx'
 import { Halves, Lines, TextField, Tick } from '../../parts/fields.tsx'
 import { NumberField } from '../../parts/short-fields.tsx'

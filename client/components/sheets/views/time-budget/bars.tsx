@@ -1,6 +1,6 @@
-import { isBegun } from '../../../../../shared/lesson/sheets/time-budget/budget.ts'
-import type { TimeBudgetWords } from '../../../../../shared/lesson/sheets/time-budget/en.ts'
-import type { Answers, Given } from '../../../../../shared/lesson/sheets/time-budget/shape.ts'
+import { isBegun } from '#shared/lesson/sheets/time-budget/budget.ts'
+import type { TimeBudgetWords } from '#shared/lesson/sheets/time-budget/en.ts'
+import type { Answers, Given } from '#shared/lesson/sheets/time-budget/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 

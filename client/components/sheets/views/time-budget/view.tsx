@@ -1,8 +1,8 @@
 import './time-budget.css'
 import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
-import { isBegun, oneInThatFits } from '../../../../../shared/lesson/sheets/time-budget/budget.ts'
-import type { TimeBudgetWords } from '../../../../../shared/lesson/sheets/time-budget/en.ts'
+import { isBegun, oneInThatFits } from '#shared/lesson/sheets/time-budget/budget.ts'
+import type { TimeBudgetWords } from '#shared/lesson/sheets/time-budget/en.ts'
 import {
   CALLS_MAX,
   CHANGE_CHARS_MAX,
@@ -10,9 +10,9 @@ import {
   NAME_CHARS_MAX,
   NUMBER_MAX,
   STEPS,
-} from '../../../../../shared/lesson/sheets/time-budget/shape.ts'
-import type { Answers, BudgetStep, Given } from '../../../../../shared/lesson/sheets/time-budget/shape.ts'
-import { timeBudget } from '../../../../../shared/lesson/sheets/time-budget/sheet.ts'
+} from '#shared/lesson/sheets/time-budget/shape.ts'
+import type { Answers, BudgetStep, Given } from '#shared/lesson/sheets/time-budget/shape.ts'
+import { timeBudget } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import { Button } from '../../../controls.tsx'
 import { Halves, Lines, TextField, Tick } from '../../parts/fields.tsx'
 import { NumberField } from '../../parts/short-fields.tsx'

@@ -1,4 +1,4 @@
-import { ERROR_CAUSES } from '../../../../../shared/analysis/load.ts'
+import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { ClusterSeen } from '../../../../model/cluster/cockpit.ts'
 import { texts as all } from '../../../../texts/cockpit.ts'
 import { followTime } from '../../state/session.ts'

@@ -1,4 +1,4 @@
-import type { Metrics } from '../../../../../shared/analysis/metrics.ts'
+import type { Metrics } from '#shared/analysis/metrics.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
 import { texts as all } from '../../../../texts/cockpit.ts'
 import { theme } from '../../state/theme.ts'

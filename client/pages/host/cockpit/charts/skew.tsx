@@ -1,4 +1,4 @@
-import { inSeconds } from '../../../../../shared/i18n/format.ts'
+import { inSeconds } from '#shared/i18n/format.ts'
 import { texts as all } from '../../../../texts/cockpit.ts'
 
 const texts = all.figures

@@ -1,4 +1,4 @@
-import { meets } from '../../../../../shared/analysis/figures.ts'
+import { meets } from '#shared/analysis/figures.ts'
 import { MiniTopology, Verdict } from '../../../../components/index.ts'
 import type { LobbyView } from '../../../../link/room/connection.ts'
 import type { ClusterSeen, FigureSeen } from '../../../../model/cluster/cockpit.ts'

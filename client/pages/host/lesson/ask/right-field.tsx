@@ -1,4 +1,4 @@
-import { WHY_LENGTH_MAX } from '../../../../../shared/wire/question.ts'
+import { WHY_LENGTH_MAX } from '#shared/wire/question.ts'
 import { texts } from '../../../../texts/vote.ts'
 
 /** `option` null: no answer is right. */

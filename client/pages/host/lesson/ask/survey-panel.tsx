@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { SURVEY_TIMES } from '../../../../../shared/classroom/asking/sittings.ts'
-import type { SurveyTime } from '../../../../../shared/classroom/asking/sittings.ts'
+import { SURVEY_TIMES } from '#shared/classroom/asking/sittings.ts'
+import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
 import { Button } from '../../../../components/index.ts'
 import { sittingWords } from '../../../../localized/sitting-words.ts'
 import { pathTo } from '../../../../link/page/paths.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { HostCommand } from '../../../../../shared/wire/messages.ts'
-import type { AskedQuestion } from '../../../../../shared/wire/question.ts'
+import type { HostCommand } from '#shared/wire/messages.ts'
+import type { AskedQuestion } from '#shared/wire/question.ts'
 import { Button } from '../../../../components/index.ts'
 import { texts as direct } from '../../../../texts/direct.ts'
 import { texts } from '../../../../texts/vote.ts'

@@ -1,5 +1,5 @@
-import { MINUTES_USUAL } from '../../../../../shared/classroom/round-length.ts'
-import type { Cue } from '../../../../../shared/classroom/session/plan.ts'
+import { MINUTES_USUAL } from '#shared/classroom/round-length.ts'
+import type { Cue } from '#shared/classroom/session/plan.ts'
 
 /** Changes to the lists of a plan. */
 

@@ -1,5 +1,5 @@
-import { SESSION_BYTES_MAX, SESSION_FORMAT } from '../../../../../shared/classroom/session/plan.ts'
-import type { Expected, SessionError } from '../../../../../shared/lesson/sessions/read-plan.ts'
+import { SESSION_BYTES_MAX, SESSION_FORMAT } from '#shared/classroom/session/plan.ts'
+import type { Expected, SessionError } from '#shared/lesson/sessions/read-plan.ts'
 import { texts } from '../../../../texts/session.ts'
 
 const words = texts.wrong

@@ -1,16 +1,16 @@
-import { ROUND_MINUTES_MAX } from '../../../../../shared/classroom/limits.ts'
+import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
 import {
   CUE_KINDS,
   CUES_MAX,
   STEP_KINDS,
   STEP_MINUTES_MAX,
   STEP_WORDS_LENGTH_MAX,
-} from '../../../../../shared/classroom/session/plan.ts'
-import type { Cue, SessionPlan, SessionStep } from '../../../../../shared/classroom/session/plan.ts'
-import { RESULT_PARTS } from '../../../../../shared/classroom/session/shown.ts'
-import { CARD_IDS, isCardId } from '../../../../../shared/lesson/cards/ids.ts'
-import { hasShortForm } from '../../../../../shared/lesson/sessions/cues.ts'
-import { SHEET_IDS } from '../../../../../shared/lesson/sheets/ids.ts'
+} from '#shared/classroom/session/plan.ts'
+import type { Cue, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
+import { RESULT_PARTS } from '#shared/classroom/session/shown.ts'
+import { CARD_IDS, isCardId } from '#shared/lesson/cards/ids.ts'
+import { hasShortForm } from '#shared/lesson/sessions/cues.ts'
+import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../../../components/index.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
 import { deck } from '../../../../localized/cards.ts'

@@ -6,7 +6,7 @@ import type { Geometry } from '../geometry.ts'
 import { horizonAt } from '../picture.ts'
 import type { Picture } from '../picture.ts'
 import { dots, hatch } from './textures.ts'
-import { clockText } from '../../../../../shared/i18n/format.ts'
+import { clockText } from '#shared/i18n/format.ts'
 
 /** Px from one time to the next on the axis, at least. */
 const tickPxMin = 92

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '../../../../../shared/missions/index.ts'
+import { scenarios } from '#shared/missions/index.ts'
 import { failuresOf } from '../../../shrink/failing.ts'
 import { crewOfFile, searchMisconceptions } from './searched.ts'
 import { engineMissions } from '../../../../missions.ts'
