@@ -121,6 +121,7 @@ export default defineConfig({
     eqeqeq: 'error',
     'max-lines': ['warn', { max: 600 }],
     'no-var': 'error',
+    'one-var': ['error', 'never'],
     'prefer-const': 'error',
     'import/no-cycle': ['error', { ignoreTypes: false }],
     'typescript/await-thenable': 'error',

@@ -30,8 +30,8 @@ function asked(): Set<string> {
 function mark(names: ReadonlySet<string>): void {
   const marks = new Map([...document.querySelectorAll(`[${MARK}]`)].map(element => [element, new Set<string>()]))
   for (const name of names) {
-    const inner = decodeURIComponent(name),
-      isChild = inner.startsWith('>')
+    const inner = decodeURIComponent(name)
+    const isChild = inner.startsWith('>')
     for (const found of document.querySelectorAll(isChild ? inner.slice(1) : inner))
       for (let up = found.parentElement; up !== null; up = isChild ? null : up.parentElement)
         marks.set(up, (marks.get(up) ?? new Set<string>()).add(name))

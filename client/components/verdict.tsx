@@ -17,8 +17,8 @@ export interface VerdictProps {
  * asked of it, or there is nothing to say yet.
  */
 export function Verdict({ objective, value, words = false, missedOnly = false }: VerdictProps) {
-  const met = meets({ objective }, value),
-    said = met === true ? texts.met : texts.missed
+  const met = meets({ objective }, value)
+  const said = met === true ? texts.met : texts.missed
   if (met === null || (met && missedOnly)) return null
   return (
     <span class={met ? 'verdict' : 'verdict is-missed'}>

@@ -42,16 +42,16 @@ export function peerWords(
   own: NodeId,
   { id, believed, silentMs, held }: PeerSight,
 ): [believed: string, was: string] {
-  const say = texts.sight,
-    state = sight.nodes.find(node => node.id === id)?.state ?? 'ok',
-    how =
-      state !== 'ok' || sight.error?.kind === 'alone'
-        ? state
-        : isClosed(sight, id, own)
-          ? 'cutOff'
-          : isClosed(sight, own, id)
-            ? 'deaf'
-            : 'ok'
+  const say = texts.sight
+  const state = sight.nodes.find(node => node.id === id)?.state ?? 'ok'
+  const how =
+    state !== 'ok' || sight.error?.kind === 'alone'
+      ? state
+      : isClosed(sight, id, own)
+        ? 'cutOff'
+        : isClosed(sight, own, id)
+          ? 'deaf'
+          : 'ok'
   return [
     silentMs === null
       ? say.never(id)
@@ -65,8 +65,8 @@ const verdictOf = ({ verdict, isByRule }: Extract<Moment, { kind: 'decision' }>)
 
 /** What happened at a moment, and why it counted. */
 export function momentWords(moment: Moment, scenario: Scenario): [what: string, why: string] {
-  const say = texts.moment,
-    broke = moment.cost > 0 ? `${say.broke} ${say.cost(moment.cost)}` : say.broke
+  const say = texts.moment
+  const broke = moment.cost > 0 ? `${say.broke} ${say.cost(moment.cost)}` : say.broke
   switch (moment.kind) {
     case 'decision':
       return [moment.review.did, `${moment.review.was} ${moment.broke === null ? verdictOf(moment) : broke}`.trim()]

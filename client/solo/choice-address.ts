@@ -16,16 +16,16 @@ export const LENGTHS: readonly number[] = [2, 3, 5, 10]
 
 /** What an address asks for, e.g. `?mission=heartbeat&seed=7`; what it does not say, or says wrongly, is left out. */
 export function choiceIn(search: string, missions: { readonly [id: string]: Scenario }): Partial<SoloChoice> {
-  const asked = new URLSearchParams(search),
-    id = asked.get('mission') ?? '',
-    mission = Object.hasOwn(missions, id) ? missions[id] : undefined
-  const seed = Number(asked.get('seed')),
-    nodes = Number(asked.get('nodes')),
-    minutes = Number(asked.get('minutes')),
-    role = Object.keys(mission?.lesson.roles ?? {}).find(one => one === asked.get('role')),
-    position = asked.get('position') ?? '',
-    start = positionOf(mission, position),
-    level = LEVELS.find(one => one === asked.get('level'))
+  const asked = new URLSearchParams(search)
+  const id = asked.get('mission') ?? ''
+  const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
+  const seed = Number(asked.get('seed'))
+  const nodes = Number(asked.get('nodes'))
+  const minutes = Number(asked.get('minutes'))
+  const role = Object.keys(mission?.lesson.roles ?? {}).find(one => one === asked.get('role'))
+  const position = asked.get('position') ?? ''
+  const start = positionOf(mission, position)
+  const level = LEVELS.find(one => one === asked.get('level'))
   const said = (name: 'chaos' | 'hidden'): Partial<SoloChoice> =>
     asked.has(name) ? { [name]: asked.get(name) === 'yes' } : {}
   return {

@@ -27,14 +27,14 @@ export type Cue = { do: 'pause'; node: NodeId } | { do: 'wake' } | { do: 'greet'
  */
 export function advance(before: Progress, self: HelloSelf): { now: Progress; cue: Cue } {
   const of = (id: NodeId | null) => (id === null ? undefined : self.memory.of[id])
-  const stay = { now: before, cue: null },
-    to = (step: Step, cue: Cue = null): { now: Progress; cue: Cue } => ({ now: { ...before, step }, cue })
-  const { first, slow } = before,
-    slowAskedMs = of(slow)?.askedAtMs ?? null
+  const stay = { now: before, cue: null }
+  const to = (step: Step, cue: Cue = null): { now: Progress; cue: Cue } => ({ now: { ...before, step }, cue })
+  const { first, slow } = before
+  const slowAskedMs = of(slow)?.askedAtMs ?? null
   switch (before.step) {
     case 'send': {
-      const greeted = self.peers.find(id => of(id)?.greeted === true) ?? null,
-        other = self.peers.find(id => id !== greeted) ?? null
+      const greeted = self.peers.find(id => of(id)?.greeted === true) ?? null
+      const other = self.peers.find(id => id !== greeted) ?? null
       return greeted === null || other === null
         ? stay
         : { now: { step: 'wait', first: greeted, slow: other }, cue: { do: 'pause', node: other } }

@@ -28,10 +28,10 @@ const IDEAS_LEAST = 2
 
 /** The wrong ideas that a single peer of this mission may hold. */
 export function ideasOf(mission: Scenario): string[] {
-  const all = Object.keys(mission.misconceptions),
-    own = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, showsInOne }]) =>
-      heldBy === 'one' || showsInOne === true ? id : [],
-    )
+  const all = Object.keys(mission.misconceptions)
+  const own = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, showsInOne }]) =>
+    heldBy === 'one' || showsInOne === true ? id : [],
+  )
   return own.length < IDEAS_LEAST ? all : own
 }
 
@@ -48,10 +48,10 @@ export interface Undealt {
 
 /** The clues of the first lap, where a bot plays for the player, or a student who does nothing. */
 function cluesIn({ scenario, seed, settings, steps }: Undealt, { node, belief }: Hidden, player: PlayedBy): number {
-  const diaries = watchDiaries(scenario, 0),
-    leaders = watchLeaders(scenario),
-    plan = new RunningPlan(steps),
-    untilMs = Math.min(settings.durationMs, LAP_MS)
+  const diaries = watchDiaries(scenario, 0)
+  const leaders = watchLeaders(scenario)
+  const plan = new RunningPlan(steps)
+  const untilMs = Math.min(settings.durationMs, LAP_MS)
   const sink = (fact: Fact): void => {
     leaders.take(fact)
     diaries.take(fact, sim)
@@ -74,14 +74,14 @@ function cluesIn({ scenario, seed, settings, steps }: Undealt, { node, belief }:
  * they play well or not at all; one with a clue to spare is taken first. Null where none shows twice.
  */
 export function hiddenOf(round: Undealt): Hidden | null {
-  const drawn = (name: string): number => drawBetween(round.seed, 'hidden idea', hashText(name), 0, 0, 1_000_000),
-    shuffled = (names: readonly string[]): string[] => names.toSorted((a, b) => drawn(a) - drawn(b))
+  const drawn = (name: string): number => drawBetween(round.seed, 'hidden idea', hashText(name), 0, 0, 1_000_000)
+  const shuffled = (names: readonly string[]): string[] => names.toSorted((a, b) => drawn(a) - drawn(b))
   let barely: Hidden | null = null
   for (const belief of shuffled(ideasOf(round.scenario)))
     for (const node of shuffled(nodeIds(round.settings.nodes).slice(1))) {
-      const hidden = { node, belief },
-        played = cluesIn(round, hidden, 'bot'),
-        clues = played < CLUES_LEAST ? 0 : Math.min(played, cluesIn(round, hidden, 'student'))
+      const hidden = { node, belief }
+      const played = cluesIn(round, hidden, 'bot')
+      const clues = played < CLUES_LEAST ? 0 : Math.min(played, cluesIn(round, hidden, 'student'))
       if (clues > CLUES_LEAST) return hidden
       if (clues === CLUES_LEAST) barely ??= hidden
     }

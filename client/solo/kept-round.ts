@@ -17,9 +17,9 @@ export const textOfRound = ({ choice, soFar, link: { sim } }: Solo): string =>
  * would make another round.
  */
 export function roundInText(text: string, choice: Omit<SoloChoice, 'seed' | 'level' | 'nodes'>): Solo | null {
-  const [time = '', ...lines] = text.split('\n'),
-    [untilMs = NaN, before] = time.split(' ').map(Number),
-    recording = untilMs >= 0 ? playableIn(lines.join('\n')) : null
+  const [time = '', ...lines] = text.split('\n')
+  const [untilMs = NaN, before] = time.split(' ').map(Number)
+  const recording = untilMs >= 0 ? playableIn(lines.join('\n')) : null
   if (recording === null) return null
   const { seed, settings } = recording.header
   return startSolo(
@@ -45,8 +45,8 @@ export function forgetRound(): void {
 
 /** Takes up the round that this tab played at this address; null where there is none, and as `roundInText` says. */
 export function resumeRound(search: string, missions: { readonly [id: string]: Scenario }): Solo | null {
-  const [address, ...lines] = (keptInTab('practice') ?? '').split('\n'),
-    { mission, minutes, chaos = false, hidden = false, role } = choiceIn(search, missions)
+  const [address, ...lines] = (keptInTab('practice') ?? '').split('\n')
+  const { mission, minutes, chaos = false, hidden = false, role } = choiceIn(search, missions)
   if (address !== search || mission === undefined || minutes === undefined) return null
   return roundInText(lines.join('\n'), { mission, minutes, chaos, hidden, role })
 }

@@ -60,8 +60,8 @@ function seatOf({ mission, hidden, again, position, nodes }: SoloChoice): number
 
 /** The round that a choice stands for, with bots at all seats but the page's. */
 export function undealtOf(choice: SoloChoice): Undealt {
-  const { mission, seed, chaos, again } = choice,
-    { settings, steps } = roundAlone(mission, choice, seatOf(choice))
+  const { mission, seed, chaos, again } = choice
+  const { settings, steps } = roundAlone(mission, choice, seatOf(choice))
   return {
     scenario: mission,
     seed,
@@ -85,20 +85,20 @@ export function dealt(choice: SoloChoice): SoloChoice | null {
 
 /** Begins a round in this page, or takes up one that was `played` so far. */
 export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
-  const { mission, seed } = choice,
-    ids = nodeIds(choice.nodes),
-    seat = seatOf(choice),
-    round = undealtOf(choice),
-    hidden = choice.hidden ? hiddenOf(round) : null,
-    settings =
-      hidden === null ? round.settings : { ...round.settings, beliefs: { [ids.indexOf(hidden.node)]: hidden.belief } },
-    diaries = watchDiaries(mission, seat)
-  const watch = watchQuality(mission, () => own.link.sim),
-    score = newScore(ids),
-    earned = watchEarned(mission, { seed, settings }),
-    trials = watchTrials(mission, { seed, settings }),
-    breaches: FactOf<'breached'>[] = [],
-    over = signal(false)
+  const { mission, seed } = choice
+  const ids = nodeIds(choice.nodes)
+  const seat = seatOf(choice)
+  const round = undealtOf(choice)
+  const hidden = choice.hidden ? hiddenOf(round) : null
+  const settings =
+    hidden === null ? round.settings : { ...round.settings, beliefs: { [ids.indexOf(hidden.node)]: hidden.belief } }
+  const diaries = watchDiaries(mission, seat)
+  const watch = watchQuality(mission, () => own.link.sim)
+  const score = newScore(ids)
+  const earned = watchEarned(mission, { seed, settings })
+  const trials = watchTrials(mission, { seed, settings })
+  const breaches: FactOf<'breached'>[] = []
+  const over = signal(false)
   const own = localGame(
     {
       ...round,

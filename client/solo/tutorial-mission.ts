@@ -61,16 +61,16 @@ function peerView(self: HelloSelf, id: NodeId): PeerView {
 }
 
 function nowWords(self: HelloSelf): string | null {
-  const owes = overdue(self),
-    left = self.peers.filter(id => !known(self, id).greeted)
+  const owes = overdue(self)
+  const left = self.peers.filter(id => !known(self, id).greeted)
   return owes !== null ? say.owes(owes) : left.length > 0 ? say.notGreeted(left.join(' ')) : null
 }
 
 function view(self: HelloSelf): StudentView {
-  const waits = self.peers.find(id => known(self, id).askedAtMs !== null && known(self, id).belief === 'alive'),
-    fromMs = waits === undefined ? null : known(self, waits).askedAtMs
-  const heard = self.peers.filter(id => known(self, id).heardAtMs !== null),
-    doubted = self.peers.filter(id => known(self, id).belief === 'suspected')
+  const waits = self.peers.find(id => known(self, id).askedAtMs !== null && known(self, id).belief === 'alive')
+  const fromMs = waits === undefined ? null : known(self, waits).askedAtMs
+  const heard = self.peers.filter(id => known(self, id).heardAtMs !== null)
+  const doubted = self.peers.filter(id => known(self, id).belief === 'suspected')
   return {
     role: '',
     fill: 'empty',

@@ -68,10 +68,10 @@ export function play(name: SoundName): void {
 }
 
 function tone(audio: AudioContext, { type, fromHz, toHz, ms, gain }: Tone): void {
-  const source = audio.createOscillator(),
-    volume = audio.createGain(),
-    from = audio.currentTime,
-    to = from + ms / 1_000
+  const source = audio.createOscillator()
+  const volume = audio.createGain()
+  const from = audio.currentTime
+  const to = from + ms / 1_000
   source.type = type
   source.frequency.setValueAtTime(fromHz, from)
   source.frequency.exponentialRampToValueAtTime(toHz, to)
@@ -84,15 +84,15 @@ function tone(audio: AudioContext, { type, fromHz, toHz, ms, gain }: Tone): void
 
 /** Noise in a band, in grains that fade: paper, or glass. */
 function noise(audio: AudioContext, { lowHz, highHz, ms, gain, grains }: Noise): void {
-  const length = Math.ceil((audio.sampleRate * ms) / 1_000),
-    buffer = audio.createBuffer(1, length, audio.sampleRate),
-    samples = buffer.getChannelData(0)
+  const length = Math.ceil((audio.sampleRate * ms) / 1_000)
+  const buffer = audio.createBuffer(1, length, audio.sampleRate)
+  const samples = buffer.getChannelData(0)
   for (let at = 0; at < length; at += 1)
     samples[at] = (Math.random() * 2 - 1) * (1 - (((at * grains) / length) % 1)) * (1 - at / length)
-  const source = audio.createBufferSource(),
-    low = audio.createBiquadFilter(),
-    high = audio.createBiquadFilter(),
-    volume = audio.createGain()
+  const source = audio.createBufferSource()
+  const low = audio.createBiquadFilter()
+  const high = audio.createBiquadFilter()
+  const volume = audio.createGain()
   source.buffer = buffer
   low.type = 'highpass'
   low.frequency.value = lowHz

@@ -1,8 +1,8 @@
 import type { Spot, StagePacket } from './scene.ts'
 
 /** Durations of the picture, not of the game. */
-export const departShownMs = 900,
-  arriveShownMs = 420
+export const departShownMs = 900
+export const arriveShownMs = 420
 /** A leaving packet fades here, whatever becomes of it; a lost one ends here. Shares of the way. */
 export const fadeShare = 0.55
 const arriveFromShare = 0.8
@@ -35,13 +35,13 @@ export function flightAt(
 ): Flight | null {
   const share = shareAt(packet, nowMs, reducedMotion, endShare)
   if (share === null) return null
-  const dx = to.x - from.x,
-    dy = to.y - from.y,
-    length = Math.hypot(dx, dy) || 1
+  const dx = to.x - from.x
+  const dy = to.y - from.y
+  const length = Math.hypot(dx, dy) || 1
   // The way runs from edge to edge, so that nothing hides under a node.
-  const start = from.r + 10,
-    travel = Math.max(0, length - from.r - to.r - 20),
-    along = start + travel * share
+  const start = from.r + 10
+  const travel = Math.max(0, length - from.r - to.r - 20)
+  const along = start + travel * share
   into.x = from.x + (dx / length) * along
   into.y = from.y + (dy / length) * along
   into.angle = Math.atan2(dy, dx)
@@ -56,17 +56,17 @@ export function flightAt(
 export function shareAtLine(from: Spot, to: Spot, line: readonly [Point, Point], halfPx: number): number | null {
   const [a, b] = line
   const side = (at: Point): number => (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x)
-  const here = side(from),
-    there = side(to)
+  const here = side(from)
+  const there = side(to)
   if (here * there >= 0) return null
-  const length = Math.hypot(to.x - from.x, to.y - from.y),
-    travel = Math.max(1, length - from.r - to.r - 20)
+  const length = Math.hypot(to.x - from.x, to.y - from.y)
+  const travel = Math.max(1, length - from.r - to.r - 20)
   return Math.max(0, Math.min(1, ((length * here) / (here - there) - halfPx - from.r - 10) / travel))
 }
 
 /** Packets that wait on one link stand in line, this far apart; beyond the last place they share it. */
-const placePx = 11,
-  placesMost = 6
+const placePx = 11
+const placesMost = 6
 
 /** Moves a waiting packet to its place in line: the first at the end of the way, the others behind it. */
 export function queueAt(packet: StagePacket, place: number, flight: Flight): void {
@@ -86,8 +86,8 @@ function shareAt(packet: StagePacket, nowMs: number, reducedMotion: boolean, end
   const t = (nowMs - departMs) / lastsMs
   if (t < 0 || t > 1) return null
   if (reducedMotion) return Math.min(fadeShare, endShare)
-  const [from, to] = packet.part ?? WHOLE,
-    share = from + (to - from) * t
+  const [from, to] = packet.part ?? WHOLE
+  const share = from + (to - from) * t
   return fate === 'fades' ? t * fadeShare : fate === 'lost' ? Math.min(share, endShare) : share
 }
 

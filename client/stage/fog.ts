@@ -12,9 +12,9 @@ export interface Clearing {
 
 /** How many dot sizes there are. Few enough that one path a size is drawn. */
 const fogSteps = 9
-const pitchPx = 11,
-  radiusPxMax = 7.2,
-  tiltRadians = 0.35
+const pitchPx = 11
+const radiusPxMax = 7.2
+const tiltRadians = 0.35
 
 const smooth = (from: number, to: number, x: number): number => {
   const t = Math.min(1, Math.max(0, (x - from) / (to - from)))
@@ -51,9 +51,9 @@ export function paintFog(
   clearings: readonly Clearing[],
   colour: string,
 ): void {
-  const cos = Math.cos(tiltRadians),
-    sin = Math.sin(tiltRadians),
-    reach = Math.ceil(Math.hypot(width, height) / pitchPx / 1.7) + 1
+  const cos = Math.cos(tiltRadians)
+  const sin = Math.sin(tiltRadians)
+  const reach = Math.ceil(Math.hypot(width, height) / pitchPx / 1.7) + 1
   const paths = Array.from({ length: fogSteps + 1 }, () => new Path2D())
   context.save()
   context.fillStyle = colour
@@ -65,11 +65,11 @@ export function paintFog(
     let barFrom: number | null = null
     for (let column = -reach; column <= reach + 1; column += 1) {
       const u = (column + (row % 2 === 0 ? 0 : 0.5)) * pitchPx
-      const x = width / 2 + u * cos - v * sin,
-        y = height / 2 + u * sin + v * cos
+      const x = width / 2 + u * cos - v * sin
+      const y = height / 2 + u * sin + v * cos
       const isSeen = column <= reach && x >= -8 && y >= -8 && x <= width + 8 && y <= height + 8
-      const step = isSeen ? Math.round(ignoranceAt(clearings, x, y) * fogSteps) : 0,
-        radius = (radiusPxMax * step) / fogSteps
+      const step = isSeen ? Math.round(ignoranceAt(clearings, x, y) * fogSteps) : 0
+      const radius = (radiusPxMax * step) / fogSteps
       if (step === fogSteps) {
         barFrom ??= u
         continue

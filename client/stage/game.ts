@@ -9,8 +9,8 @@ import type { StageHandle, StageOptions } from './scene.ts'
 /** How often a scene is looked at for what does not move by itself. */
 const pollMs = 100
 /** WebGL is on trial for so long, and has to draw so many frames a second. */
-const trialMs = 3000,
-  framesPerSecondMin = 24
+const trialMs = 3000
+const framesPerSecondMin = 24
 
 /** A stage drawn with one renderer. */
 export type Game = Omit<StageHandle, 'rendererName'>
@@ -25,21 +25,21 @@ export function startGame(
   renderer: 'webgl' | 'canvas',
   onSlow: () => void,
 ): Game {
-  const palette = readPalette(host),
-    pixelScale = Math.min(2, devicePixelRatio || 1),
-    size = { width: Math.max(1, host.clientWidth), height: Math.max(1, host.clientHeight) },
-    trial = { fromMs: 0, frames: 0 }
-  let placed = placeScene(options.scene(), size),
-    /** Null until Phaser has begun, and once it is over. */
-    picture: Picture | null = null
+  const palette = readPalette(host)
+  const pixelScale = Math.min(2, devicePixelRatio || 1)
+  const size = { width: Math.max(1, host.clientWidth), height: Math.max(1, host.clientHeight) }
+  const trial = { fromMs: 0, frames: 0 }
+  let placed = placeScene(options.scene(), size)
+  /** Null until Phaser has begun, and once it is over. */
+  let picture: Picture | null = null
 
   const poll = (): void => {
     if (!picture) return
     const scene = options.scene()
     placed = placeScene(scene, size)
-    const differs = drawStill(picture, scene, placed) || scene.viewport === 'student',
-      isMoving = drawMoving(picture, scene, placed) > 0 && !scene.frozen,
-      isOnTrial = renderer === 'webgl' && performance.now() - trial.fromMs < trialMs
+    const differs = drawStill(picture, scene, placed) || scene.viewport === 'student'
+    const isMoving = drawMoving(picture, scene, placed) > 0 && !scene.frozen
+    const isOnTrial = renderer === 'webgl' && performance.now() - trial.fromMs < trialMs
     if (isMoving || isOnTrial || pointer.isCutDrawing()) game.loop.wake()
     else {
       game.loop.sleep()

@@ -8,11 +8,11 @@ const ASIDE = 140
  * A student's stage that is lower or narrower has no room for an ellipse with words below each node. `lowPx` stands in
  * `small-round.css` too: from there on a node has one line of words.
  */
-const lowPx = 400,
-  narrowPx = 560
+const lowPx = 400
+const narrowPx = 560
 /** The ring round a node, and its words below: one line, or two. */
-const ringPx = 10,
-  linePx = 18
+const ringPx = 10
+const linePx = 18
 
 /**
  * Where nodes stand. A student stands in the middle, peers on an ellipse round it in the order given;
@@ -30,8 +30,8 @@ export function layoutNodes(
   if (own && scene.framed === true) return roundDrawing(own, ring, width, height)
   const base = Math.max(12, Math.min(width / 7, height / 7))
   // Labels hang below a node, so the ellipse sits a little high.
-  const labelPx = scene.bare === true ? 16 : 44,
-    center = { x: width / 2, y: height * (own ? 0.5 : scene.bare === true ? 0.53 : 0.47) }
+  const labelPx = scene.bare === true ? 16 : 44
+  const center = { x: width / 2, y: height * (own ? 0.5 : scene.bare === true ? 0.53 : 0.47) }
   if (own) spots[own.id] = { ...center, r: Math.min(66, base * 0.82) }
   const r = Math.min(own ? 34 : 30, base * 0.5) * (ring.length > 8 ? 0.75 : 1)
   const reach = { x: Math.max(r * 2, width / 2 - r * 2.6 - 28), y: Math.max(r * 2, height / 2 - r * 2 - labelPx) }
@@ -47,12 +47,12 @@ export function layoutNodes(
     }
   // Two of a kind stand left and right. In a student's ring of six nobody stands right above or below the own node.
   // From above no node stands right over another: on a low stage its name would cover that one.
-  const isStaggered = !own && scene.bare !== true && ring.length > 4,
-    turn = ring.length === 2 || (own && ring.length === 6) ? 0 : isStaggered ? 0.25 : 0.5
+  const isStaggered = !own && scene.bare !== true && ring.length > 4
+  const turn = ring.length === 2 || (own && ring.length === 6) ? 0 : isStaggered ? 0.25 : 0.5
   ring.forEach((node, index) => {
     const angle = (Math.PI * 2 * (index + turn)) / ring.length - Math.PI
-    const x = Math.cos(angle) * Math.min(reach.x, 340),
-      y = Math.sin(angle) * Math.min(reach.y, 230)
+    const x = Math.cos(angle) * Math.min(reach.x, 340)
+    const y = Math.sin(angle) * Math.min(reach.y, 230)
     // Labels of peers above and below would cover the own node: they keep to the side of it.
     const aside = own && ring.length <= 6 && Math.abs(y) > r ? Math.min(reach.x, ASIDE) : 0
     spots[node.id] = { x: center.x + Math.sign(x) * Math.max(Math.abs(x), aside), y: center.y + y, r }
@@ -64,9 +64,9 @@ export function layoutNodes(
  * Peers on a small stage: above and below the middle on either side, and one farther out on each side that has a third.
  */
 function inRows(ids: readonly string[], r: number, width: number, height: number): Record<string, Spot> {
-  const up = height / 2 - r - ringPx * 2 - linePx * (height < lowPx ? 1 : 2),
-    near = width * (ids.length > 4 ? 0.21 : 0.28),
-    far = Math.max(near + r * 2, width / 2 - r * 2.6 - 28)
+  const up = height / 2 - r - ringPx * 2 - linePx * (height < lowPx ? 1 : 2)
+  const near = width * (ids.length > 4 ? 0.21 : 0.28)
+  const far = Math.max(near + r * 2, width / 2 - r * 2.6 - 28)
   // Clockwise from the left, as on the ellipse: two stand left and right, three leave one corner free.
   const places = [
     [-1, 0],
@@ -93,13 +93,13 @@ const framedPx = { height: 540, width: 680, wordless: 350 }
 
 /** On a stage with a drawing: the size of a peer, the heights of the two rows of nodes, and the room between them. */
 export function frameOf(width: number, height: number) {
-  const isSmall = height < framedPx.height || width < framedPx.width,
-    r = isSmall ? 17 : 25,
-    isWordless = height < framedPx.wordless,
-    belowPx = r + ringPx + (isWordless ? 0 : linePx * (isSmall ? 1 : 2) + 12),
-    upperY = r + ringPx + 2,
-    lowerY = height - belowPx - (isSmall ? 0 : 8),
-    top = upperY + belowPx
+  const isSmall = height < framedPx.height || width < framedPx.width
+  const r = isSmall ? 17 : 25
+  const isWordless = height < framedPx.wordless
+  const belowPx = r + ringPx + (isWordless ? 0 : linePx * (isSmall ? 1 : 2) + 12)
+  const upperY = r + ringPx + 2
+  const lowerY = height - belowPx - (isSmall ? 0 : 8)
+  const top = upperY + belowPx
   return {
     r,
     upperY,
@@ -115,9 +115,9 @@ function roundDrawing(
   width: number,
   height: number,
 ): Record<string, Spot> {
-  const { r, upperY, lowerY } = frameOf(width, height),
-    far = Math.min(width * 0.385, 480),
-    at = ({ side, isAbove }: Corner): Spot => ({ x: width / 2 + side * far, y: isAbove ? upperY : lowerY, r })
+  const { r, upperY, lowerY } = frameOf(width, height)
+  const far = Math.min(width * 0.385, 480)
+  const at = ({ side, isAbove }: Corner): Spot => ({ x: width / 2 + side * far, y: isAbove ? upperY : lowerY, r })
   return Object.fromEntries([
     [own.id, { x: width / 2, y: lowerY - r * 0.15, r: r * 1.3 }],
     ...peers.map(({ id }, index) => [id, at(cornerOf(index, peers.length))]),
@@ -126,8 +126,8 @@ function roundDrawing(
 
 /** The node under a point, or null. Fingers get some slack. */
 export function nodeAt(spots: Record<string, Spot>, x: number, y: number): string | null {
-  let best: string | null = null,
-    bestDistance = Infinity
+  let best: string | null = null
+  let bestDistance = Infinity
   for (const [id, spot] of Object.entries(spots)) {
     const distance = Math.hypot(spot.x - x, spot.y - y)
     if (distance <= Math.max(22, spot.r + 6) && distance < bestDistance) {
@@ -168,10 +168,10 @@ export function cutLine(
   const [left, right] = [sides[0].flatMap(id => spots[id] ?? []), sides[1].flatMap(id => spots[id] ?? [])]
   let best = { gap: -Infinity, at: width / 2, x: 1, y: 0 }
   for (let step = 0; step < 72; step += 1) {
-    const x = Math.cos((step * Math.PI) / 36),
-      y = Math.sin((step * Math.PI) / 36)
-    const near = Math.max(...left.map(spot => spot.x * x + spot.y * y + spot.r)),
-      far = Math.min(...right.map(spot => spot.x * x + spot.y * y - spot.r))
+    const x = Math.cos((step * Math.PI) / 36)
+    const y = Math.sin((step * Math.PI) / 36)
+    const near = Math.max(...left.map(spot => spot.x * x + spot.y * y + spot.r))
+    const far = Math.min(...right.map(spot => spot.x * x + spot.y * y - spot.r))
     if (Number.isFinite(far - near) && far - near > best.gap) best = { gap: far - near, at: (near + far) / 2, x, y }
   }
   const reach = Math.hypot(width, height)
@@ -186,14 +186,14 @@ export function cutLine(
 
 /** The point at a share of what is seen of the way between two nodes. */
 export function between(from: Spot, to: Spot, share: number): { x: number; y: number } {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1,
-    part = (from.r + (length - from.r - to.r) * share) / length
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
+  const part = (from.r + (length - from.r - to.r) * share) / length
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
 }
 
 /** Half the length of a tear across a single link: at most so many px, and such a share of the link. */
-const linkTearPx = 30,
-  linkTearShare = 0.16
+const linkTearPx = 30
+const linkTearShare = 0.16
 
 /** A tear as it is drawn: which directions it parts, and its line. */
 export interface Tear {
@@ -211,16 +211,16 @@ export function tearsOf(
   width: number,
   height: number,
 ): Tear[] {
-  const line = cutLine(spots, cut.sides, width, height),
-    parts = sidesOfLine(spots, ...line)
+  const line = cutLine(spots, cut.sides, width, height)
+  const parts = sidesOfLine(spots, ...line)
   const same = (a: readonly string[], b: readonly string[]): boolean =>
     a.length === b.length && a.every(id => b.includes(id))
   if (parts !== null && cut.sides.some(side => same(side, parts[0])) && cut.sides.some(side => same(side, parts[1])))
     return [{ sides: cut.sides, line }]
   return cut.sides[0].flatMap(a =>
     cut.sides[1].flatMap((b): Tear[] => {
-      const from = spots[a],
-        to = spots[b]
+      const from = spots[a]
+      const to = spots[b]
       if (!from || !to) return []
       const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
       const half = Math.min(linkTearPx, length * linkTearShare)
@@ -264,8 +264,8 @@ export function cutLabelAt(
         const across = { x: (b.y - a.y) / length, y: (a.x - b.x) / length }
         // A flat line needs less room beside it than a steep one, since words are wide.
         const off = side * (cutWordsPx.off + Math.abs(across.x) * reach.x + Math.abs(across.y) * reach.y)
-        const x = a.x + ((b.x - a.x) * step) / 120 + across.x * off,
-          y = a.y + ((b.y - a.y) * step) / 120 + across.y * off
+        const x = a.x + ((b.x - a.x) * step) / 120 + across.x * off
+        const y = a.y + ((b.y - a.y) * step) / 120 + across.y * off
         if (
           x - reach.x < 8 ||
           x + reach.x > width - 8 ||

@@ -8,8 +8,8 @@ import type { StageHandle, StageOptions } from './scene.ts'
  */
 export function mountStage(host: HTMLElement, options: StageOptions): StageHandle {
   const { renderer: asked = 'auto' } = options
-  let renderer = asked === 'auto' ? (hardwareDraws() ? 'webgl' : 'canvas') : asked,
-    cutDrawing = false
+  let renderer = asked === 'auto' ? (hardwareDraws() ? 'webgl' : 'canvas') : asked
+  let cutDrawing = false
   const takeCanvas = (): void => {
     if (asked !== 'auto' || renderer === 'canvas') return
     game.destroy()

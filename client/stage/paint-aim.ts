@@ -27,21 +27,21 @@ export function paintAim(
     context.stroke()
   }
   for (const [a, b] of aim.links) {
-    const from = spots[a],
-      to = spots[b]
+    const from = spots[a]
+    const to = spots[b]
     if (!from || !to) continue
-    const dx = to.x - from.x,
-      dy = to.y - from.y,
-      length = Math.hypot(dx, dy) || 1,
-      ux = dx / length,
-      uy = dy / length
+    const dx = to.x - from.x
+    const dy = to.y - from.y
+    const length = Math.hypot(dx, dy) || 1
+    const ux = dx / length
+    const uy = dy / length
     const at = (along: number, beside: number) => ({
       x: from.x + ux * along - uy * beside,
       y: from.y + uy * along + ux * beside,
     })
-    const start = at(from.r + 14, besidePx),
-      tip = at(length - to.r - 14, besidePx),
-      neck = length - to.r - 14 - headPx
+    const start = at(from.r + 14, besidePx)
+    const tip = at(length - to.r - 14, besidePx)
+    const neck = length - to.r - 14 - headPx
     const wings = [at(neck, besidePx - 5), at(neck, besidePx + 5)] as const
     context.lineWidth = 2
     context.setLineDash([7, 5])

@@ -16,8 +16,8 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
       : node.state === 'suspected' || isDotted(node)
         ? palette['ink-3']
         : palette.ink
-  const lit = node.own ? palette.lamp : colour,
-    stroke = Math.max(2, r * 0.085)
+  const lit = node.own ? palette.lamp : colour
+  const stroke = Math.max(2, r * 0.085)
   const outline = (scale = 1): void => {
     context.beginPath()
     if (node.shape === 'square')
@@ -82,8 +82,8 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
   if (node.slow === true && node.state === 'ok')
     paintBadge(context, r, palette.fault, () => {
       // An hourglass.
-      const w = r * 0.15,
-        h = r * 0.2
+      const w = r * 0.15
+      const h = r * 0.2
       context.fillStyle = palette['on-fault']
       context.beginPath()
       context.moveTo(-w, -h)
@@ -98,9 +98,9 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
       paintText(context, '?', 0, 0, r * 0.56, palette.ground, palette.font),
     )
   if (node.tab !== null && r >= 12) {
-    const size = Math.max(12.2, r * 0.44),
-      width = size * (node.tab.length * 0.62 + 0.7),
-      height = size * 1.28
+    const size = Math.max(12.2, r * 0.44)
+    const width = size * (node.tab.length * 0.62 + 0.7)
+    const height = size * 1.28
     context.fillStyle = palette.ground
     context.strokeStyle = palette.edge
     context.lineWidth = 1.2
@@ -109,8 +109,8 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     paintText(context, node.tab, 0, r * 1.02, size, palette.ink, palette.mono)
   }
   if (node.selected) {
-    const q = r * 1.5,
-      arm = r * 0.45
+    const q = r * 1.5
+    const arm = r * 0.45
     context.strokeStyle = palette['lamp-ink']
     context.lineWidth = 3
     context.beginPath()

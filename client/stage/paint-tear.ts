@@ -9,20 +9,20 @@ export function paintTear(
   oneWay: boolean,
   palette: Palette,
 ): void {
-  const length = Math.hypot(to.x - from.x, to.y - from.y),
-    ux = (to.x - from.x) / length,
-    uy = (to.y - from.y) / length
-  const gap = 26 * Math.max(0.08, Math.min(1, progress)),
-    count = Math.round(length / 17)
+  const length = Math.hypot(to.x - from.x, to.y - from.y)
+  const ux = (to.x - from.x) / length
+  const uy = (to.y - from.y) / length
+  const gap = 26 * Math.max(0.08, Math.min(1, progress))
+  const count = Math.round(length / 17)
   const edge = (offset: number) =>
     Array.from({ length: count + 1 }, (_, index) => {
       // A fixed irregular zigzag: the same tear at every drawing.
-      const swing = (index % 2 === 0 ? 1 : -1) * (5 + ((index * 7919) % 13)) + offset,
-        at = (index / count) * length
+      const swing = (index % 2 === 0 ? 1 : -1) * (5 + ((index * 7919) % 13)) + offset
+      const at = (index / count) * length
       return { x: from.x + ux * at - uy * swing, y: from.y + uy * at + ux * swing }
     })
-  const left = edge(-gap / 2),
-    right = edge(gap / 2)
+  const left = edge(-gap / 2)
+  const right = edge(gap / 2)
   const trace = (points: readonly { x: number; y: number }[]): void =>
     points.forEach((point, index) =>
       index === 0 ? context.moveTo(point.x, point.y) : context.lineTo(point.x, point.y),

@@ -15,12 +15,12 @@ const packetReachPx = 26
 
 /** The packet on its way that is nearest to a point; null where none is near. */
 function packetAt({ packets, nowMs }: StageScene, spots: Record<string, Spot>, { x, y }: Point): StagePacket | null {
-  let best: StagePacket | null = null,
-    bestPx = packetReachPx
+  let best: StagePacket | null = null
+  let bestPx = packetReachPx
   const flight = { x: 0, y: 0, alpha: 0, angle: 0 }
   for (const packet of packets) {
-    const from = spots[packet.from],
-      to = spots[packet.to]
+    const from = spots[packet.from]
+    const to = spots[packet.to]
     if (!from || !to || packet.fate === 'lost' || packet.waits !== undefined) continue
     if (!flightAt(packet, nowMs, from, to, false, flight)) continue
     const awayPx = Math.hypot(flight.x - x, flight.y - y)
@@ -48,13 +48,13 @@ export function followPointer(
   spots: () => Record<string, Spot>,
   showLine: (line: readonly [Point, Point] | null) => void,
 ): Pointer {
-  let cutDrawing = false,
-    from: Point | null = null,
-    aimed = 'null'
+  let cutDrawing = false
+  let from: Point | null = null
+  let aimed = 'null'
   const pointOf = (event: PointerEvent): Point => {
-    const box = host.getBoundingClientRect(),
-      // The screen of a node that stands still is shown smaller.
-      scale = box.width / host.offsetWidth
+    const box = host.getBoundingClientRect()
+    // The screen of a node that stands still is shown smaller.
+    const scale = box.width / host.offsetWidth
     return { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale }
   }
   /** The two sides that the line from where it began would part, once it is long enough to be meant. */
@@ -70,9 +70,11 @@ export function followPointer(
     showLine(null)
     aimAt(null)
   }
-  const listening = new AbortController(),
-    on = (type: 'pointerdown' | 'pointermove' | 'pointerup' | 'pointercancel', act: (event: PointerEvent) => void) =>
-      host.addEventListener(type, act, listening)
+  const listening = new AbortController()
+  const on = (
+    type: 'pointerdown' | 'pointermove' | 'pointerup' | 'pointercancel',
+    act: (event: PointerEvent) => void,
+  ) => host.addEventListener(type, act, listening)
   on('pointerdown', event => {
     const at = pointOf(event)
     if (cutDrawing) {

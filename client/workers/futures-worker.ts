@@ -27,8 +27,8 @@ async function missionNamed(id: string): Promise<Scenario> {
 }
 
 async function readyFor(plan: ForkPlan): Promise<(n: number) => string[]> {
-  const key = JSON.stringify(plan),
-    known = ready.get(key)
+  const key = JSON.stringify(plan)
+  const known = ready.get(key)
   if (known !== undefined) return known
   if (round === null) throw new Error('a round comes first')
   const made = futuresOf(originOf(await round.mission, round.round, plan.atMs), plan)

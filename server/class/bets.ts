@@ -18,14 +18,14 @@ export async function placeBet(
   seq: number,
   placed: PlacedBet,
 ): Promise<string | null> {
-  const author = authorOf(id),
-    before = log.sent(author, seq)
+  const author = authorOf(id)
+  const before = log.sent(author, seq)
   if (before !== undefined) return before.then(() => null)
-  const at = seatOf(record, id),
-    cluster = round?.clusters[at?.cluster ?? -1]
+  const at = seatOf(record, id)
+  const cluster = round?.clusters[at?.cluster ?? -1]
   if (at === null || round === null || cluster === undefined || cluster.ended) return 'No round is being played.'
-  const counts = placedAt.get(cluster) ?? [],
-    count = counts[at.seat] ?? 0
+  const counts = placedAt.get(cluster) ?? []
+  const count = counts[at.seat] ?? 0
   if (betOf(cluster.scenario, placed) === null || count * QUIET_MS > cluster.nowMs) return 'This question is closed.'
   counts[at.seat] = count + 1
   placedAt.set(cluster, counts)

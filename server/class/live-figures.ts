@@ -112,11 +112,11 @@ export class LiveFigures {
   /** `known`: what was reckoned already, by cluster. */
   #tell(id: string, known: Map<number, FiguresTold>): void {
     const { record, connections } = this.#context
-    const at = seatOf(record, id),
-      cluster = at === null ? undefined : this.#clusters[at.cluster]
+    const at = seatOf(record, id)
+    const cluster = at === null ? undefined : this.#clusters[at.cluster]
     if (at === null || cluster === undefined || !this.#isTold(cluster)) return
-    const figures = known.get(at.cluster) ?? cluster.now(),
-      text = JSON.stringify(figures)
+    const figures = known.get(at.cluster) ?? cluster.now()
+    const text = JSON.stringify(figures)
     known.set(at.cluster, figures)
     if (this.#told.get(id) === text) return
     this.#told.set(id, text)

@@ -57,17 +57,17 @@ const TIME_TOLD_EVERY_MS = 10_000
  * travels. `isRead`: somebody new is about to read it, who has not counted before.
  */
 export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
-  const { record, round, here } = context,
-    { elapsedMs, ...others } = lobbyFields(context),
-    passedMs = elapsedMs - lobby.elapsedMs
+  const { record, round, here } = context
+  const { elapsedMs, ...others } = lobbyFields(context)
+  const passedMs = elapsedMs - lobby.elapsedMs
   const isTimeAlone =
     !others.paused &&
     passedMs >= 0 &&
     passedMs < TIME_TOLD_EVERY_MS * others.speed &&
     Object.entries(others).every(([name, value]) => lobby[name as keyof typeof others] === value)
   assign(lobby, isTimeAlone && !isRead ? others : { ...others, elapsedMs })
-  const clusters = lobbyClusters(context),
-    names = new Map(record.students.map(({ id, name }) => [id, name]))
+  const clusters = lobbyClusters(context)
+  const names = new Map(record.students.map(({ id, name }) => [id, name]))
   while (lobby.clusters.length > clusters.length) lobby.clusters.pop()
   for (const [index, { name, seats }] of clusters.entries()) {
     let cluster = lobby.clusters[index]

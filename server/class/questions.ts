@@ -123,14 +123,14 @@ export class Questions {
     asked: NonNullable<Asked>,
     given: { question: number | null; option: number; confidence: number },
   ): Promise<string | null> {
-    const context = this.#context,
-      before = context.log.sent(asked.author, asked.seq)
+    const context = this.#context
+    const before = context.log.sent(asked.author, asked.seq)
     if (before !== undefined) return before.then(() => null)
     if (given.question === null) return this.#foresee(id, asked, given)
     if (context.record.question?.answers !== undefined)
       return this.#answerAfter(id, { ...given, question: given.question })
-    const { question } = context.record,
-      at = seatOf(context.record, id)
+    const { question } = context.record
+    const at = seatOf(context.record, id)
     const cluster = context.round?.clusters[at?.cluster ?? -1]
     if (question === undefined || question.n !== given.question || !question.open) return 'This question is closed.'
     const answer = question.options[given.option]
@@ -159,8 +159,8 @@ export class Questions {
 
   /** An answer outside of a round: whoever is here gives one, with a seat or without. */
   async #answerAfter(id: string, given: { question: number } & Answer): Promise<string | null> {
-    const waiting = this.#waiting.get(id),
-      turn = waiting ?? this.#keep(id, given)
+    const waiting = this.#waiting.get(id)
+    const turn = waiting ?? this.#keep(id, given)
     turn.given = given
     const kept = await turn.kept
     if (!kept.ok) return kept.reason
@@ -188,13 +188,13 @@ export class Questions {
     asked: NonNullable<Asked>,
     given: { option: number; confidence: number },
   ): Promise<string | null> {
-    const { round, record } = this.#context,
-      at = seatOf(record, id),
-      cluster = round?.clusters[at?.cluster ?? -1]
+    const { round, record } = this.#context
+    const at = seatOf(record, id)
+    const cluster = round?.clusters[at?.cluster ?? -1]
     if (at === null || round === null || cluster === undefined || cluster.ended)
       return 'You have no seat in this round.'
-    const told = round.seatPages.toldAt(at.cluster, at.seat),
-      input = told === null ? null : foreseen(cluster, at.seat, told, given)
+    const told = round.seatPages.toldAt(at.cluster, at.seat)
+    const input = told === null ? null : foreseen(cluster, at.seat, told, given)
     if (input === null) return 'This question is closed.'
     await round.enter([cluster], atMs => ({ ...input, atMs }), asked)
     return null
@@ -219,12 +219,12 @@ export class Questions {
    * instructors see before they show it.
    */
   seenBy(viewer: Viewer): AskedQuestion | null {
-    const { record, here } = this.#context,
-      { question } = record
+    const { record, here } = this.#context
+    const { question } = record
     if (question === undefined) return null
-    const { n, text, options, open, first, right = null } = question,
-      shows = disclosureOf(question),
-      sees = viewer.role === 'host' ? 'answer' : shows
+    const { n, text, options, open, first, right = null } = question
+    const shows = disclosureOf(question)
+    const sees = viewer.role === 'host' ? 'answer' : shows
     const at = viewer.role === 'student' ? seatOf(record, viewer.id) : null
     const vote = (answers: Answers): Pick<AskedQuestion, 'tally' | 'own'> => ({
       tally: sees === 'nothing' ? null : votesOf(answers, options),
@@ -233,9 +233,9 @@ export class Questions {
         (at === null ? undefined : answers[`${at.cluster}.${at.seat}`]) ??
         null,
     })
-    const given = question.answers ?? Object.fromEntries(this.#answers),
-      answered = Object.keys(given).length,
-      { tally, own } = vote(given)
+    const given = question.answers ?? Object.fromEntries(this.#answers)
+    const answered = Object.keys(given).length
+    const { tally, own } = vote(given)
     const present =
       question.answers !== undefined
         ? here.size

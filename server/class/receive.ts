@@ -42,8 +42,8 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
       return answer(page, seq, () => Promise.resolve(null))
     }
     case 'look': {
-      const { cluster, seat } = message.body,
-        snapshot = who.role === 'host' ? (session.round?.seatPages.lookAt(cluster, seat) ?? null) : null
+      const { cluster, seat } = message.body
+      const snapshot = who.role === 'host' ? (session.round?.seatPages.lookAt(cluster, seat) ?? null) : null
       if (snapshot !== null) page.send('looked', { cluster, seat, snapshot })
       return
     }

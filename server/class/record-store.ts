@@ -84,8 +84,8 @@ export class RecordStore {
     const change = reckon(this.#record)
     if (!change.ok || change.record === this.#record) return change
     // Whatever begins or ends a round moves the session in the same write.
-    const nowMs = this.wallMs(),
-      record = followClass(change.record, nowMs)
+    const nowMs = this.wallMs()
+    const record = followClass(change.record, nowMs)
     try {
       await this.#store.updateBody(this.#classId, this.#ownerEpoch, record, nowMs)
     } catch (error) {

@@ -125,8 +125,8 @@ export class RoundLifecycle {
 
   /** Ends the round though nobody asked for it, and tells everybody why. */
   cutShort(text: string): void {
-    const round = this.current,
-      { connections } = this.#class
+    const round = this.current
+    const { connections } = this.#class
     if (round === null || round.over || this.#cutShort.has(round)) return
     this.#cutShort.add(round)
     // Not from within the write that went beyond a limit: that one keeps its place in the order.
@@ -177,9 +177,9 @@ export class RoundLifecycle {
   tellRecordings(): void {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
-    const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId })),
-      { scenario, position } = playing.setUp,
-      played = { round: playing.round, scenario, ...(position === undefined ? {} : { position }) }
+    const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
+    const { scenario, position } = playing.setUp
+    const played = { round: playing.round, scenario, ...(position === undefined ? {} : { position }) }
     this.#class.connections.toHosts('recordings', { ...played, recordings: all })
     for (const [id, page] of this.#class.connections.students) {
       const at = seatOf(this.#class.record, id)

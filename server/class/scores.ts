@@ -112,10 +112,10 @@ type Results = Pick<Tally, 'score' | 'quality' | 'wall'>
 
 /** What a tally says after the round, without the cluster that it was folded from. */
 function finalOf(tally: Results): Results {
-  const score = tally.score(),
-    open = tally.wall(true),
-    closed = tally.wall(false),
-    qualities: (QualityTold | null)[] = []
+  const score = tally.score()
+  const open = tally.wall(true)
+  const closed = tally.wall(false)
+  const qualities: (QualityTold | null)[] = []
   // A loop, since a callback that names the tally would keep it alive for as long as the functions below.
   for (let seat = 0; seat < CLUSTER_SIZE_MAX; seat++) qualities.push(tally.quality(seat))
   return { score: () => score, quality: seat => qualities[seat] ?? null, wall: isOpen => (isOpen ? open : closed) }
@@ -204,12 +204,12 @@ export class Scores {
 
   tell(id: string): void {
     const { record, connections } = this.#context
-    const at = seatOf(record, id),
-      tally = this.#tallies[at?.cluster ?? -1]
+    const at = seatOf(record, id)
+    const tally = this.#tallies[at?.cluster ?? -1]
     if (tally === undefined || !this.areOpen) return
     const quality = record.phase === 'debrief' && at !== null ? tally.quality(at.seat) : null
-    const score = tally.score(),
-      text = JSON.stringify([score, quality])
+    const score = tally.score()
+    const text = JSON.stringify([score, quality])
     if (this.#told.get(id) === text) return
     this.#told.set(id, text)
     connections.students.get(id)?.send('score', score)

@@ -13,8 +13,8 @@ import { clockText } from '#shared/i18n/format.ts'
  */
 export function versionLines(done: Replayed): string[] {
   if (done.version === 'same') return []
-  const { header } = done.recording,
-    { recorded, here } = versionsOf(header)
+  const { header } = done.recording
+  const { recorded, here } = versionsOf(header)
   const words = ({ simulation, mission }: Versions['here']): string =>
     `simulation ${simulation} and ${header.scenario} ${mission}`
   return [

@@ -181,8 +181,8 @@ export function planOf({ scenario, plan, rules: all }: SimRequest, rules: string
 
 /** The one command that plays this round again. */
 export function commandFor(request: SimRequest, seed: number, rules = request.plan.rules): string {
-  const { scenario, minutes, chaos } = request,
-    plan = planOf(request, rules)
+  const { scenario, minutes, chaos } = request
+  const plan = planOf(request, rules)
   return `npm run -s netsplit -- sim --scenario ${scenario.id} --seed ${seed} --rules ${rules} --chaos ${shellWord(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 

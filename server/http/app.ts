@@ -61,8 +61,8 @@ export interface AppParts {
 
 /** Everything that is asked by HTTP: the pages, opening and finding a class, recordings, and a place in a room. */
 export function app({ classes, store, dist, basePath, host, wallMs, trust, forwarder }: AppParts): Express {
-  const web = express(),
-    build = buildOf(dist)
+  const web = express()
+  const build = buildOf(dist)
   web.set('trust proxy', trust ?? false)
   const failures = new WindowCounter(undefined, undefined, network => {
     journal.warn({ network }, 'Too many wrong codes and keys came from one network: it is told to wait.')

@@ -38,8 +38,8 @@ export function keysShown(headers: IncomingHttpHeaders): readonly ShownKey[] | n
   if (keys.length > KEYS_SHOWN_MAX || keys.some(key => key === '' || key.length > KEY_LENGTH_MAX)) return null
   // A seat's token has a point as well, behind an id that is longer than a code.
   return keys.map(key => {
-    const point = key.indexOf('.'),
-      code = point < 0 ? null : readCode(key.slice(0, point))
+    const point = key.indexOf('.')
+    const code = point < 0 ? null : readCode(key.slice(0, point))
     return code === null ? { code, key } : { code, key: key.slice(point + 1) }
   })
 }
@@ -51,12 +51,12 @@ export function keysShown(headers: IncomingHttpHeaders): readonly ShownKey[] | n
  */
 export function whoShows(row: ClassRow, keys: readonly ShownKey[]): { asker: Asker; wrong: number } {
   const record = recordOf(row)
-  let asker: Asker = { role: 'anyone' },
-    wrong = 0
+  let asker: Asker = { role: 'anyone' }
+  let wrong = 0
   for (const { code, key } of keys) {
     if (code !== null && code !== row.classId) continue
-    const student = record === null ? null : studentOf(record, key),
-      rank = rankOf(record, row.hostSecretHash, key)
+    const student = record === null ? null : studentOf(record, key)
+    const rank = rankOf(record, row.hostSecretHash, key)
     if (rank !== null)
       asker = { role: 'instructor', rank: asker.role === 'instructor' && asker.rank === 'host' ? 'host' : rank }
     else if (student === null) wrong++

@@ -23,8 +23,8 @@ export function roundRoutes(web: Express, ports: RecordingPorts): void {
   ): void => {
     web.get(`/api/classes/:code/${what}`, async (request, response) => {
       response.setHeader('Cache-Control', 'no-store')
-      const code = readCode(request.params.code),
-        row = code === null ? null : await store.readClass(code)
+      const code = readCode(request.params.code)
+      const row = code === null ? null : await store.readClass(code)
       const asker: Asker | null = row === null ? { role: 'anyone' } : askerOf(ports, row, request, response)
       if (asker === null) return
       if (row === null || !may(asker)) return void turnAway(ports, row, request, response, refusal)
@@ -74,8 +74,8 @@ function roundsFor(recordings: readonly NewRecording[], record: ClassRecord | nu
   for (const one of recordings) {
     if (asker.role === 'anyone' || (asker.role === 'student' && !satIn(one, asker.id))) continue
     // What stands in the store was written by this program.
-    const { scenario, cluster } = one.header as Header,
-      { clusters } = rounds.get(one.round) ?? { clusters: [] }
+    const { scenario, cluster } = one.header as Header
+    const { clusters } = rounds.get(one.round) ?? { clusters: [] }
     rounds.set(one.round, {
       round: one.round,
       scenario,

@@ -10,8 +10,8 @@ import type { RecordingPorts } from './recording-access.ts'
 export function surveyRoutes(web: Express, ports: RecordingPorts): void {
   web.get('/api/classes/:code/survey', async (request, response) => {
     response.setHeader('Cache-Control', 'no-store')
-    const code = readCode(request.params.code),
-      row = code === null ? null : await ports.store.readClass(code)
+    const code = readCode(request.params.code)
+    const row = code === null ? null : await ports.store.readClass(code)
     const asker: Asker | null = row === null ? { role: 'anyone' } : askerOf(ports, row, request, response)
     if (asker === null) return
     if (row !== null && asker.role === 'instructor') return void response.json(sittingsOf(recordOf(row)))

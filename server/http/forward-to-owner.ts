@@ -23,8 +23,8 @@ const PASSED_ON = 'x-netsplit-passed-on'
 /** Everything that is asked about a class by its code. */
 const ABOUT_A_CLASS = ['/api/classes/:code', '/api/wall/:code', '/matchmake/:method/:code']
 /** A server that stands still answers nobody; pages try again. Who deletes a class waits until it is deleted. */
-const ANSWER_MS_MAX = 4_000,
-  DELETED_MS_MAX = 120_000
+const ANSWER_MS_MAX = 4_000
+const DELETED_MS_MAX = 120_000
 /**
  * Questions to the database where a class is. Codes that somebody guesses by the thousand would else keep the classes
  * that are played from it.
@@ -41,8 +41,8 @@ export interface Forwarder {
 
 export function forwarder(classes: Classes, store: Store, trust: Trust): Forwarder {
   const proxy = createProxyServer({})
-  let seeking = 0,
-    complainedAtMs = -Infinity
+  let seeking = 0
+  let complainedAtMs = -Infinity
 
   /** Where to go; null: nowhere at the moment; undefined: it is answered here. */
   async function wayTo(code: string, { headers }: IncomingMessage): Promise<string | null | undefined> {

@@ -15,8 +15,8 @@ import type { Store } from '../store/types.ts'
  */
 
 /** The store must answer within this, in ms. An answer counts for a while, so that asking often costs nothing. */
-const STORE_MS_MAX = 2_000,
-  ANSWER_KEPT_MS = 1_000
+const STORE_MS_MAX = 2_000
+const ANSWER_KEPT_MS = 1_000
 
 /**
  * `metricsToken`: `/metrics` is for whoever sends it; '' for nobody. The figures tell when an instructor acts, and no
@@ -55,10 +55,10 @@ export function operationRoutes(
     response.setHeader('Cache-Control', 'no-store').json({ ok: true })
   })
 
-  const now = figuresOf(classes),
-    figures = askedSeldom(async () => `${await now.metrics()}\n${await counted.metrics()}`),
-    failures = new WindowCounter(),
-    tokenHash = hashOf(metricsToken)
+  const now = figuresOf(classes)
+  const figures = askedSeldom(async () => `${await now.metrics()}\n${await counted.metrics()}`)
+  const failures = new WindowCounter()
+  const tokenHash = hashOf(metricsToken)
   web.get('/metrics', async (request, response) => {
     const network = networkOf(request.ip)
     if (metricsToken === '') return refuse(response, 403, 'Set METRICS_TOKEN on the server to read the figures.')
@@ -93,8 +93,8 @@ function askedSeldom<T>(ask: () => Promise<T>): () => Promise<T> {
 
 /** What is the case at the moment when somebody asks. */
 function figuresOf(classes: Classes): Registry {
-  const now = new Registry(),
-    registers = [now]
+  const now = new Registry()
+  const registers = [now]
   const gauge = (name: string, help: string, value: () => number): void => {
     new Gauge({
       name,

@@ -81,8 +81,8 @@ export function askerOf(
   const keys = keysShown(request.headers)
   if (keys === null) return no(response, 400, `Show at most ${KEYS_SHOWN_MAX} keys, with commas between them.`)
   const { asker, wrong } = whoShows(row, keys)
-  const network = networkOf(request.ip),
-    nowMs = performance.now()
+  const network = networkOf(request.ip)
+  const nowMs = performance.now()
   if (asker.role === 'anyone' && wrong > 0 && failures.isOver(network, nowMs))
     return no(response, REFUSED.tooMany, TOO_MANY)
   for (let n = 0; n < wrong; n++) failures.note(network, nowMs)
@@ -100,8 +100,8 @@ export function turnAway(
   response: Response,
   why: string,
 ): null {
-  const network = networkOf(request.ip),
-    nowMs = performance.now()
+  const network = networkOf(request.ip)
+  const nowMs = performance.now()
   if (failures.isOver(network, nowMs)) return no(response, REFUSED.tooMany, TOO_MANY)
   if (row !== null) return no(response, REFUSED.badSecret, why)
   failures.note(network, nowMs)

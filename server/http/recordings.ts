@@ -14,8 +14,8 @@ import { Downloads } from './reading/downloads.ts'
  * nobody keeps the answer longer than the link lasts.
  */
 export function recordingRoutes(web: Express, ports: RecordingPorts): void {
-  const { store } = ports,
-    downloads = new Downloads(store)
+  const { store } = ports
+  const downloads = new Downloads(store)
 
   web.get('/api/recordings/:id', async (request, response) => {
     const found = await findRecording(ports, request.params.id, response)
@@ -41,8 +41,8 @@ export function recordingRoutes(web: Express, ports: RecordingPorts): void {
     if (found === null) return
     const text = await downloads.text(found.stored, { isWhole: true, isErased: found.isErased }, response)
     if (text === null) return
-    const { share } = found,
-      stored = { ...found.stored, playedSeats: text.playedSeats }
+    const { share } = found
+    const stored = { ...found.stored, playedSeats: text.playedSeats }
     // As it is on disk: the class may be over, and what a page was told of it is there first.
     const row = await store.readClass(stored.classId)
     if (row === null) return refuse(response, 404, 'There is no such recording.')

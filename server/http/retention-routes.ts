@@ -81,15 +81,15 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
   }
 
   async function tell(row: ClassRow, response: Response): Promise<void> {
-    const keeping = await store.readKeeping(row.classId),
-      untilMs = keeping?.keepUntilMs ?? null
+    const keeping = await store.readKeeping(row.classId)
+    const untilMs = keeping?.keepUntilMs ?? null
     // So short a time may be there for a link or homework alone, and of a year that was chosen little is left.
     const isUsual =
       untilMs === null ||
       untilMs <= Math.max(wallMs() + SHARE_DAYS_MAX * DAY_MS, homeworkEndMs(recordOf(row), wallMs()) ?? 0)
-    const hasWork = (await store.sizeOfWork(row.classId)).handedIn > 0,
-      keepDays = hasWork ? keepWorkDaysOf(classes.keepDays) : classes.keepDays,
-      usualMs = (keeping?.usedAtMs ?? wallMs()) + keepDays * DAY_MS
+    const hasWork = (await store.sizeOfWork(row.classId)).handedIn > 0
+    const keepDays = hasWork ? keepWorkDaysOf(classes.keepDays) : classes.keepDays
+    const usualMs = (keeping?.usedAtMs ?? wallMs()) + keepDays * DAY_MS
     response.json({
       keepDays,
       named: recordOf(row) !== null,
@@ -114,9 +114,9 @@ async function hostsOwn(
 ): Promise<ClassRow | null> {
   const { store } = ports
   response.setHeader('Cache-Control', 'no-store')
-  const code = readCode(request.params.code),
-    found = code === null ? null : await store.readClass(code),
-    row = found === null && code !== null && which === 'binned too' ? await store.readBinned(code) : found
+  const code = readCode(request.params.code)
+  const found = code === null ? null : await store.readClass(code)
+  const row = found === null && code !== null && which === 'binned too' ? await store.readBinned(code) : found
   const asker = row === null ? null : askerOf(ports, row, request, response)
   if (row !== null && asker === null) return null
   if (asker?.role === 'instructor' && asker.rank === 'host') return row

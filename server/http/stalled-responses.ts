@@ -13,8 +13,8 @@ const AT_ONCE_MAX = 2
 export function patience(stalledMs = STALLED_MS_MAX): RequestHandler {
   const answering = new WeakMap<Socket, number>()
   return (request, response, next) => {
-    const { socket } = request,
-      before = answering.get(socket) ?? 0
+    const { socket } = request
+    const before = answering.get(socket) ?? 0
     if (before >= AT_ONCE_MAX) return void socket.destroy()
     answering.set(socket, before + 1)
     response.once('close', () => {

@@ -25,7 +25,7 @@ export function askerAddress(request: IncomingMessage, trust: Trust): string | u
 
 /** Takes `basePath`, as `/netsplit`, off the address of a request, unless a proxy has done so already. */
 export function stripBasePath(request: IncomingMessage, basePath: string): void {
-  const { url = '' } = request,
-    rest = url.slice(basePath.length)
+  const { url = '' } = request
+  const rest = url.slice(basePath.length)
   if (url.startsWith(basePath) && /^(?:[/?]|$)/.test(rest)) request.url = rest.startsWith('/') ? rest : `/${rest}`
 }

@@ -238,8 +238,8 @@ export class Classes {
     // After a restart nobody is back yet.
     const { usedAtMs } = (await this.#store.readKeeping(classId)) ?? { usedAtMs: null }
     // A class that has work to do meets again next week: it stays open for as long as it is kept.
-    const hasWork = (await this.#store.sizeOfWork(classId)).handedIn > 0,
-      openDays = hasWork ? keepWorkDaysOf(this.keepDays) : hasHomework(record) ? this.keepDays : 0
+    const hasWork = (await this.#store.sizeOfWork(classId)).handedIn > 0
+    const openDays = hasWork ? keepWorkDaysOf(this.keepDays) : hasHomework(record) ? this.keepDays : 0
     return usedAtMs === null || clock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)
   }
 
@@ -322,10 +322,10 @@ export class Classes {
 
   /** What the join page shows of a class, open or ended; null for a code without a class. */
   async glance(code: string): Promise<ClassGlance | null> {
-    const session = this.find(code),
-      isDormant = this.isDormant(code),
-      row = session === null ? await this.#store.readClass(code) : null,
-      record = session?.record ?? (isDormant && row?.open === true ? recordOf(row) : null)
+    const session = this.find(code)
+    const isDormant = this.isDormant(code)
+    const row = session === null ? await this.#store.readClass(code) : null
+    const record = session?.record ?? (isDormant && row?.open === true ? recordOf(row) : null)
     if (record !== null) {
       const seats = record.clusters.reduce((sum, { seats: one }) => sum + one.length, 0)
       return { code, title: record.title, here: session?.here.size ?? 0, seats, phase: record.phase }

@@ -64,13 +64,13 @@ export async function eraseNames({ classes, store }: Ports, classId: string): Pr
 
 /** The records of a class in which words were typed, without them. */
 async function rewritten(store: Store, classId: string): Promise<Rewritten[]> {
-  const changed: Rewritten[] = [],
-    strip = withoutTypedWords()
+  const changed: Rewritten[] = []
+  const strip = withoutTypedWords()
   for await (const records of readInParts(part => store.read(classId, part))) {
     for (const { seq, body } of records) {
       // What stands in the store was written by this program.
-      const entry = body as Entry,
-        stripped = strip(entry)
+      const entry = body as Entry
+      const stripped = strip(entry)
       if (stripped !== entry) changed.push({ seq, body: stripped })
     }
   }

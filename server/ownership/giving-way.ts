@@ -24,8 +24,8 @@ export function whoGivesWay<T extends Occupant>(occupants: readonly T[], network
   )
   const idle = leastUsedFirst.find(({ isIdle, isAskedFor }) => isIdle && !isAskedFor)
   if (idle !== undefined) return idle
-  const largest = ofHeaviestNetwork(leastUsedFirst, () => 1),
-    isUnfair = largest.length > occupants.filter(one => one.network === network).length + 1
+  const largest = ofHeaviestNetwork(leastUsedFirst, () => 1)
+  const isUnfair = largest.length > occupants.filter(one => one.network === network).length + 1
   return (
     largest.find(({ isIdle }) => isIdle) ??
     largest.find(({ hasPlayed, students }) => isUnfair || (!hasPlayed && students === 0)) ??

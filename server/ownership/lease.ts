@@ -65,8 +65,8 @@ export class Lease {
   }
 
   async #renew(address: string, events: LeaseEvents): Promise<void> {
-    const answered = events.asked(),
-      sentMs = performance.now()
+    const answered = events.asked()
+    const sentMs = performance.now()
     const owned = await this.#store.renewLease({ serverId: this.serverId, address }, LEASE_MS)
     this.#untilMs = sentMs + LEASE_MS - MARGIN_MS
     answered(new Map(owned.map(({ classId, ownerEpoch }) => [classId, ownerEpoch])))

@@ -43,8 +43,8 @@ const REST_MS = 20
  * servers on one database may do so at the same time.
  */
 export async function forgetOldClasses(store: Store, keepDays: number, clock: WallClock): Promise<void> {
-  const nowMs = clock.nowMs(),
-    isDoubted = clock.doubt !== null
+  const nowMs = clock.nowMs()
+  const isDoubted = clock.doubt !== null
   if (!isDoubted) await binOldClasses(store, keepDays, nowMs, clock.sureMs)
   // The week ends by a date from which the clock has gone on for a day: one that is ahead for once cuts no week short.
   const binned = { nowMs, binnedBeforeMs: isDoubted ? 0 : clock.sureMs - BIN_MS }
@@ -61,9 +61,14 @@ async function binOldClasses(store: Store, keepDays: number, nowMs: number, sure
   // was chosen under a clock that was ahead lasts too long, until its instructor chooses again.
   for (const classId of await store.mendDates(nowMs + CLOCKS_DIFFER_MS))
     journal.info({ class: classId }, 'A class is back that a clock had deleted while it was ahead.')
-  const keepMs = keepDays * DAY_MS,
-    withWorkLongerMs = keepWorkDaysOf(keepDays) * DAY_MS - keepMs,
-    unused = { nowMs, closedBeforeMs: nowMs - keepMs, openBeforeMs: sureMs - keepMs - OPEN_LONGER_MS, withWorkLongerMs }
+  const keepMs = keepDays * DAY_MS
+  const withWorkLongerMs = keepWorkDaysOf(keepDays) * DAY_MS - keepMs
+  const unused = {
+    nowMs,
+    closedBeforeMs: nowMs - keepMs,
+    openBeforeMs: sureMs - keepMs - OPEN_LONGER_MS,
+    withWorkLongerMs,
+  }
   for (let id = await store.binUnused(unused); id !== null; id = await store.binUnused(unused))
     journal.info(
       { class: id },

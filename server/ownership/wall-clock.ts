@@ -38,9 +38,9 @@ const follows = (thenMs: number, nowMs: number): boolean => nowMs >= thenMs - DA
  */
 export function seen(before: SeenDates | null, nowMs: number): SeenDates {
   if (before === null) return { ranMs: nowMs, sureMs: nowMs, dayMs: nowMs, doubtedDays: 0 }
-  const { ranMs, sureMs, dayMs, doubtedDays } = before,
-    isLaterDay = nowMs >= dayMs + DAY_MS,
-    wentBack = nowMs < dayMs - DAY_MS
+  const { ranMs, sureMs, dayMs, doubtedDays } = before
+  const isLaterDay = nowMs >= dayMs + DAY_MS
+  const wentBack = nowMs < dayMs - DAY_MS
   // Also a clock that was ahead by a few days, which nobody doubted, and is put right on the same day.
   if (follows(ranMs, nowMs) || follows(sureMs, nowMs)) {
     if (doubtedDays === 0 && !isLaterDay && !wentBack) return { ...before, ranMs: nowMs }
@@ -93,8 +93,8 @@ export class WallClock {
 
   /** Null while the date is believed. A clock that was set a moment ago is doubted before anybody has looked. */
   get doubt(): Doubt | null {
-    const saysMs = this.#wallMs(),
-      now = this.#seen === null ? null : seen(this.#seen, saysMs)
+    const saysMs = this.#wallMs()
+    const now = this.#seen === null ? null : seen(this.#seen, saysMs)
     return now === null || now.doubtedDays === 0 ? null : { saysMs, ranMs: now.ranMs }
   }
 

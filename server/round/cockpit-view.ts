@@ -52,8 +52,8 @@ export class CockpitView {
 
   /** A page opens, or asks for everything again. */
   show(page: Page, wallMs: number): void {
-    const before = this.#told.get(page),
-      restMs = before === undefined ? 0 : before.shownAtMs + SHOW_EVERY_MS - wallMs
+    const before = this.#told.get(page)
+    const restMs = before === undefined ? 0 : before.shownAtMs + SHOW_EVERY_MS - wallMs
     if (before !== undefined && restMs > 0) {
       before.again ??= setTimeout(() => {
         if (this.#told.get(page) === before) this.show(page, wallMs + restMs)

@@ -256,8 +256,8 @@ export class Round {
   async step(clusters: readonly Cluster[], asked: Asked): Promise<void> {
     const nextMs = clusters.flatMap(cluster => cluster.stepMs() ?? [])
     if (nextMs.length === 0) throw new NotStored('The round is over.')
-    const firstMs = Math.min(...nextMs),
-      wallMs = this.#ports.now()
+    const firstMs = Math.min(...nextMs)
+    const wallMs = this.#ports.now()
     const steps = this.clusters
       .filter(({ ended }) => !ended)
       .map(cluster => ({ cluster, toMs: Math.max(firstMs, cluster.shownMs(wallMs)) }))

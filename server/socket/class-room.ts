@@ -144,8 +144,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       else page.send('nack', { seq: seqOf(body), reason: 'Too many messages at once. Slow down.' })
       return
     }
-    const reason = forbidden(who, type),
-      message = reason === null ? parseMessage(type, body) : ({ ok: false, reason } as const)
+    const reason = forbidden(who, type)
+    const message = reason === null ? parseMessage(type, body) : ({ ok: false, reason } as const)
     if (!message.ok) {
       inputs.inc({ outcome: 'refused' })
       return page.send('nack', { seq: seqOf(body), reason: message.reason })
@@ -157,8 +157,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   #cut(client: Client, why: CutFor, code: number, reason: string): void {
     // One that is going already is told no more, and counted once.
     if (socketOf(client).readyState !== WebSocket.OPEN) return
-    const who = this.#joined.get(client.sessionId)?.who,
-      session = this.#session
+    const who = this.#joined.get(client.sessionId)?.who
+    const session = this.#session
     const at = who?.role === 'student' && session !== null ? seatOf(session.record, who.id) : null
     noteCut(why, { class: this.roomId, ...at })
     client.leave(code, reason)

@@ -18,8 +18,8 @@ export type CutFor = keyof typeof REASONS
  * In the journal these are so many at once and so many a second after that: whoever breaks lines by the thousand shall
  * not fill the disk.
  */
-const TOLD_AT_ONCE = 20,
-  TOLD_PER_SECOND = 0.2
+const TOLD_AT_ONCE = 20
+const TOLD_PER_SECOND = 0.2
 const told = new TokenBucket(TOLD_AT_ONCE, TOLD_PER_SECOND, performance.now())
 
 /** Counts a line that the server ends, and notes it. */

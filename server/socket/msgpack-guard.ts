@@ -12,8 +12,8 @@ const FOLLOWING: { readonly [first: number]: number } = {
   0xd1: 2,
   0xd2: 4,
 }
-const UNDEFINED = 0x00,
-  RECORD = 0x72
+const UNDEFINED = 0x00
+const RECORD = 0x72
 /** Values of one message. A plan has the most: fewer than one for every four of its 7,000 characters. */
 const VALUES_MAX = 2_048
 
@@ -40,9 +40,9 @@ export function isPlain(bytes: Uint8Array): boolean {
   }
   let at = 0
   for (let due = 1, read = 0; due > 0; due--, read++) {
-    const first = bytes[at],
-      text = textAt(at),
-      following = first === undefined ? undefined : FOLLOWING[first]
+    const first = bytes[at]
+    const text = textAt(at)
+    const following = first === undefined ? undefined : FOLLOWING[first]
     if (first === undefined || read + due > VALUES_MAX) return false
     if (text > 0) at += text
     else if (following !== undefined) at += 1 + following
@@ -51,10 +51,10 @@ export function isPlain(bytes: Uint8Array): boolean {
       at += 3
     } else if (first === 0xd4 && bytes[at + 1] === UNDEFINED) at += 3
     else if (first === 0xd4 && bytes[at + 1] === RECORD) {
-      const kind = 0x40 | ((bytes[at + 2] ?? 0) & 0x3f),
-        names = bytes[at + 3] ?? 0,
-        isLong = names === 0xdc,
-        count = isLong ? short(at + 4) : names - 0x90
+      const kind = 0x40 | ((bytes[at + 2] ?? 0) & 0x3f)
+      const names = bytes[at + 3] ?? 0
+      const isLong = names === 0xdc
+      const count = isLong ? short(at + 4) : names - 0x90
       if (count < 0 || (!isLong && count > 15)) return false
       at += isLong ? 6 : 4
       for (let n = 0; n < count; n++) {

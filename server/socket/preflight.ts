@@ -12,13 +12,13 @@ import { playRoom } from './trial-join.ts'
 /**
  * Lines that are open at a time, on the server and from one network: a whole class tries at once, behind one address.
  */
-const LINES_MAX = 400,
-  LINES_PER_NETWORK_MAX = 200
+const LINES_MAX = 400
+const LINES_PER_NETWORK_MAX = 200
 /** Who was told that too many are open is heard no more after this, in ms. */
 const GOODBYE_MS = 1_000
 /** Questions of one line: so many at once, and so many a second after that. The page asks five times a second. */
-const QUESTIONS_AT_ONCE = 20,
-  QUESTIONS_PER_SECOND = 8
+const QUESTIONS_AT_ONCE = 20
+const QUESTIONS_PER_SECOND = 8
 
 /** Lines that lead into no class: they send back what comes, so that a page can tell how good its network is. */
 export class PreflightLines {
@@ -42,8 +42,8 @@ export class PreflightLines {
   take(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     // Those who are being told are counted too: beyond them nobody is told anything.
     if (this.#server.clients.size >= LINES_MAX * 2) return void socket.destroy()
-    const network = networkOf(askerAddress(request, this.#trust)),
-      open = this.#open.get(network) ?? 0
+    const network = networkOf(askerAddress(request, this.#trust))
+    const open = this.#open.get(network) ?? 0
     const isBusy = this.#server.clients.size >= LINES_MAX || open >= LINES_PER_NETWORK_MAX
     this.#server.handleUpgrade(request, socket, head, line => {
       line.on('error', () => line.terminate())

@@ -23,8 +23,8 @@ const CLOSE_MS = 5_000
 /**
  * Signs of life that nobody asked for, as browsers never send them: so many at once, and so many a second after that.
  */
-const UNASKED_AT_ONCE = 20,
-  UNASKED_PER_SECOND = 2
+const UNASKED_AT_ONCE = 20
+const UNASKED_PER_SECOND = 2
 /** The golden ratio: multiples of it, whole turns left out, lie evenly spread however many there are. */
 const GOLDEN = 0.618_033_988_749_895
 

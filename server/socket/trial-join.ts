@@ -9,17 +9,17 @@ const TRIAL_MS_MAX = 10_000
 
 const lobby = new Encoder(new Lobby())
 /** Copies: both libraries write every frame into the same memory. */
-const GREETING = Buffer.from(getMessageBytes[Protocol.JOIN_ROOM]('trial', 'schema', Reflection.encode(lobby))),
-  STATE = Buffer.from([Protocol.ROOM_STATE, ...lobby.encodeAll()]),
-  MESSAGE = Buffer.from(getMessageBytes.raw(Protocol.ROOM_DATA, 'pong', { n: 0 } satisfies ToClient['pong']))
+const GREETING = Buffer.from(getMessageBytes[Protocol.JOIN_ROOM]('trial', 'schema', Reflection.encode(lobby)))
+const STATE = Buffer.from([Protocol.ROOM_STATE, ...lobby.encodeAll()])
+const MESSAGE = Buffer.from(getMessageBytes.raw(Protocol.ROOM_DATA, 'pong', { n: 0 } satisfies ToClient['pong']))
 
 /**
  * Says to `/preflight` what a room says to a page that joins: its greeting, and once the page has answered, an empty
  * lobby and one message. No room stands behind it: forty students who test their laptops must not open forty classes.
  */
 export function playRoom(line: WebSocket): void {
-  const end = (): void => line.terminate(),
-    over = setTimeout(end, TRIAL_MS_MAX).unref()
+  const end = (): void => line.terminate()
+  const over = setTimeout(end, TRIAL_MS_MAX).unref()
   line.once('close', () => clearTimeout(over))
   line.on('ping', end)
   line.send(GREETING)

@@ -24,8 +24,8 @@ const TEXT_LENGTH_MAX = 31
  * try the network out end here, and `elsewhere` takes those into a class of another server. Gives what ends the former.
  */
 export function guardUpgrades(http: Server, elsewhere: Forwarder['line'] | null, trust: Trust): () => void {
-  const listeners = http.listeners('upgrade'),
-    preflight = new PreflightLines(trust)
+  const listeners = http.listeners('upgrade')
+  const preflight = new PreflightLines(trust)
   http.removeAllListeners('upgrade')
   http.on('upgrade', (request, socket, head) => {
     const code = ROOM_PATH.exec(request.url ?? '')?.[1]
@@ -75,8 +75,8 @@ export function isPageFrame(bytes: unknown): bytes is Uint8Array {
  * compile a reader for each kind of record in it, and one frame can name hundreds.
  */
 export function messageIn(frame: Uint8Array): { type: string; body: unknown } | null {
-  const bodyAt = 2 + (frame[1] ?? 0) - TEXT_FIRST,
-    type = String.fromCharCode(...frame.subarray(2, bodyAt))
+  const bodyAt = 2 + (frame[1] ?? 0) - TEXT_FIRST
+  const type = String.fromCharCode(...frame.subarray(2, bodyAt))
   try {
     return { type, body: bodyAt === frame.length ? undefined : unpack(frame.subarray(bodyAt)) }
   } catch {

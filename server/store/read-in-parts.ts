@@ -9,8 +9,8 @@ export async function* readInParts<T extends { readonly seq: number }>(
   fromSeq = 1,
 ): AsyncGenerator<T[]> {
   for (;;) {
-    const part = await read({ fromSeq, limit: RECORDS_READ }),
-      last = part.at(-1)
+    const part = await read({ fromSeq, limit: RECORDS_READ })
+    const last = part.at(-1)
     if (last === undefined) return
     yield part
     if (part.length < RECORDS_READ) return

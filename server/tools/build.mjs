@@ -50,8 +50,8 @@ function filesBelow(folder) {
 export const oddCharacter = /[#?%*$[\]{}]/.exec(top)?.[0]
 
 function runVite(folder, nodeFlags = []) {
-  const program = join(folder, 'node_modules', 'vite', 'bin', 'vite.js'),
-    config = ['--config', join(folder, 'vite.config.ts'), '--configLoader', 'native']
+  const program = join(folder, 'node_modules', 'vite', 'bin', 'vite.js')
+  const config = ['--config', join(folder, 'vite.config.ts'), '--configLoader', 'native']
   return spawnSync(pinnedNode, [...nodeFlags, program, 'build', ...config, '--logLevel', 'warn'], {
     cwd: folder,
     stdio: ['ignore', 2, 2],
@@ -62,8 +62,8 @@ function runVite(folder, nodeFlags = []) {
 
 /** A project in `#1 Distributed` is shown to Vite under a plain name. On Windows a junction needs no rights. */
 function runViteThroughLink() {
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-')),
-    link = join(folder, 'top')
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-'))
+  const link = join(folder, 'top')
   symlinkSync(top, link, 'junction')
   try {
     return runVite(link, ['--preserve-symlinks', '--preserve-symlinks-main'])

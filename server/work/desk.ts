@@ -68,19 +68,19 @@ export class Desk {
 
   /** A student's draft or hand-in. */
   async write(visit: Visit, student: string, item: Item, write: Write): Promise<Written> {
-    const { code } = visit,
-      { content } = write,
-      text = textOf(item, content)
+    const { code } = visit
+    const { content } = write
+    const text = textOf(item, content)
     if (this.#turns.sizeOf(`${code} ${student}`) >= WAITING_MAX) throw tooMuch()
     return this.#inTurn(code, student, async () => {
-      const before = await this.read(code, student, item),
-        standing = standingOfWrite(before, write, text)
+      const before = await this.read(code, student, item)
+      const standing = standingOfWrite(before, write, text)
       if (standing === 'behind') return { outcome: 'newer', piece: ownPiece(before) }
       if (standing === 'repeated') return { outcome: 'kept', piece: ownHead(before) }
       let piece = drafted(before, write, text)
       if (write.handIn && text !== before.content) {
-        const nowMs = this.#nowMs,
-          found = await this.#check(visit, item, content)
+        const nowMs = this.#nowMs
+        const found = await this.#check(visit, item, content)
         piece = handedIn(piece, text, { atMs: nowMs, by: 'student', found })
       }
       await this.#keep(visit, piece, 'counted')
@@ -90,16 +90,16 @@ export class Desk {
 
   /** An instructor hands in for somebody. What is refused puts no name on the list. */
   async putIn(visit: Visit, item: Item, { who, content }: PutIn): Promise<HandedPiece> {
-    const { code, record } = visit,
-      text = textOf(item, content),
-      known = 'name' in who ? namesake(record, who.name) : record.students.find(({ id }) => id === who.student)
+    const { code, record } = visit
+    const text = textOf(item, content)
+    const known = 'name' in who ? namesake(record, who.name) : record.students.find(({ id }) => id === who.student)
     if (known === undefined && !('name' in who)) throw notInClass()
     // A page that stopped waiting for the check asks again, and would stop waiting for each new one.
     const there = known === undefined ? null : await this.read(code, known.id, item)
     if (there?.content === text) return handedPiece(there)
-    const nowMs = this.#nowMs,
-      found = await this.#check(visit, item, content),
-      { id } = known ?? (await this.roll.enrol(visit, 'name' in who ? who.name : '')).student
+    const nowMs = this.#nowMs
+    const found = await this.#check(visit, item, content)
+    const { id } = known ?? (await this.roll.enrol(visit, 'name' in who ? who.name : '')).student
     return this.#inTurn(code, id, async () => {
       const before = await this.read(code, id, item)
       if (text === before.content) return handedPiece(before)
@@ -111,8 +111,8 @@ export class Desk {
 
   mark(visit: Visit, student: string, item: Item, { of, level, line }: WantedMark): Promise<Marked> {
     return this.#inTurn(visit.code, student, async () => {
-      const before = await this.read(visit.code, student, item),
-        told = handedPiece(before)
+      const before = await this.read(visit.code, student, item)
+      const told = handedPiece(before)
       if (told.handed.n !== of) return { outcome: 'changed', piece: told }
       const piece = marked(before, level === null ? null : { level, line, of, atMs: this.#nowMs })
       // A student who has used up their room can still be marked.
@@ -126,8 +126,8 @@ export class Desk {
   }
 
   async #keep(visit: Visit, piece: Piece, room: 'counted' | 'free'): Promise<void> {
-    const row = nextRow(piece),
-      refusal = room === 'free' ? null : await this.#quota.admit(visit.code, row, visit.network)
+    const row = nextRow(piece)
+    const refusal = room === 'free' ? null : await this.#quota.admit(visit.code, row, visit.network)
     if (refusal !== null) throw new WorkRefused(REFUSED.full, refusal)
     await this.roll.whileListed(visit, piece.student, ownerEpoch =>
       this.#store.putWork(visit.code, ownerEpoch, row, this.#nowMs),

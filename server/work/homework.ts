@@ -33,9 +33,9 @@ const missionNamed = (id: string): Scenario | undefined => (Object.hasOwn(scenar
 
 /** Sets an exercise, if its mission can be played so. */
 export function withExercise(record: ClassRecord, id: string, wanted: WantedExercise): Change {
-  const { exercises = [] } = record,
-    { nodes, role, sheets } = wanted,
-    mission = missionNamed(wanted.mission)
+  const { exercises = [] } = record
+  const { nodes, role, sheets } = wanted
+  const mission = missionNamed(wanted.mission)
   if (exercises.length >= EXERCISES_MAX) return no(`A class has at most ${EXERCISES_MAX} pieces of homework.`)
   if (mission === undefined) return no('This server has no such mission.')
   if (nodes < mission.nodes.min || nodes > mission.nodes.max)
@@ -64,9 +64,9 @@ export async function checkRound(offer: {
   content: Json
   replay: <R>(steps: Iterator<unknown, R>) => Promise<R>
 }): Promise<{ ok: true; found: Found } | { ok: false; reason: string }> {
-  const { record, item, content, replay } = offer,
-    exercise = record.exercises?.find(one => itemKey(roundItemOf(one)) === itemKey(item)),
-    mission = missionNamed(item.name)
+  const { record, item, content, replay } = offer
+  const exercise = record.exercises?.find(one => itemKey(roundItemOf(one)) === itemKey(item))
+  const mission = missionNamed(item.name)
   if (exercise === undefined || mission === undefined) return { ok: false, reason: NO_HOMEWORK }
   const checked = await replay(checkSteps(typeof content === 'string' ? content : '', [{ exercise, mission }]))
   if (checked.ok) return { ok: true, found: foundIn(checked) }

@@ -36,9 +36,9 @@ export function pieceOf(student: string, item: Item, row: WorkRow | null): Piece
 
 /** The row that follows the one which the piece was read from. */
 export function nextRow(piece: Piece): WorkRow {
-  const { student, item, version, last, handed, draft, content } = piece,
-    head = JSON.stringify({ ...ownHead(piece), last } satisfies Head),
-    bytes = [head, draft, content].reduce((sum, text) => sum + Buffer.byteLength(text ?? ''), ROW_BYTES)
+  const { student, item, version, last, handed, draft, content } = piece
+  const head = JSON.stringify({ ...ownHead(piece), last } satisfies Head)
+  const bytes = [head, draft, content].reduce((sum, text) => sum + Buffer.byteLength(text ?? ''), ROW_BYTES)
   return { student, item: itemKey(item), version: version + 1, bytes, handedIn: handed?.n ?? 0, head, draft, content }
 }
 

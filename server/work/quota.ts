@@ -22,10 +22,10 @@ export class WorkQuota {
 
   /** Counts a row that is about to be written, and gives null; or says why it may not be. What shrinks always may. */
   async admit(code: string, row: WorkRow, network: string): Promise<string | null> {
-    const [own, ofClass] = await Promise.all([this.#store.listWork(code, row.student), this.#store.sizeOfWork(code)]),
-      before = own.find(({ item }) => item === row.item),
-      moreBytes = row.bytes - (before?.bytes ?? 0),
-      nowMs = performance.now()
+    const [own, ofClass] = await Promise.all([this.#store.listWork(code, row.student), this.#store.sizeOfWork(code)])
+    const before = own.find(({ item }) => item === row.item)
+    const moreBytes = row.bytes - (before?.bytes ?? 0)
+    const nowMs = performance.now()
     if (moreBytes <= 0) return null
     if (before === undefined && own.length >= PIECES_MAX)
       return `One student has at most ${PIECES_MAX} pieces of work in a class.`

@@ -39,8 +39,8 @@ function studentIn({ students }: ClassRecord, id: string): GivenSeat['student'] 
 export function namesake({ students }: ClassRecord, rawName: string): Student | undefined {
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) throw refusalOf(cleaned.reason)
-  const same = students.find(({ name }) => name === cleaned.name),
-    alike = students.find(({ name }) => distinctName(cleaned.name, [name]) !== cleaned.name)
+  const same = students.find(({ name }) => name === cleaned.name)
+  const alike = students.find(({ name }) => distinctName(cleaned.name, [name]) !== cleaned.name)
   if (same === undefined && alike !== undefined)
     throw refusalOf(`The list has a name like this one: ${alike.name}. Choose that student, or write another name.`)
   return same
@@ -59,8 +59,8 @@ export class Roll {
   /** Who writes for a class: its session, woken if need be; null once it has ended, and is nobody's. */
   async owner({ code, open, network }: Visit): Promise<ClassSession | null> {
     if (!open) return null
-    const refusal = await this.#classes.wake(code, network),
-      session = this.#classes.find(code)
+    const refusal = await this.#classes.wake(code, network)
+    const session = this.#classes.find(code)
     if (session === null) throw new WorkRefused(REFUSED.unavailable, refusal ?? COMING_BACK)
     return session
   }
@@ -83,8 +83,8 @@ export class Roll {
   async enrol(visit: Visit, name: string): Promise<GivenSeat> {
     const session = await this.owner(visit)
     if (session === null) {
-      const { id, token } = newSeatToken(),
-        record = await this.change(visit, now => listStudent(now, id, name, hashOf(token)))
+      const { id, token } = newSeatToken()
+      const record = await this.change(visit, now => listStudent(now, id, name, hashOf(token)))
       return { student: studentIn(record, id), token }
     }
     const listed = await session.newcomers.enrol(name, visit.network)
@@ -96,8 +96,8 @@ export class Roll {
 
   /** Gives a student another token. A page that plays with the old one is sent away. */
   async renew(visit: Visit, id: string): Promise<GivenSeat> {
-    const { token } = newSeatToken(id),
-      record = await this.change(visit, now => renewToken(now, id, hashOf(token)))
+    const { token } = newSeatToken(id)
+    const record = await this.change(visit, now => renewToken(now, id, hashOf(token)))
     this.#classes
       .find(visit.code)
       ?.connections.students.get(id)
@@ -128,8 +128,8 @@ export class Roll {
 
   /** Changes the record of a class, open or ended, and gives it once it is on disk. */
   async change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
-    const session = await this.owner(visit),
-      kept = await (session?.recordStore.change(reckon) ?? this.#changeEnded(visit.code, reckon))
+    const session = await this.owner(visit)
+    const kept = await (session?.recordStore.change(reckon) ?? this.#changeEnded(visit.code, reckon))
     if (!kept.ok) throw refusalOf(kept.reason)
     return kept.record
   }
@@ -146,8 +146,8 @@ export class Roll {
     return this.#classes.inTurn(code, async () => {
       const tried = reckon(await this.#recordOf(code))
       if (!tried.ok) return tried
-      const { ownerEpoch } = await this.#classes.claim(code),
-        change = reckon(await this.#recordOf(code))
+      const { ownerEpoch } = await this.#classes.claim(code)
+      const change = reckon(await this.#recordOf(code))
       if (!change.ok) return change
       await this.#store.updateBody(code, ownerEpoch, change.record, this.#classes.clock.nowMs())
       await also?.(change.record, ownerEpoch)
@@ -156,8 +156,8 @@ export class Roll {
   }
 
   async #recordOf(code: string): Promise<ClassRecord> {
-    const row = await this.#store.readClass(code),
-      record = row === null ? null : recordOf(row)
+    const row = await this.#store.readClass(code)
+    const record = row === null ? null : recordOf(row)
     if (record === null) throw new WorkRefused(REFUSED.noClass, 'This code has no class.')
     return record
   }

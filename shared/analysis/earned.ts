@@ -52,16 +52,16 @@ function forfeitedBy(seats: readonly Seat[], right: number, nowMs: SimMs): numbe
 
 /** Watches a round from its beginning. */
 export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
-  const wrongCosts = wrongCostsIn(mission, round.settings),
-    id = mission.pay.figure,
-    figure = id === undefined ? undefined : mission.figures[id],
-    own = id === undefined || figure === undefined ? null : figureFold(mission, id, figure, round)
-  const answers: { fact: FactNo; node: NodeId; isWrong: boolean }[] = [],
-    cluster = { right: 0, wrong: 0, degraded: 0 },
-    { priceOf } = mission.pay,
-    { nodes, timings, roles = {} } = clusterOf(mission, round),
-    seats = new Map(nodes.map(node => [node, newSeat()])),
-    partners = [...seats].filter(([node]) => mission.pay.partners?.includes(roles[node] ?? '') === true)
+  const wrongCosts = wrongCostsIn(mission, round.settings)
+  const id = mission.pay.figure
+  const figure = id === undefined ? undefined : mission.figures[id]
+  const own = id === undefined || figure === undefined ? null : figureFold(mission, id, figure, round)
+  const answers: { fact: FactNo; node: NodeId; isWrong: boolean }[] = []
+  const cluster = { right: 0, wrong: 0, degraded: 0 }
+  const { priceOf } = mission.pay
+  const { nodes, timings, roles = {} } = clusterOf(mission, round)
+  const seats = new Map(nodes.map(node => [node, newSeat()]))
+  const partners = [...seats].filter(([node]) => mission.pay.partners?.includes(roles[node] ?? '') === true)
   const count = (what: keyof typeof cluster, by: number, node: NodeId | undefined): void => {
     cluster[what] += by
     const seat = node === undefined ? undefined : seats.get(node)
@@ -100,9 +100,9 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
       }
     },
     result(nowMs) {
-      const right = own?.figure.value(own.state, nowMs) ?? cluster.right,
-        forfeited = forfeitedBy([...seats.values()], right, nowMs),
-        { wrong, degraded } = cluster
+      const right = own?.figure.value(own.state, nowMs) ?? cluster.right
+      const forfeited = forfeitedBy([...seats.values()], right, nowMs)
+      const { wrong, degraded } = cluster
       return {
         right,
         wrong,
@@ -128,8 +128,8 @@ export function watchCourse(
   round: RoundStart,
   endMs: SimMs,
 ): { take(fact: Fact): void; result(): Earned & { course: number[] } } {
-  const earned = watchEarned(mission, round),
-    course: number[] = []
+  const earned = watchEarned(mission, round)
+  const course: number[] = []
   const nextMs = (): SimMs => Math.round(((course.length + 1) * endMs) / COURSE_STEPS)
   const noteBefore = (atMs: SimMs): void => {
     while (course.length < COURSE_STEPS && nextMs() < atMs) course.push(earned.result(nextMs()).total)

@@ -58,8 +58,8 @@ function bucketAt(state: MetricsState, atMs: SimMs): Bucket {
 
 /** Takes one fact; facts come in order. */
 export function foldMetrics(state: MetricsState, fact: Fact, mission: Measured): void {
-  const bucket = bucketAt(state, fact.atMs),
-    { load } = state
+  const bucket = bucketAt(state, fact.atMs)
+  const { load } = state
   const error = foldLoad(load, fact, mission, ANSWERS_KEPT)
   if (error !== null) bucket.errors[error]++
   if (fact.kind === 'replied' && error === null) addTime(bucket.took, fact.tookMs)

@@ -25,11 +25,11 @@ const less = (sums: Sums, before: Sums = {}): Sums =>
 
 /** A mission's figures for students: after half an hour no slider moves a mean of the whole round any more. */
 export function watchFigures(scenario: Scenario, round: RoundStart): FiguresWatch {
-  const folds = figureFolds(scenario, round),
-    /** The sums of every figure at each step of the stretch, the oldest first. */
-    marks: (Sums | undefined)[][] = []
-  const { chart } = scenario,
-    charted = chart?.init() ?? {}
+  const folds = figureFolds(scenario, round)
+  /** The sums of every figure at each step of the stretch, the oldest first. */
+  const marks: (Sums | undefined)[][] = []
+  const { chart } = scenario
+  const charted = chart?.init() ?? {}
   let nextMs = 0
   const markUntil = (nowMs: SimMs): void => {
     for (; nextMs <= nowMs; nextMs += STEP_MS) {
@@ -45,8 +45,8 @@ export function watchFigures(scenario: Scenario, round: RoundStart): FiguresWatc
     },
     at(nowMs) {
       markUntil(nowMs)
-      const values = figureValues(folds, nowMs),
-        recent = { ...values }
+      const values = figureValues(folds, nowMs)
+      const recent = { ...values }
       for (const [place, { id, figure, state }] of folds.entries())
         if (figure.sums !== undefined)
           recent[id] = figure.sums.value(less(figure.sums.at(state, nowMs), marks[0]?.[place]))

@@ -182,9 +182,9 @@ function cutsOf(fact: FactOf<'fault-started'> | FactOf<'fault-turned'>, ids: rea
 
 /** Whether a node is up and running, and hears and is heard by whom a request needs. */
 function isAble({ nodes, down, cuts }: ScoreState, id: NodeId, needs: Need): boolean {
-  const closed = new Set(Object.values(cuts).flat()),
-    reaches = (peer: NodeId): boolean =>
-      peer === id || (down[peer] === undefined && !closed.has(`${id}>${peer}`) && !closed.has(`${peer}>${id}`))
+  const closed = new Set(Object.values(cuts).flat())
+  const reaches = (peer: NodeId): boolean =>
+    peer === id || (down[peer] === undefined && !closed.has(`${id}>${peer}`) && !closed.has(`${peer}>${id}`))
   if (down[id] !== undefined) return false
   if (needs === 'itself') return true
   return needs === 'majority' ? nodes.filter(reaches).length > nodes.length / 2 : needs.nodes.every(reaches)
@@ -203,8 +203,8 @@ function reckon(state: ScoreState, nowMs: SimMs): void {
 
 /** A request ends without an answer. `untilMs`: when its time was over. */
 function giveUp(state: ScoreState, one: Waiting, nowMs: SimMs, untilMs = one.deadlineMs): void {
-  const since = one.ableSinceMs,
-    ableMs = since === null ? one.ableMs : Math.max(one.ableMs, nowMs - since)
+  const since = one.ableSinceMs
+  const ableMs = since === null ? one.ableMs : Math.max(one.ableMs, nowMs - since)
   const hadMs = untilMs - one.startedMs
   if (hadMs === 0 ? since !== null : ableMs >= REACHABLE_SHARE * hadMs) state.missed++
   else state.excused++

@@ -42,8 +42,8 @@ export function watchTrials(scenario: Scenario, round: RoundStart): TrialsWatch 
   const cluster = clusterOf(scenario, round)
   const watched = new Map<string, Watched>()
   const folds = new Map<string, ((fact: Fact) => void)[]>()
-  let factMs = 0,
-    ended = false
+  let factMs = 0
+  let ended = false
   const judge: Judge = {
     get nowMs() {
       return factMs
@@ -62,9 +62,9 @@ export function watchTrials(scenario: Scenario, round: RoundStart): TrialsWatch 
   }
   const standing = ({ trials, state, broken }: Watched, nowMs: SimMs): Standing => {
     if (broken > 0) return { state: 'broken', times: broken }
-    const open = trials.open?.(state, cluster) ?? [],
-      running = open.filter(atMs => atMs > nowMs),
-      times = state.tried + open.length - running.length
+    const open = trials.open?.(state, cluster) ?? []
+    const running = open.filter(atMs => atMs > nowMs)
+    const times = state.tried + open.length - running.length
     if (times > 0) return { state: 'kept', times }
     if (running.length === 0) return { state: 'untried' }
     const atMs = Math.min(...running)

@@ -17,8 +17,8 @@ export function watchLeaderless(mission: Pick<Scenario, 'leading'>): {
   longest(nowMs: SimMs): Leaderless | null
 } {
   const leaders = watchLeaders(mission)
-  let sinceMs: SimMs | null = 0,
-    most: Leaderless | null = null
+  let sinceMs: SimMs | null = 0
+  let most: Leaderless | null = null
   const upTo = (toMs: SimMs): Leaderless | null =>
     sinceMs !== null && toMs - sinceMs > (most === null ? 0 : most.toMs - most.fromMs)
       ? { fromMs: sinceMs, toMs }

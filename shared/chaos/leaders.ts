@@ -22,8 +22,8 @@ export interface Leaders {
  * changes with the language, so nobody aims by it. In a mission without `leading` nobody ever leads.
  */
 export function watchLeaders({ leading, locking }: Pick<Scenario, 'leading' | 'locking'>): Leaders {
-  const led = leading?.init() ?? {},
-    locked = locking?.init() ?? {}
+  const led = leading?.init() ?? {}
+  const locked = locking?.init() ?? {}
   return {
     take(fact) {
       leading?.fold(led, fact)

@@ -13,8 +13,8 @@ export const LAP_MS = 300_000
 
 /** Steps of a later lap have names of their own, by which words that leave a choice draw anew. */
 function inLap(step: MissionStep, place: number, lap: number): MissionStep {
-  const atMs = step.atMs + lap * LAP_MS,
-    nameOf = (id: string): string => `${id}-${lap + 1}`
+  const atMs = step.atMs + lap * LAP_MS
+  const nameOf = (id: string): string => `${id}-${lap + 1}`
   if (lap === 0 || step.do === 'halt') return { ...step, atMs }
   return {
     ...step,

@@ -201,8 +201,8 @@ function wrongWord(
   path: Path,
   mission: Scenario | undefined,
 ): PlanError | null {
-  const words = targetWordsWith(Object.keys(mission?.lesson.roles ?? {})),
-    expected: PlanExpected = { code: 'node-or-word', words }
+  const words = targetWordsWith(Object.keys(mission?.lesson.roles ?? {}))
+  const expected: PlanExpected = { code: 'node-or-word', words }
   const known = (one: unknown): boolean => words.some(word => word === one) || NODE_IDS.includes(one as NodeId)
   for (const [name, field] of Object.entries(fault.fields)) {
     const value = params[name]
@@ -258,9 +258,9 @@ function wrongCondition(
       if (!milestones.includes(when.milestone))
         return must([...path, 'milestone'], { code: 'milestone', names: milestones }, when.milestone)
       const owners = Object.entries(mission?.positions ?? {}).flatMap(([id, one]) =>
-          Object.hasOwn(one.milestones ?? {}, when.milestone) ? id : [],
-        ),
-        [owner] = owners
+        Object.hasOwn(one.milestones ?? {}, when.milestone) ? id : [],
+      )
+      const [owner] = owners
       return position === undefined || owner === undefined || owners.includes(position ?? '')
         ? null
         : must([...path, 'milestone'], { code: 'own-milestone', position: owner }, when.milestone)

@@ -58,9 +58,9 @@ export interface LeftOut {
 
 /** What to tell whoever typed this; null when no letter of it is lost. */
 export function leftOut(typed: string): LeftOut | null {
-  const all = [...new Set(folded(withoutAddress(typed)))].join(''),
-    foreign = all.match(/(?![A-Z])[\p{L}\p{M}]/gu),
-    alike = all.match(/[0O1IL]/g)
+  const all = [...new Set(folded(withoutAddress(typed)))].join('')
+  const foreign = all.match(/(?![A-Z])[\p{L}\p{M}]/gu)
+  const alike = all.match(/[0O1IL]/g)
   if (foreign !== null) return { why: 'otherScript', letters: foreign.slice(0, CODE_LENGTH).join('') }
   return alike === null ? null : { why: 'lookAlike', letters: alike.join('') }
 }

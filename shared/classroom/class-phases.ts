@@ -71,9 +71,9 @@ export function startRound(
   here: ReadonlySet<string>,
 ): Change {
   if (record.phase !== 'briefing') return no('A round starts from the briefing.')
-  const round = record.round + 1,
-    { scenario: id, level, minutes = MINUTES_USUAL } = record.setUp,
-    scenario = scenarios[id]
+  const round = record.round + 1
+  const { scenario: id, level, minutes = MINUTES_USUAL } = record.setUp
+  const scenario = scenarios[id]
   if (scenario === undefined) return no('There is no such mission.')
   const turns =
     scenario.cast === undefined
@@ -86,8 +86,8 @@ export function startRound(
     chaos,
     ...(record.plan === undefined ? {} : { plan: record.plan }),
     clusters: record.clusters.map(({ name, seats }, index) => {
-      const { recordingId, seed } = clusters[index] as { recordingId: string; seed: Seed },
-        turn = turns?.seats[index]
+      const { recordingId, seed } = clusters[index] as { recordingId: string; seed: Seed }
+      const turn = turns?.seats[index]
       return {
         recordingId,
         seed,

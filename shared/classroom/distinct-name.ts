@@ -22,12 +22,12 @@ const looksOf = (name: string): string[] => [
  * Capitals make no difference, accents do.
  */
 export function distinctName(name: string, taken: readonly string[]): string {
-  const known = new Set(taken.flatMap(looksOf)),
-    characters = charactersOf(name)
+  const known = new Set(taken.flatMap(looksOf))
+  const characters = charactersOf(name)
   let distinct = name
   for (let n = 2; looksOf(distinct).some(look => known.has(look)); n++) {
-    const tail = ` ${n}`,
-      head = characters.slice(0, NAME_LENGTH_MAX - tail.length)
+    const tail = ` ${n}`
+    const head = characters.slice(0, NAME_LENGTH_MAX - tail.length)
     distinct = head.join('').trimEnd() + tail
   }
   return distinct

@@ -150,8 +150,8 @@ const PARTS = {
 
 /** A two-word name for who does not want to type one. `draw`: any whole number, from whatever chance the caller has. */
 export function proposeName(draw: number, language: keyof typeof PARTS = 'en'): string {
-  const [first, second] = PARTS[language],
-    at = Math.abs(Math.trunc(draw)) % (first.length * second.length)
+  const [first, second] = PARTS[language]
+  const at = Math.abs(Math.trunc(draw)) % (first.length * second.length)
   return `${first[at % first.length]} ${second[Math.floor(at / first.length)]}`
 }
 

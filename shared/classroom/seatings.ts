@@ -43,8 +43,8 @@ export const EARLIER_SEATINGS_MAX = 1_000
 export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns']): R {
   if (record.phase !== 'round') return record
   const { round, clusters, seatings = [] } = record
-  const before = seatingOf(record, round),
-    turns = dealt ?? before?.turns
+  const before = seatingOf(record, round)
+  const turns = dealt ?? before?.turns
   const noted: Seating = {
     round,
     clusters: clusters.map(({ seats }, cluster) =>
@@ -52,8 +52,8 @@ export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns'])
     ),
     ...(turns === undefined ? {} : { turns }),
   }
-  const all = [...seatings.filter(one => one.round !== round), noted],
-    leaving = all.slice(0, -SEATINGS_KEPT_MAX)
+  const all = [...seatings.filter(one => one.round !== round), noted]
+  const leaving = all.slice(0, -SEATINGS_KEPT_MAX)
   return {
     ...record,
     seatings: all.slice(-SEATINGS_KEPT_MAX),
@@ -63,8 +63,8 @@ export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns'])
 
 /** The earlier seatings with some more. Whoever was taken off the list is forgotten, which bounds `students`. */
 function packed({ students: listed, earlierSeatings: earlier }: Seated, more: readonly Seating[]): EarlierSeatings {
-  const students = listed.map(({ id }) => id),
-    before = earlier?.rounds.map(one => unpacked(one, earlier)) ?? []
+  const students = listed.map(({ id }) => id)
+  const before = earlier?.rounds.map(one => unpacked(one, earlier)) ?? []
   return {
     students,
     rounds: [...before, ...more].slice(-EARLIER_SEATINGS_MAX).map(({ round, clusters }) => ({
@@ -99,9 +99,9 @@ export function nextTurn(
   const holders = seatings.flatMap(({ clusters, turns }) =>
     turns?.scenario === scenario ? [turns.seats.map((seat, cluster) => clusters[cluster]?.[seat])] : [],
   )
-  const students = seats.filter(who => who !== null),
-    lastHad = (student: string): number => holders.findLastIndex(round => round.includes(student)),
-    [next] = students.toSorted((a, b) => lastHad(a) - lastHad(b))
+  const students = seats.filter(who => who !== null)
+  const lastHad = (student: string): number => holders.findLastIndex(round => round.includes(student))
+  const [next] = students.toSorted((a, b) => lastHad(a) - lastHad(b))
   if (next === undefined) return 0
   return seats.indexOf(students.length === 1 && holders.at(-1)?.includes(next) === true ? null : next)
 }

@@ -58,8 +58,8 @@ function seated(record: ClassRecord, student: string, absent: ReadonlySet<string
   const free = freeSeat(record, absent)
   if (free !== null) return withSeat(record, free, student)
   if (record.phase !== 'briefing') return null
-  const students = record.clusters.flatMap(({ seats }) => seats.filter(who => who !== null)),
-    clusters = formClusters([...students, student], record.setUp.clusterSize, record.clusters)
+  const students = record.clusters.flatMap(({ seats }) => seats.filter(who => who !== null))
+  const clusters = formClusters([...students, student], record.setUp.clusterSize, record.clusters)
   return clusters === null ? null : { ...record, clusters }
 }
 
@@ -138,8 +138,8 @@ export function formClusters(
  * of those stays.
  */
 export function atBestSeats({ name, seats }: SeatedCluster, best: readonly NodeId[]): SeatedCluster {
-  const wanted = best.slice(0, seats.filter(who => who !== null).length).map(node => NODE_IDS.indexOf(node)),
-    moved = [...seats]
+  const wanted = best.slice(0, seats.filter(who => who !== null).length).map(node => NODE_IDS.indexOf(node))
+  const moved = [...seats]
   for (const seat of wanted) {
     if (moved[seat] !== null) continue
     const from = moved.findLastIndex((who, at) => who !== null && !wanted.includes(at))

@@ -13,9 +13,9 @@ import { Meter } from './verdict.ts'
 import type { Witness } from './verdict.ts'
 
 /** Failed operations that are tried, the last ones; steps for each try; and how many a sentence names. */
-const TRIED_MAX = 50,
-  STEPS_TRY = 10_000,
-  TOLD_MAX = 3
+const TRIED_MAX = 50
+const STEPS_TRY = 10_000
+const TOLD_MAX = 3
 
 /** What the checks call an answer with a value that nobody wrote. */
 const THIN_AIR: readonly string[] = ['thin-air', 'thin-air-read']
@@ -25,8 +25,8 @@ const THIN_AIR: readonly string[] = ['thin-air', 'thin-air-read']
  * Empty if none are found.
  */
 function explaining(witness: Witness, answered: readonly Operation[], history: History): readonly Operation[] {
-  const { type, init } = history.model,
-    model = models[type]!.make(init)
+  const { type, init } = history.model
+  const model = models[type]!.make(init)
   // A long history has failed writes of every value. Only those between the answers that conflict tell something.
   const since = answered.at(-2)?.call ?? -Infinity
   const failed = history.operations.filter(({ status, ret }) => status === 'fail' && ret! > since)
@@ -45,9 +45,9 @@ function explaining(witness: Witness, answered: readonly Operation[], history: H
       witness.from.some(state => decide(type, model, own, new Meter({ steps: STEPS_TRY }), state).outcome === 'fine'),
     )
 
-  const helpful = rulesFor(type, model, inTime).helpful([...witness.operations, ...failed.map(asPossible)]),
-    ids = new Set(helpful.map(({ id }) => id)),
-    tried = failed.filter(({ id }) => ids.has(id)).slice(-TRIED_MAX)
+  const helpful = rulesFor(type, model, inTime).helpful([...witness.operations, ...failed.map(asPossible)])
+  const ids = new Set(helpful.map(({ id }) => id))
+  const tried = failed.filter(({ id }) => ids.has(id)).slice(-TRIED_MAX)
   if (tried.length === 0 || !explains(tried)) return []
   return tried.reduce((needed, one) => {
     const fewer = needed.filter(other => other !== one)
@@ -62,8 +62,8 @@ function explaining(witness: Witness, answered: readonly Operation[], history: H
  * the witness still breaks the check.
  */
 export function withFailed(witness: Witness, history: History): Witness {
-  const answered = witness.operations.filter(({ status }) => status === 'ok'),
-    failed = explaining(witness, answered, history)
+  const answered = witness.operations.filter(({ status }) => status === 'ok')
+  const failed = explaining(witness, answered, history)
   if (failed.length === 0) return witness
   const operations = [...witness.operations, ...failed].sort((a, b) => a.call - b.call)
   const told = [

@@ -2,8 +2,8 @@
 export function grouped<T, K>(items: Iterable<T>, of: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>()
   for (const item of items) {
-    const key = of(item),
-      group = groups.get(key)
+    const key = of(item)
+    const group = groups.get(key)
     if (group === undefined) groups.set(key, [item])
     else group.push(item)
   }

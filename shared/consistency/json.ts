@@ -7,8 +7,8 @@ export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
   if (Array.isArray(a))
     return Array.isArray(b) && a.length === b.length && a.every((one: Json, at) => sameJson(one, b[at] as Json))
   if (Array.isArray(b)) return false
-  const left = a as { readonly [key: string]: Json | undefined },
-    right = b as { readonly [key: string]: Json | undefined }
+  const left = a as { readonly [key: string]: Json | undefined }
+  const right = b as { readonly [key: string]: Json | undefined }
   const keys = Object.keys(left)
   return (
     keys.length === Object.keys(right).length &&
@@ -81,8 +81,8 @@ export function identityOf(value: Json | undefined): string | number {
 
 /** A total order of values, for sorting: numbers by size, and all others after them. */
 export function compareJson(a: Json, b: Json): number {
-  const left = identityOf(a),
-    right = identityOf(b)
+  const left = identityOf(a)
+  const right = identityOf(b)
   if (typeof left !== typeof right) return typeof left === 'number' ? -1 : 1
   return left < right ? -1 : left > right ? 1 : 0
 }

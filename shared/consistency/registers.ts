@@ -102,9 +102,9 @@ export function registersOf(history: Pick<History, 'operations' | 'model'>): Reg
     return [...before, ...(numberOf(one.result as Json) === initial ? [INITIAL] : []), ...later]
   })
 
-  const lanes: number[][] = [],
-    after: number[] = [],
-    laneOf = new Map<number, number[]>()
+  const lanes: number[][] = []
+  const after: number[] = []
+  const laneOf = new Map<number, number[]>()
   for (const [at, { client, status }] of operations.entries()) {
     const own = laneOf.get(client)
     if (status === 'info') {

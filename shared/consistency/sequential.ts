@@ -27,8 +27,8 @@ const STEPS_REASONS = 2_000_000
  * Steps for one question of those that make a witness smaller, and for all of them. Beyond, the witness stays as small
  * as it is by then.
  */
-const STEPS_QUESTION = 20_000,
-  STEPS_QUESTIONS = 2_000_000
+const STEPS_QUESTION = 20_000
+const STEPS_QUESTIONS = 2_000_000
 
 interface Case {
   history: History
@@ -117,9 +117,9 @@ function run(history: History, budget: Budget): Verdict {
   const { type, init } = history.model
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined) return { verdict: 'unknown', why: `There is no model called "${type}".` }
-  const model = kind.make(init),
-    rules = rulesFor(type, model, ofOneClient),
-    spend = spendOf(budget)
+  const model = kind.make(init)
+  const rules = rulesFor(type, model, ofOneClient)
+  const spend = spendOf(budget)
   const helpful = rules.helpful(history.operations.filter(({ status }) => status !== 'fail'))
   const here: Case = { history: { ...history, operations: helpful }, model, rules, budget, spend }
   // What is linearizable key by key is so as a whole (Herlihy and Wing's theorem 1), and so sequential.

@@ -39,8 +39,8 @@ export function tellRow(operations: readonly Operation[]): string {
 
 /** What each client did, in its order; of long lists the first operations. */
 export function tellClients(operations: readonly Operation[]): string {
-  const told = operations.slice(0, LISTED_MAX),
-    more = operations.length - told.length
+  const told = operations.slice(0, LISTED_MAX)
+  const more = operations.length - told.length
   const clients = [...new Set(told.map(({ client }) => client))]
   // An unanswered operation comes before nothing: "and then" would say too much.
   const rows = clients.flatMap(client => {

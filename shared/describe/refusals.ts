@@ -76,8 +76,8 @@ export function refusingIn(words: RefusalWords): Refusing {
     faultRefusalWords(refusal, registry) {
       if (typeof refusal === 'string') return refusal
       if (refusal.code !== 'invalid') return sentenceIn(words.refusals, refusal) ?? words.unknown(refusal.code)
-      const { why } = refusal,
-        fault = Object.values(registry).find(({ invalid }) => Object.hasOwn(invalid?.sentences ?? {}, why))
+      const { why } = refusal
+      const fault = Object.values(registry).find(({ invalid }) => Object.hasOwn(invalid?.sentences ?? {}, why))
       return fault?.invalid?.sentences[why] ?? words.unknown(why)
     },
   }

@@ -23,7 +23,7 @@ function isMonth(word: string): boolean {
  * truth value: `3-4`, `007`, `1e5`, `Julio 2`, `true`. Formulas are the writer's business (`csvParts`).
  */
 export function typedText(text: string): string {
-  const words = text.toLowerCase().match(/\p{L}+/gu) ?? [],
-    isValue = /\d/.test(text) && words.every(word => IN_VALUES.includes(word) || isMonth(word))
+  const words = text.toLowerCase().match(/\p{L}+/gu) ?? []
+  const isValue = /\d/.test(text) && words.every(word => IN_VALUES.includes(word) || isMonth(word))
   return isValue || TRUTH.test(text) ? `'${text}` : text
 }

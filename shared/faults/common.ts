@@ -33,8 +33,8 @@ export const inWords = (value: unknown): string => and(list(value))
 
 /** `from A and B to C`, or `between A and B` where both ends are the same, for a sentence. */
 export function wayInWords(params: FaultParams): string {
-  const from = inWords(params['from']),
-    to = inWords(params['to'])
+  const from = inWords(params['from'])
+  const to = inWords(params['to'])
   return from === to ? `between ${from}` : `from ${from} to ${to}`
 }
 

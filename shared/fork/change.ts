@@ -57,8 +57,8 @@ function wrongChange(
     case 'drop-fault':
       return inputs[change.input]?.kind === 'fault' ? null : `Input ${change.input} began no fault.`
     case 'add-fault': {
-      const { id, type, params, durationMs, atMs: beginsMs } = change.fault,
-        fault = (faults as FaultRegistry)[type]
+      const { id, type, params, durationMs, atMs: beginsMs } = change.fault
+      const fault = (faults as FaultRegistry)[type]
       if (beginsMs < atMs) return `The new fault begins at ${beginsMs} ms, before the fork at ${atMs} ms.`
       if (fault === undefined) return `There is no fault ${type}.`
       if (inputs.some(one => one.kind === 'fault' && one.id === id)) return `There is a fault ${id} already.`

@@ -46,8 +46,8 @@ export function originOf(
   { recording, checkpoints, endMs, facts }: PlayedRound,
   atMs: SimMs,
 ): Origin {
-  const inputs = inputsOf(recording),
-    from = pastOf(inputs, atMs)
+  const inputs = inputsOf(recording)
+  const from = pastOf(inputs, atMs)
   const checkpoint = checkpoints.findLast(one => one.atMs <= atMs && one.inputs <= from)
   assert(checkpoint !== undefined, 'a replay that was played has a checkpoint at 0')
   return { scenario, header: recording.header, inputs, checkpoint, endMs, facts }
@@ -94,8 +94,8 @@ export const recordingOf = ({ header, endMs }: Origin, { inputs }: Forked): Reco
  * changed.
  */
 export function savedFork({ recording, facts, digest, endMs }: Replayed, fromMs: SimMs, words: string): Recording {
-  const inputs = recording.entries.filter(entry => entry.t === 'input'),
-    last: Entry[] = facts.length === 0 ? [] : [{ t: 'digest', fact: facts.length - 1, digest }]
+  const inputs = recording.entries.filter(entry => entry.t === 'input')
+  const last: Entry[] = facts.length === 0 ? [] : [{ t: 'digest', fact: facts.length - 1, digest }]
   return {
     header: { ...recording.header, whatIf: { fromMs, words: words.slice(0, TEXT_LENGTH_MAX) } },
     entries: [...inputs, { t: 'watermark', toMs: endMs }, ...last],
@@ -182,8 +182,8 @@ class ForkRun {
   readonly #withdrawn = new Set<InputNo>()
 
   constructor(origin: Origin, { atMs, changes }: ForkPlan, { sink, luck, undigested, aim }: ForkOptions) {
-    const { scenario, inputs, endMs, facts } = origin,
-      from = pastOf(inputs, atMs)
+    const { scenario, inputs, endMs, facts } = origin
+    const from = pastOf(inputs, atMs)
     this.#recorded = inputs
     this.#endMs = endMs
     this.#aim = aim
@@ -242,8 +242,8 @@ class ForkRun {
   step(): boolean {
     const { world } = this.#sim
     if (world.ended || (this.#coming.length === 0 && world.nowMs >= this.#endMs)) return false
-    const next = this.#coming[0],
-      untilMs = Math.min(next?.input.atMs ?? this.#endMs, world.nowMs - (world.nowMs % SLICE_MS) + SLICE_MS)
+    const next = this.#coming[0]
+    const untilMs = Math.min(next?.input.atMs ?? this.#endMs, world.nowMs - (world.nowMs % SLICE_MS) + SLICE_MS)
     this.#run(untilMs)
     // What was put in at one time is put in together, in its order.
     if (next !== undefined && next.input.atMs <= world.nowMs) {

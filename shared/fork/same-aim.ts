@@ -11,8 +11,8 @@ import type { FaultInput } from './run.ts'
 
 /** By the id of each fault of a round, the node that led or held the lock when it began; none where nobody did. */
 export function leadersAtFaults(mission: Scenario, facts: readonly Fact[]): ReadonlyMap<string, NodeId> {
-  const leaders = watchLeaders(mission),
-    led = new Map<string, NodeId>()
+  const leaders = watchLeaders(mission)
+  const led = new Map<string, NodeId>()
   for (const fact of facts) {
     const leader = fact.kind === 'fault-started' ? foremost(leaders) : undefined
     if (fact.kind === 'fault-started' && leader !== undefined) led.set(fact.fault, leader)

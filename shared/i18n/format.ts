@@ -18,9 +18,9 @@ export type ClockStyle = 'm:ss' | 'mm:ss' | 'mm:ss.t' | 'mm:ss.ttt'
 
 /** A moment of a round as a clock shows it: never rounded up, so that nothing is told before its time. */
 export function clockText(ms: number, style: ClockStyle = 'mm:ss.t'): string {
-  const wholeMs = Math.max(0, Math.floor(ms)),
-    digits = (value: number, width: number): string => String(value).padStart(width, '0'),
-    [minutes = '', , decimals = ''] = style.split(/[:.]/)
+  const wholeMs = Math.max(0, Math.floor(ms))
+  const digits = (value: number, width: number): string => String(value).padStart(width, '0')
+  const [minutes = '', , decimals = ''] = style.split(/[:.]/)
   const fraction = decimals === '' ? '' : `.${digits(wholeMs % 1_000, 3).slice(0, decimals.length)}`
   return `${digits(Math.floor(wholeMs / 60_000), minutes.length)}:${digits(Math.floor(wholeMs / 1_000) % 60, 2)}${fraction}`
 }

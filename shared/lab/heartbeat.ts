@@ -41,12 +41,12 @@ export const LAB_LIMITS = {
 /** What is wrong with settings, in a sentence; null when nothing is. */
 export function wrongLab(settings: LabSettings): string | null {
   for (const name of ['intervalS', 'slowShare', 'timeoutS', 'pollS', 'nodes'] as const) {
-    const value = settings[name],
-      [least, most] = LAB_LIMITS[name]
+    const value = settings[name]
+    const [least, most] = LAB_LIMITS[name]
     if (!(value >= least && value <= most)) return `${name} must be from ${least} to ${most}, not ${value}.`
   }
-  const [least, most] = settings.extraS,
-    [from, to] = LAB_LIMITS.extraS
+  const [least, most] = settings.extraS
+  const [from, to] = LAB_LIMITS.extraS
   if (!(least >= from && most <= to && least <= most))
     return `extraS must be two times from ${from} to ${to}, the lesser first, not ${least} and ${most}.`
   return Number.isInteger(settings.nodes) ? null : `nodes must be a whole number, not ${settings.nodes}.`
@@ -66,15 +66,15 @@ export interface LabPoint {
 
 const MICRO = 1_000_000
 const micros = (seconds: number): number => Math.round(seconds * MICRO)
-const LATE = hashText('lab late'),
-  EXTRA = hashText('lab extra'),
-  PHASE = hashText('lab phase')
+const LATE = hashText('lab late')
+const EXTRA = hashText('lab extra')
+const PHASE = hashText('lab phase')
 
 /** The gaps between one node's beats in a run, one after the other, in whole microseconds. */
 export function gapsOf(settings: LabSettings, seed: Seed, node: number): () => number {
-  const interval = micros(settings.intervalS),
-    least = micros(settings.extraS[0]),
-    width = micros(settings.extraS[1]) - least
+  const interval = micros(settings.intervalS)
+  const least = micros(settings.extraS[0])
+  const width = micros(settings.extraS[1]) - least
   const late = Math.round(settings.slowShare * 4_294_967_296)
   let n = 0
   return () => {
@@ -101,32 +101,32 @@ export function labCurve(
   seconds: number,
   firstSeed: Seed = 1,
 ): LabPoint[] {
-  const poll = micros(settings.pollS),
-    lasts = micros(seconds),
-    timeouts = timeoutsS.map(micros)
-  const suspected = timeouts.map(() => 0),
-    waits = timeouts.map(() => 0)
-  let polls = 0,
-    whole = 0
+  const poll = micros(settings.pollS)
+  const lasts = micros(seconds)
+  const timeouts = timeoutsS.map(micros)
+  const suspected = timeouts.map(() => 0)
+  const waits = timeouts.map(() => 0)
+  let polls = 0
+  let whole = 0
   for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
     const phase = phaseOf(settings, seed)
     const pollsTo = (at: number): number => Math.floor((at - phase) / poll)
     for (let node = 0; node < settings.nodes; node++) {
       const next = gapsOf(settings, seed, node)
       for (let at = 0; at < lasts;) {
-        const gap = next(),
-          until = at + gap,
-          seen = pollsTo(until)
+        const gap = next()
+        const until = at + gap
+        const seen = pollsTo(until)
         whole += gap
         polls += seen - pollsTo(at)
         for (let one = 0; one < timeouts.length; one++) {
-          const timeout = timeouts[one] ?? 0,
-            before = pollsTo(at + timeout)
+          const timeout = timeouts[one] ?? 0
+          const before = pollsTo(at + timeout)
           if (gap > timeout) suspected[one] = (suspected[one] ?? 0) + seen - before
           // Crashed at age a of the gap, it is noticed at the first poll after the timeout: the integral of what is
           // left over a.
-          const noticed = phase + (before + 1) * poll - at,
-            open = Math.min(gap, noticed)
+          const noticed = phase + (before + 1) * poll - at
+          const open = Math.min(gap, noticed)
           waits[one] = (waits[one] ?? 0) + (noticed * open - (open * open) / 2) / MICRO
         }
         at = until
@@ -147,8 +147,8 @@ export function labCurve(
  * the mean of that over the mean gap (the renewal-reward theorem). With the lesson's numbers 1/45.
  */
 export function expectedShare({ intervalS, slowShare, extraS: [least, most], timeoutS }: LabSettings): number {
-  const beyond = (gapS: number): number => Math.max(0, gapS - timeoutS),
-    rest = timeoutS - intervalS
+  const beyond = (gapS: number): number => Math.max(0, gapS - timeoutS)
+  const rest = timeoutS - intervalS
   // Of an extra time, evenly spread, the part above what the timeout leaves.
   const from = Math.min(most, Math.max(least, rest))
   const late =
@@ -166,8 +166,8 @@ export interface LabStrip {
 /** What a strip chart draws: the first so many seconds of a run. */
 export function labStrips(settings: LabSettings, seed: Seed, seconds: number): LabStrip[] {
   return Array.from({ length: settings.nodes }, (_, node) => {
-    const next = gapsOf(settings, seed, node),
-      strip: LabStrip = { beatsS: [0], suspectedS: [] }
+    const next = gapsOf(settings, seed, node)
+    const strip: LabStrip = { beatsS: [0], suspectedS: [] }
     for (let at = 0; at < seconds;) {
       const until = at + next() / MICRO
       if (until - at > settings.timeoutS && at + settings.timeoutS < seconds)

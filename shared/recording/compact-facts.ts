@@ -19,9 +19,9 @@ export class FactPacker {
 
   pack(fact: Fact): PackedFact {
     if (fact.kind !== 'stored') return fact
-    const { disk, ...rest } = fact,
-      now = disk as Disk,
-      before = this.#disks.get(fact.node) ?? {}
+    const { disk, ...rest } = fact
+    const now = disk as Disk
+    const before = this.#disks.get(fact.node) ?? {}
     this.#disks.set(fact.node, now)
     return { ...rest, change: diskChange(before, now) }
   }
@@ -33,8 +33,8 @@ export class FactPacker {
       this.#disks.set(packed.node, packed.disk as Disk)
       return packed
     }
-    const { change, ...rest } = packed,
-      disk = changedDisk(this.#disks.get(packed.node) ?? {}, change)
+    const { change, ...rest } = packed
+    const disk = changedDisk(this.#disks.get(packed.node) ?? {}, change)
     this.#disks.set(packed.node, disk)
     return { ...rest, disk }
   }

@@ -31,16 +31,16 @@ export interface Cursor {
  */
 export function cursorOf(replayed: Replayed, told?: Pick<Scenario, 'badge'>): Cursor {
   if (replayed.fromCache) return cacheCursor(replayed)
-  const scenario = missionOf(replayed.recording.header),
-    runner = new Runner(replayed)
-  let badges: Badge[] = [],
-    badgesOfWorld: World | null = null,
-    badgesFacts = -1
+  const scenario = missionOf(replayed.recording.header)
+  const runner = new Runner(replayed)
+  let badges: Badge[] = []
+  let badgesOfWorld: World | null = null
+  let badgesFacts = -1
 
   return {
     at(ms) {
-      const sim = runner.to(ms),
-        { world } = sim
+      const sim = runner.to(ms)
+      const { world } = sim
       if (badgesOfWorld !== world || badgesFacts !== world.facts) {
         badges = allBadges(told ?? scenario, world)
         badgesOfWorld = world
@@ -64,8 +64,8 @@ function cacheCursor(replayed: Replayed): Cursor {
   )
   return {
     at(ms) {
-      const students = nodes.map((_, seat) => settings.playedBy[seat] === 'student'),
-        up = nodes.map(() => true)
+      const students = nodes.map((_, seat) => settings.playedBy[seat] === 'student')
+      const up = nodes.map(() => true)
       for (const fact of changes) {
         if (fact.atMs > ms) break
         const seat = fact.node === null ? -1 : nodes.indexOf(fact.node)

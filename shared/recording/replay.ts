@@ -181,9 +181,9 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
     header.settings,
   )
   let closed = false
-  let inputs = 0,
-    checkpointFacts = 0,
-    factsApart = FACTS_PER_CHECKPOINT
+  let inputs = 0
+  let checkpointFacts = 0
+  let factsApart = FACTS_PER_CHECKPOINT
   const keepCheckpoint = (): void => {
     checkpointFacts = facts.length
     checkpoints.push({ atMs: sim.world.nowMs, inputs, world: JSON.stringify(sim.world) })

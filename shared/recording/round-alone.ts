@@ -24,10 +24,10 @@ export function roundAlone(
   { level, nodes, minutes, seed, role, position }: AloneChoice,
   seat: number,
 ): { settings: Settings; steps: readonly PlanStep[] } {
-  const ids = nodeIds(nodes),
-    durationMs = simulatedMs(mission, level, minutes),
-    playedBy = ids.map((_, at): PlayedBy => (at === seat ? 'student' : 'bot')),
-    turn = ids.findIndex((_, at) => role !== undefined && mission.cast?.(ids, at)['A'] === role)
+  const ids = nodeIds(nodes)
+  const durationMs = simulatedMs(mission, level, minutes)
+  const playedBy = ids.map((_, at): PlayedBy => (at === seat ? 'student' : 'bot'))
+  const turn = ids.findIndex((_, at) => role !== undefined && mission.cast?.(ids, at)['A'] === role)
   return {
     settings: {
       ...settingsFor(mission, seed, nodes, durationMs, level, playedBy),

@@ -100,10 +100,10 @@ export class SeatReplay {
   }
 
   #anew(fromMs: SimMs, page: TimedPage): SeatView {
-    const { header } = this.#replayed.recording,
-      sim = fromMs < 0 ? this.#runner.rewind() : this.#runner.to(fromMs),
-      { past, clockLeastMs } = this.#until(fromMs),
-      seen = past.map(one => one.seen)
+    const { header } = this.#replayed.recording
+    const sim = fromMs < 0 ? this.#runner.rewind() : this.#runner.to(fromMs)
+    const { past, clockLeastMs } = this.#until(fromMs)
+    const seen = past.map(one => one.seen)
     const view = new SeatView({ header, scenario: missionOf(header), sim }, this.#seat, seen)
     page.at(Math.max(0, fromMs))
     // Who was there all the time has seen more than who comes back is told.
@@ -122,13 +122,13 @@ export class SeatReplay {
    */
   #until(ms: SimMs): { past: Past[]; clockLeastMs: ClockMs } {
     const {
-        facts,
-        recording: { header },
-      } = this.#replayed,
-      clock = trueClock(header.settings.clockOffsetsMs[this.#seat] ?? 0)
+      facts,
+      recording: { header },
+    } = this.#replayed
+    const clock = trueClock(header.settings.clockOffsetsMs[this.#seat] ?? 0)
     const past: Past[] = []
-    let clockLeastMs = 0,
-      stoodMs: SimMs | null = null
+    let clockLeastMs = 0
+    let stoodMs: SimMs | null = null
     for (const n of this.#own) {
       const fact = facts[n] as Fact
       if (fact.atMs > ms) break
@@ -151,10 +151,10 @@ export class SeatReplay {
 
   /** What the node was when the requests came that are still on the screen, or open. */
   #selvesOf(past: readonly Past[]): Map<Seen, Self> {
-    const open = new Map<number, Past>(),
-      ended: Past[] = [],
-      selves = new Map<Seen, Self>(),
-      runner = new Runner(this.#replayed)
+    const open = new Map<number, Past>()
+    const ended: Past[] = []
+    const selves = new Map<Seen, Self>()
+    const runner = new Runner(this.#replayed)
     for (const one of past) {
       if (one.seen.kind === 'requested') open.set(one.seen.request, one)
       if (one.seen.kind !== 'replied' && one.seen.kind !== 'redirected' && one.seen.kind !== 'expired') continue
@@ -169,8 +169,8 @@ export class SeatReplay {
 
   /** When something happened at the node between where the page is and a time, each moment once. */
   #stepsUntil(ms: SimMs): SimMs[] {
-    const { facts } = this.#replayed,
-      times: SimMs[] = []
+    const { facts } = this.#replayed
+    const times: SimMs[] = []
     for (let at = this.#firstAfter(this.#atMs); at < this.#own.length; at++) {
       const { atMs } = facts[this.#own[at] as number] as Fact
       if (atMs > ms) break
@@ -181,8 +181,8 @@ export class SeatReplay {
 
   /** Place in the node's facts of the first one after a time. */
   #firstAfter(ms: SimMs): number {
-    let low = 0,
-      high = this.#own.length
+    let low = 0
+    let high = this.#own.length
     while (low < high) {
       const middle = (low + high) >> 1
       if ((this.#replayed.facts[this.#own[middle] as number] as Fact).atMs <= ms) low = middle + 1

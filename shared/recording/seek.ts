@@ -35,8 +35,8 @@ export class Runner {
 
   /** The simulation at `ms`, clamped to the round. Belongs to the runner: read it before the next call. */
   to(ms: SimMs): Simulation {
-    const atMs = this.#within(ms),
-      checkpoint = latestAt(this.#replayed.checkpoints, atMs)
+    const atMs = this.#within(ms)
+    const checkpoint = latestAt(this.#replayed.checkpoints, atMs)
     if (this.#place === null || this.#place.sim.world.nowMs > atMs || this.#place.sim.world.nowMs < checkpoint.atMs)
       this.#place = this.#from(checkpoint)
     return this.#on(this.#place, atMs)
@@ -93,8 +93,8 @@ export class Runner {
 
 /** The last checkpoint at or before a time; the first is at 0. */
 function latestAt(checkpoints: readonly Checkpoint[], atMs: SimMs): Checkpoint {
-  let low = 0,
-    high = checkpoints.length - 1
+  let low = 0
+  let high = checkpoints.length - 1
   while (low < high) {
     const middle = (low + high + 1) >> 1
     if ((checkpoints[middle]?.atMs ?? Infinity) <= atMs) low = middle

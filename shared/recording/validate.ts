@@ -189,13 +189,13 @@ export function wrongHeader(value: unknown): string | null {
  * runs backwards, and nothing after the end. It says what is wrong in words; null when nothing is.
  */
 export function entryCheck(of: Pick<Header, 'settings' | 'scenario'>): (value: unknown) => string | null {
-  const { nodes } = of.settings,
-    { misconceptions } = scenarios[of.scenario] ?? { misconceptions: {} }
+  const { nodes } = of.settings
+  const { misconceptions } = scenarios[of.scenario] ?? { misconceptions: {} }
   // A click that was on its way to the disk when the round ended stands behind the end, and does nothing.
-  let inputMs = 0,
-    endMs: number | null = null,
-    fact = -1,
-    closed = false
+  let inputMs = 0
+  let endMs: number | null = null
+  let fact = -1
+  let closed = false
   const wrongInput = (one: z.infer<typeof input>): string | null => {
     if (one.atMs < inputMs) return `its time runs backwards, from ${inputMs} to ${one.atMs} ms`
     if ('seat' in one && one.seat >= nodes) return `there is no seat ${one.seat} in a cluster of ${nodes}`

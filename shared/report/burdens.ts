@@ -15,8 +15,8 @@ interface Burdens {
  * the definitions of the cockpit, over the whole round.
  */
 export function watchBurdens(nodes: readonly NodeId[], mission: Measured): Watch<Burdens> {
-  const load = newLoad(nodes),
-    { behind } = mission
+  const load = newLoad(nodes)
+  const { behind } = mission
   const errors: { [C in ErrorCause]: number } = Object.fromEntries(ERROR_CAUSES.map(cause => [cause, 0])) as {
     [C in ErrorCause]: number
   }

@@ -15,8 +15,8 @@ const known = <T>(values: readonly (T | null)[]): T[] => values.filter((one): on
  * cluster's nodes played. At least one report.
  */
 export function classOf(reports: readonly Report[]): ClassFigures {
-  const timed = reports.map(({ figures, nodes, endMs }) => ({ figures, weight: nodes.length * endMs, endMs })),
-    allMs = sum(timed.map(({ weight }) => weight))
+  const timed = reports.map(({ figures, nodes, endMs }) => ({ figures, weight: nodes.length * endMs, endMs }))
+  const allMs = sum(timed.map(({ weight }) => weight))
   const mean = (of: (figures: ClusterFigures) => number): number =>
     allMs === 0 ? 0 : sum(timed.map(({ figures, weight }) => of(figures) * weight)) / allMs
   const spread = (of: (figures: ClusterFigures) => Spread | null): Spread => ({
@@ -24,11 +24,11 @@ export function classOf(reports: readonly Report[]): ClassFigures {
     mean: mean(figures => of(figures)?.mean ?? 0),
   })
   const degraded = reports.flatMap(({ figures }) => figures.earned.degraded ?? [])
-  const beats = known(reports.map(({ figures }) => figures.missedBeats)),
-    behind = reports.find(({ figures }) => figures.behind !== null)?.figures.behind ?? null
-  const led = timed.filter(({ figures }) => figures.leaderless !== null),
-    ledMs = sum(led.map(({ endMs }) => endMs)),
-    noneMs = sum(led.map(({ figures }) => figures.leaderless?.ms ?? 0))
+  const beats = known(reports.map(({ figures }) => figures.missedBeats))
+  const behind = reports.find(({ figures }) => figures.behind !== null)?.figures.behind ?? null
+  const led = timed.filter(({ figures }) => figures.leaderless !== null)
+  const ledMs = sum(led.map(({ endMs }) => endMs))
+  const noneMs = sum(led.map(({ figures }) => figures.leaderless?.ms ?? 0))
   return {
     customers: together(known(reports.map(({ figures }) => figures.customers))),
     earned: {
@@ -55,10 +55,10 @@ export function classOf(reports: readonly Report[]): ClassFigures {
 
 function together(all: readonly RequestFigures[]): RequestFigures | null {
   if (all.length === 0) return null
-  const tookMs = all.flatMap(one => one.tookMs).toSorted((a, b) => a - b),
-    answered = tookMs.length
-  const total = (key: 'asked' | 'refused' | 'missed' | 'excused' | 'open'): number => sum(all.map(one => one[key])),
-    missed = total('missed')
+  const tookMs = all.flatMap(one => one.tookMs).toSorted((a, b) => a - b)
+  const answered = tookMs.length
+  const total = (key: 'asked' | 'refused' | 'missed' | 'excused' | 'open'): number => sum(all.map(one => one[key]))
+  const missed = total('missed')
   return {
     asked: total('asked'),
     answered,

@@ -50,9 +50,9 @@ const metWord = ({ met }: MissionFigure, { head }: ReportWords): string | null =
   met === null ? null : met ? head.met : head.missed
 
 function clusterRows(all: readonly Named[], title: string, words: ReportWords): Row[] {
-  const { head } = words,
-    reports = all.map(({ report }) => report),
-    first = reports[0]
+  const { head } = words
+  const reports = all.map(({ report }) => report)
+  const first = reports[0]
   if (first === undefined) return []
   const figures = (of: readonly Named['report'][]): Line[] => figureGroups(of, words).flatMap(group => group.lines)
   return [
@@ -83,9 +83,9 @@ function clusterRows(all: readonly Named[], title: string, words: ReportWords): 
 }
 
 function seatRows(all: readonly Named[], words: ReportWords): Row[] {
-  const rows = all.flatMap(named => namedSeats(named).map(one => ({ report: named.report, ...one }))),
-    hasNames = rows.some(({ name }) => name !== null),
-    { head, seats } = words
+  const rows = all.flatMap(named => namedSeats(named).map(one => ({ report: named.report, ...one })))
+  const hasNames = rows.some(({ name }) => name !== null)
+  const { head, seats } = words
   const first = rows[0]
   if (first === undefined) return []
   return [
@@ -111,8 +111,8 @@ function seatRows(all: readonly Named[], words: ReportWords): Row[] {
 }
 
 function breachRows(all: readonly Named[], words: ReportWords, { point }: Dialect): Row[] {
-  const { head } = words,
-    hasParts = !all.some(isStudents)
+  const { head } = words
+  const hasParts = !all.some(isStudents)
   return [
     [
       head.cluster,

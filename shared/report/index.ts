@@ -33,18 +33,18 @@ export function* reportSteps(
   scenario: Scenario,
   words: Words = { breachSentence },
 ): Generator<void, Report, void> {
-  const { recording, facts, endMs, fromCache } = replayed,
-    { header } = recording,
-    { nodes, settings } = header
-  const requests = watchRequests(nodes, scenario),
-    burdens = watchBurdens(nodes, scenario),
-    power = watchPower(nodes, scenario),
-    skew = watchSkew(nodes, settings.clockOffsetsMs)
-  const seats = watchSeats(recording, facts),
-    score = newScore(nodes),
-    earned = watchEarned(scenario, recording.header),
-    trials = watchTrials(scenario, recording.header),
-    folds = figureFolds(scenario, recording.header)
+  const { recording, facts, endMs, fromCache } = replayed
+  const { header } = recording
+  const { nodes, settings } = header
+  const requests = watchRequests(nodes, scenario)
+  const burdens = watchBurdens(nodes, scenario)
+  const power = watchPower(nodes, scenario)
+  const skew = watchSkew(nodes, settings.clockOffsetsMs)
+  const seats = watchSeats(recording, facts)
+  const score = newScore(nodes)
+  const earned = watchEarned(scenario, recording.header)
+  const trials = watchTrials(scenario, recording.header)
+  const folds = figureFolds(scenario, recording.header)
   for (const [at, fact] of facts.entries()) {
     for (const watch of [requests, burdens, power, skew, seats]) watch.take(fact)
     foldScore(score, fact, scenario)
@@ -54,19 +54,19 @@ export function* reportSteps(
     if (at % FACTS_PER_SLICE === 0) yield
   }
   const quality = fromCache ? [] : yield* qualitySteps(recording, scenario, endMs)
-  const asked = requests.result(endMs),
-    burden = burdens.result(endMs),
-    powers = power.result(endMs),
-    clocks = skew.result(endMs),
-    doings = seats.result(endMs)
-  const scored = scoreOf(score, trials.isSafetyTried()),
-    { missed, excused } = scored
+  const asked = requests.result(endMs)
+  const burden = burdens.result(endMs)
+  const powers = power.result(endMs)
+  const clocks = skew.result(endMs)
+  const doings = seats.result(endMs)
+  const scored = scoreOf(score, trials.isSafetyTried())
+  const { missed, excused } = scored
   const mission = folds.map(({ id, figure, state }): MissionFigure => {
     const value = figure.value(state, endMs)
     return { id, title: figure.title, unit: figure.unit, value, objective: figure.objective, met: meets(figure, value) }
   })
-  const without = folds.find(({ id }) => id === scenario.leading?.timeWithout),
-    withoutMs = without?.figure.sums?.at(without.state, endMs)['withoutMs'] ?? null
+  const without = folds.find(({ id }) => id === scenario.leading?.timeWithout)
+  const withoutMs = without?.figure.sums?.at(without.state, endMs)['withoutMs'] ?? null
   return {
     format: REPORT_FORMAT,
     scenario: header.scenario,
@@ -105,11 +105,11 @@ export function* reportSteps(
       prevention: scenario.claims[breach.claim]?.prevention ?? '',
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
-      const did = doings[node],
-        at = asked.at[node],
-        load = burden.at[node],
-        ran = powers.at[node],
-        own = quality.find(one => one.seat === seat)
+      const did = doings[node]
+      const at = asked.at[node]
+      const load = burden.at[node]
+      const ran = powers.at[node]
+      const own = quality.find(one => one.seat === seat)
       return did === undefined || at === undefined || load === undefined || ran === undefined
         ? []
         : [

@@ -44,10 +44,10 @@ export function qualityTogether(reports: readonly Report[]): { offered: number; 
 /** The figures of one cluster, or of several together, in groups. At least one report. */
 export function figureGroups(reports: readonly Report[], words: ReportWords): LineGroup[] {
   const { customers, earned, errors, upShare, runningShare, leaderless, behind, queue, missedBeats, skewMs } =
-      classOf(reports),
-    quality = qualityTogether(reports)
-  const { lines: names, why } = words,
-    asked = customers === null ? why.noCustomers : why.nobodyAnswered
+    classOf(reports)
+  const quality = qualityTogether(reports)
+  const { lines: names, why } = words
+  const asked = customers === null ? why.noCustomers : why.nobodyAnswered
   const line = (
     key: keyof ReportWords['lines'],
     value: number | null,
@@ -119,20 +119,20 @@ export function figureGroups(reports: readonly Report[], words: ReportWords): Li
 
 /** The figures of one seat that are numbers. `mission`: whether it has customers, by the report it stands in. */
 export function seatLines(seat: SeatReport, report: Report, words: ReportWords): Line[] {
-  const { seats: names, why } = words,
-    { quality, behind } = seat,
-    asked = report.figures.customers !== null
+  const { seats: names, why } = words
+  const { quality, behind } = seat
+  const asked = report.figures.customers !== null
   const line = (
     key: keyof ReportWords['seats'],
     value: number | null,
     unit: Line['unit'] = 'count',
     reason: string = why.noCustomers,
   ): Line => ({ key, label: names[key], value, unit, why: value === null ? reason : null })
-  const unit = report.figures.behind?.unit,
-    copies = (one: Line): Line => (unit === undefined ? one : { ...one, label: words.counted(one.label, unit) }),
-    unjudged = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
-  const ofCustomers = (value: number): number | null => (asked ? value : null),
-    unanswered = asked ? why.answeredNobody : why.noCustomers
+  const unit = report.figures.behind?.unit
+  const copies = (one: Line): Line => (unit === undefined ? one : { ...one, label: words.counted(one.label, unit) })
+  const unjudged = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
+  const ofCustomers = (value: number): number | null => (asked ? value : null)
+  const unanswered = asked ? why.answeredNobody : why.noCustomers
   return [
     line('decided', seat.decided),
     line('byRule', seat.byRule),

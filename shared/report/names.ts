@@ -40,9 +40,9 @@ export const isStudents = ({ about }: Pick<Named, 'about'>): boolean => about?.v
  * The seats that the reader may read about, with the names that they may read: all of them, or a student's own alone.
  */
 export function namedSeats(named: Named): NamedSeat[] {
-  const { report, about } = named,
-    isOwn = (id: NodeId): boolean =>
-      isStudents(named) && about?.seats.some(({ node, own }) => own && node === id) === true
+  const { report, about } = named
+  const isOwn = (id: NodeId): boolean =>
+    isStudents(named) && about?.seats.some(({ node, own }) => own && node === id) === true
   const seats = report.seats.map(seat => ({ seat, name: nameOf(about, seat.node), own: isOwn(seat.node) }))
   return isStudents(named) ? seats.filter(({ own }) => own) : seats
 }
@@ -62,7 +62,7 @@ export function classJson(all: readonly Named[]): string {
 }
 
 function withNames(named: Named): object {
-  const seats = namedSeats(named),
-    hasNames = seats.some(({ name }) => name !== null)
+  const seats = namedSeats(named)
+  const hasNames = seats.some(({ name }) => name !== null)
   return { ...named.report, seats: seats.map(({ seat, name }) => (hasNames ? { name, ...seat } : seat)) }
 }

@@ -43,8 +43,8 @@ type ParRound = Earned & { course?: readonly number[] }
  * a mission leaves to be improved.
  */
 function startOfPar(origin: Origin): Origin {
-  const { scenario, header } = origin,
-    { parTimings } = scenario
+  const { scenario, header } = origin
+  const { parTimings } = scenario
   if (parTimings !== undefined) {
     const tuned: Scenario = { ...scenario, timings: level => ({ ...scenario.timings(level), ...parTimings(level) }) }
     return { ...origin, ready: createWorld(tuned, header.seed, header.settings) }
@@ -56,14 +56,14 @@ function startOfPar(origin: Origin): Origin {
 
 /** What round `n` earned, from 1. `origin`: the beginning of the round. */
 export function parRounds(origin: Origin): (n: number) => ParRound {
-  const { nodes, seed, settings } = origin.header,
-    // The nodes of a start position differ by what they begin with: none can take the place of another.
-    led = leadersAtFaults(origin.scenario, settings.position === undefined ? (origin.facts ?? []) : []),
-    near = { ...startOfPar(origin), facts: null },
-    plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, belief: null })) }
+  const { nodes, seed, settings } = origin.header
+  // The nodes of a start position differ by what they begin with: none can take the place of another.
+  const led = leadersAtFaults(origin.scenario, settings.position === undefined ? (origin.facts ?? []) : [])
+  const near = { ...startOfPar(origin), facts: null }
+  const plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, belief: null })) }
   return n => {
-    const earned = watchCourse(origin.scenario, origin.header, origin.endMs),
-      leaders = watchLeaders(origin.scenario)
+    const earned = watchCourse(origin.scenario, origin.header, origin.endMs)
+    const leaders = watchLeaders(origin.scenario)
     runFork(near, plan, {
       luck: luckOf(seed, n),
       undigested: true,
@@ -79,8 +79,8 @@ export function parRounds(origin: Origin): (n: number) => ParRound {
 
 /** Plays all rounds of a par: each `next()` plays one. */
 export function* parSteps(origin: Origin): Generator<void, Par | null, void> {
-  const round = parRounds(origin),
-    earned: ParRound[] = []
+  const round = parRounds(origin)
+  const earned: ParRound[] = []
   for (let n = 1; n <= PAR_ROUNDS; n++) {
     earned.push(round(n))
     yield
@@ -95,8 +95,8 @@ export function* parStepsOf(mission: Scenario, recording: Recording): Generator<
 
 /** The median of some results, and where most of them lie. */
 function rangeOf(results: readonly number[]): Range {
-  const inOrder = results.toSorted((a, b) => a - b),
-    at = (percent: number): number => nearestRank(inOrder, percent) ?? 0
+  const inOrder = results.toSorted((a, b) => a - b)
+  const at = (percent: number): number => nearestRank(inOrder, percent) ?? 0
   return { total: at(50), low: at((100 - MIDDLE_PERCENT) / 2), high: at((100 + MIDDLE_PERCENT) / 2) }
 }
 

@@ -19,8 +19,8 @@ export function watchPower(nodes: readonly NodeId[], scenario: Pick<Scenario, 'l
     one.upMs.set(1, 0)
     one.runningMs.set(1, 0)
   }
-  const leaders = watchLeaders(scenario),
-    leaderless = new OverTime()
+  const leaders = watchLeaders(scenario)
+  const leaderless = new OverTime()
   leaderless.set(1, 0)
   const runs = (node: NodeId): boolean => {
     const one = power.get(node)
@@ -46,8 +46,8 @@ export function watchPower(nodes: readonly NodeId[], scenario: Pick<Scenario, 'l
       leaderless.set(leaders.now().some(runs) ? 0 : 1, fact.atMs)
     },
     result(endMs: SimMs) {
-      const all = [...power.values()],
-        noneMs = leaderless.areaUntil(endMs)
+      const all = [...power.values()]
+      const noneMs = leaderless.areaUntil(endMs)
       const sum = (of: (one: (typeof all)[number]) => OverTime): number =>
         share(
           all.reduce((ms, one) => ms + of(one).areaUntil(endMs), 0),

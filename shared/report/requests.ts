@@ -16,10 +16,10 @@ export function watchRequests(
   nodes: readonly NodeId[],
   mission: Pick<Scenario, 'outcome'>,
 ): Watch<{ all: Omit<RequestFigures, 'missed' | 'excused' | 'inTimeShare'>; at: { [node: NodeId]: AtNode } }> {
-  const asked = new Set<RequestId>(),
-    tookMs: number[] = []
-  let gaveUp = 0,
-    refused = 0
+  const asked = new Set<RequestId>()
+  const tookMs: number[] = []
+  let gaveUp = 0
+  let refused = 0
   const seen = new Map(
     nodes.map(id => [
       id,
@@ -70,8 +70,8 @@ export function watchRequests(
       }
     },
     result() {
-      const all = ascending(tookMs),
-        answered = all.length
+      const all = ascending(tookMs)
+      const answered = all.length
       return {
         at: Object.fromEntries(
           [...seen].map(([node, own]) => [

@@ -87,10 +87,10 @@ export function watchSeats({ header, entries }: Recording, facts: readonly Fact[
     result: endMs =>
       Object.fromEntries(
         seats.map(({ node, spans, level, decided, byRule, refused, received, handled, breaches }, seat) => {
-          const whole = spans.map((span, at) => (at === spans.length - 1 ? { ...span, toMs: endMs } : span)),
-            took = whole.filter(({ fromMs, toMs }) => toMs > fromMs)
-          const shown = took.length === 0 ? whole.slice(-1) : took,
-            players = new Set(shown.map(({ playedBy }) => playedBy))
+          const whole = spans.map((span, at) => (at === spans.length - 1 ? { ...span, toMs: endMs } : span))
+          const took = whole.filter(({ fromMs, toMs }) => toMs > fromMs)
+          const shown = took.length === 0 ? whole.slice(-1) : took
+          const players = new Set(shown.map(({ playedBy }) => playedBy))
           return [
             node,
             {

@@ -10,8 +10,8 @@ export function watchSkew(
   nodes: readonly NodeId[],
   startMs: readonly number[],
 ): Watch<{ skewMs: number; offsets: { [node: NodeId]: number } }> {
-  const clocks = clocksSeen(nodes, startMs),
-    offsets: { [node: NodeId]: number } = Object.fromEntries(nodes.map(id => [id, 0]))
+  const clocks = clocksSeen(nodes, startMs)
+  const offsets: { [node: NodeId]: number } = Object.fromEntries(nodes.map(id => [id, 0]))
   let skewMs = 0
   const look = (atMs: SimMs): void => {
     const now = nodes.map(id => clocks.offsetMs(id, atMs))

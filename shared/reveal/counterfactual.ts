@@ -34,12 +34,12 @@ export function* counterfactualSteps(
   other: Scenario,
   recordings: readonly Recording[],
 ): Generator<void, { round: Served; fork: Served }, void> {
-  let round: Served = { right: 0, wrong: 0 },
-    fork = round
+  let round: Served = { right: 0, wrong: 0 }
+  let fork = round
   for (const recording of recordings) {
-    const { settings } = recording.header,
-      inputs = inputsOf(recording),
-      byBots: Settings = { ...settings, playedBy: settings.playedBy.map(() => 'bot'), beliefs: {} }
+    const { settings } = recording.header
+    const inputs = inputsOf(recording)
+    const byBots: Settings = { ...settings, playedBy: settings.playedBy.map(() => 'bot'), beliefs: {} }
     round = sum(round, yield* served(mission, recording, settings, inputs))
     fork = sum(fork, yield* served(other, recording, byBots, inputs.filter(isOfTheWorld)))
   }

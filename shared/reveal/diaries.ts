@@ -15,8 +15,8 @@ export interface DiaryEntry extends DiaryLine {
 }
 
 /** Simulated ms from any line to an ordinary one, and from a clue to the next clue. */
-const LINE_APART_MS = 6_000,
-  CLUE_APART_MS = 25_000
+const LINE_APART_MS = 6_000
+const CLUE_APART_MS = 25_000
 
 /** Watches all nodes but the player's. `take` is given each fact as it happens; `entries` grows. */
 export function watchDiaries(

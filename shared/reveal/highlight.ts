@@ -80,8 +80,8 @@ export function* highlightSteps(
 ): Generator<void, Highlight | null, void> {
   const played: Played[] = []
   for (const [cluster, recording] of recordings.entries()) {
-    const facts = yield* factsOf(scenario, recording),
-      leaderless = watchLeaderless(scenario)
+    const facts = yield* factsOf(scenario, recording)
+    const leaderless = watchLeaderless(scenario)
     for (const fact of facts) leaderless.take(fact)
     played.push({
       cluster,
@@ -90,15 +90,15 @@ export function* highlightSteps(
       overPar: null,
     })
   }
-  const worth = worthShowing(played),
-    recording = recordings[worth?.cluster ?? 0]
+  const worth = worthShowing(played)
+  const recording = recordings[worth?.cluster ?? 0]
   if (recording === undefined) return null
   if (worth === null || worth.why === 'par') return yield* blindest(scenario, recording)
   const facts = yield* factsOf(scenario, recording)
   if (worth.why === 'leaderless') {
-    const { atMs: fromMs, forMs } = worth,
-      count = (kind: FactKind): number =>
-        facts.filter(fact => fact.kind === kind && fact.atMs >= fromMs && fact.atMs < fromMs + forMs).length
+    const { atMs: fromMs, forMs } = worth
+    const count = (kind: FactKind): number =>
+      facts.filter(fact => fact.kind === kind && fact.atMs >= fromMs && fact.atMs < fromMs + forMs).length
     return {
       why: 'leaderless',
       fromMs,

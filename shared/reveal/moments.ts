@@ -61,8 +61,8 @@ const isTold = (moments: readonly Moment[], what: string, atMs: SimMs): boolean 
 
 /** What the key for an action says. Of answers that stand in a row it is the one that the action gives. */
 function keyOf({ actions }: Scenario, self: Self, action: Shape['action']): string {
-  const spec = actions[action.kind],
-    [, word] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
+  const spec = actions[action.kind]
+  const [, word] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
   return (word === undefined ? undefined : spec?.option?.(self, String(word)).label) ?? spec?.label(self) ?? ''
 }
 
@@ -76,15 +76,15 @@ function watchLeft(
   const tickets = new Map<number, { command: string; hold: string; key: string | null; sinceMs: SimMs }>()
   return {
     look(sim) {
-      const node = sim.world.nodes[seat],
-        self = sim.self(seat)
+      const node = sim.world.nodes[seat]
+      const self = sim.self(seat)
       if (node?.up !== true || node.playedBy !== 'student') return tickets.clear()
       if (self.requests.length === 0) return
       const actions = openQuestions(scenario, node.level, self).flatMap(({ action }) => action ?? [])
       for (const request of self.requests) {
-        const action = actions.find(one => one.request === request.n),
-          key = action !== undefined && node.pausedAtMs === null ? keyOf(scenario, self, action) : null,
-          before = tickets.get(request.n)
+        const action = actions.find(one => one.request === request.n)
+        const key = action !== undefined && node.pausedAtMs === null ? keyOf(scenario, self, action) : null
+        const before = tickets.get(request.n)
         tickets.set(request.n, {
           ...scenario.tellRequest(self, request),
           key,
@@ -95,8 +95,8 @@ function watchLeft(
     take(fact, sim) {
       const ticket = fact.kind === 'expired' && fact.node === sim.ids[seat] ? tickets.get(fact.local ?? -1) : undefined
       if (ticket === undefined) return
-      const key = fact.atMs - ticket.sinceMs >= REACTION_MS ? ticket.key : null,
-        hold = sim.world.nodes[seat]?.pausedAtMs === null ? ticket.hold : null
+      const key = fact.atMs - ticket.sinceMs >= REACTION_MS ? ticket.key : null
+      const hold = sim.world.nodes[seat]?.pausedAtMs === null ? ticket.hold : null
       tell({
         kind: 'left',
         atMs: fact.atMs,
@@ -114,8 +114,8 @@ function watchLeft(
 
 /** Watches for a wrong key that tempted for long. `result`: the first such moment, unless the key was pressed later. */
 function watchRestraint({ hindsight }: Scenario, seat: number) {
-  let sinceMs: SimMs | null = null,
-    resisted: Decided | null = null
+  let sinceMs: SimMs | null = null
+  let resisted: Decided | null = null
   return {
     atAlarm(atMs: SimMs, sim: Simulation): void {
       const tempting = hindsight?.temptation?.(sim.self(seat), truthOf(sim)) ?? null
@@ -140,16 +140,16 @@ function watchRestraint({ hindsight }: Scenario, seat: number) {
 
 /** Watches a seat for all its moments. `result` is asked once, at the end; it has them in the order of time. */
 export function watchMoments(scenario: Scenario, round: RoundStart, seat: number): Onlooker & { result(): Moment[] } {
-  let running: Simulation,
-    others: Moment[] = []
-  const quality = watchQuality(scenario, () => running),
-    earned = watchEarned(scenario, round),
-    left = watchLeft(scenario, seat, moment => others.push(moment)),
-    restraint = watchRestraint(scenario, seat),
-    decided = new Map<FactNo, Decided>(),
-    /** Of the node's own facts: when each was, and what those said that asked for something. */
-    timesMs = new Map<FactNo, SimMs>(),
-    said = new Map<FactNo, { what: string; key: string }>()
+  let running: Simulation
+  let others: Moment[] = []
+  const quality = watchQuality(scenario, () => running)
+  const earned = watchEarned(scenario, round)
+  const left = watchLeft(scenario, seat, moment => others.push(moment))
+  const restraint = watchRestraint(scenario, seat)
+  const decided = new Map<FactNo, Decided>()
+  /** Of the node's own facts: when each was, and what those said that asked for something. */
+  const timesMs = new Map<FactNo, SimMs>()
+  const said = new Map<FactNo, { what: string; key: string }>()
   const doubtful = (): Decision[] =>
     quality
       .result()
@@ -157,10 +157,10 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
       ?.decisions.filter(({ agreed }) => !agreed) ?? []
 
   function takeBreach(breach: FactOf<'breached'>, cost: number): void {
-    const witnessMs = [...breach.before, ...breach.because].flatMap(n => timesMs.get(n) ?? []),
-      cause = doubtful()
-        .flatMap(({ fact }) => decided.get(fact) ?? [])
-        .findLast(({ atMs }) => witnessMs.some(ms => ms >= atMs && ms - atMs <= FOLLOWS_MS))
+    const witnessMs = [...breach.before, ...breach.because].flatMap(n => timesMs.get(n) ?? [])
+    const cause = doubtful()
+      .flatMap(({ fact }) => decided.get(fact) ?? [])
+      .findLast(({ atMs }) => witnessMs.some(ms => ms >= atMs && ms - atMs <= FOLLOWS_MS))
     if (cause === undefined) others.push({ kind: 'breach', atMs: breach.atMs, verdict: null, cost, breach })
     else {
       cause.cost += cost
@@ -215,8 +215,8 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
     },
     result() {
       for (const { fact, atMs, choice } of doubtful()) {
-        const moment = decided.get(fact),
-          asked = said.get(fact)
+        const moment = decided.get(fact)
+        const asked = said.get(fact)
         if (moment !== undefined) moment.verdict = moment.broke === null ? verdictOf(false, moment.review) : 'mistake'
         else if (choice === 'nothing' && asked !== undefined && !isTold(others, asked.what, atMs))
           others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...asked })
@@ -232,8 +232,8 @@ function askedBy(scenario: Scenario, level: Level, self: Self, fact: Fact): { wh
   if (event === null) return null
   const action = waitingActs(scenario, level, self, event).find(({ kind }) => scenario.actions[kind]?.key !== undefined)
   if (action === undefined) return null
-  const key = keyOf(scenario, self, action),
-    request = self.requests.find(({ n }) => n === action.request)
+  const key = keyOf(scenario, self, action)
+  const request = self.requests.find(({ n }) => n === action.request)
   if (request !== undefined) return { what: scenario.tellRequest(self, request).command, key }
   return {
     what: event.on === 'message' ? scenario.tellLetter(self, event.letter).text : (scenario.view(self).now ?? key),

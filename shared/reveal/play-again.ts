@@ -32,9 +32,9 @@ export function* playAgain(
     inputs: inputsOf(recording),
   },
 ): Generator<void, void, void> {
-  const { seed } = recording.header,
-    endMs = endOf(recording),
-    apartMs = Math.max(1_000, Math.ceil(endMs / LOOKS))
+  const { seed } = recording.header
+  const endMs = endOf(recording)
+  const apartMs = Math.max(1_000, Math.ceil(endMs / LOOKS))
   const times = new Set([
     ...Array.from({ length: Math.ceil(endMs / apartMs) }, (_, n) => n * apartMs),
     ...onlookers.flatMap(({ alsoAtMs = [] }) => alsoAtMs.filter(ms => ms >= 0 && ms < endMs)),

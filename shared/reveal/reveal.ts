@@ -39,16 +39,16 @@ export interface Reveal {
 
 /** Plays a finished round again for one seat; each `next()` plays a little. The recording must be of this version. */
 export function* revealSteps(scenario: Scenario, recording: Recording, seat: number): Generator<void, Reveal, void> {
-  const { header } = recording,
-    endMs = endOf(recording),
-    node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`),
-    sight = watchSight(scenario, seat, endMs),
-    moments = watchMoments(scenario, header, seat),
-    bets = watchSettled(scenario, inputsOf(recording), seat),
-    course = watchCourse(scenario, header, endMs),
-    post = { sent: 0, lost: 0 },
-    unserved: Fact[] = [],
-    faults: PlannedFault[] = []
+  const { header } = recording
+  const endMs = endOf(recording)
+  const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
+  const sight = watchSight(scenario, seat, endMs)
+  const moments = watchMoments(scenario, header, seat)
+  const bets = watchSettled(scenario, inputsOf(recording), seat)
+  const course = watchCourse(scenario, header, endMs)
+  const post = { sent: 0, lost: 0 }
+  const unserved: Fact[] = []
+  const faults: PlannedFault[] = []
   const take = (fact: Fact): void => {
     course.take(fact)
     if (fact.kind === 'expired' || fact.kind === 'unreached') unserved.push(fact)

@@ -25,8 +25,8 @@ export function watchSettled(
   )
   const placed = inputs.slice(from + 1).flatMap(input => {
     if (input.kind !== 'bet' || input.seat !== seat) return []
-    const bet = betOf(scenario, input),
-      askedMs = Math.max(0, input.atMs - input.agoMs)
+    const bet = betOf(scenario, input)
+    const askedMs = Math.max(0, input.atMs - input.agoMs)
     if (bet === null) return []
     const told: SettledBet = {
       askedMs,

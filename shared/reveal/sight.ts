@@ -46,15 +46,15 @@ function errorOf(
   cutForMs: number,
   breaches: readonly FactOf<'breached'>[],
 ): Blindness | null {
-  const living = nodesWhere(truth, node => node.state === 'ok' && node.self.id !== self.id),
-    felt = cutForMs >= FELT_MS ? living : [],
-    hidden = felt.filter(peer => truth.link(peer, self.id) !== 'open'),
-    deaf = felt.filter(peer => truth.link(self.id, peer) !== 'open'),
-    dead = nodesWhere(
-      truth,
-      node => node.state === 'crashed' && scenario.view(self).peers[node.self.id]?.belief === 'alive',
-    ),
-    own = scenario.hindsight?.surprise(self, truth, breaches) ?? null
+  const living = nodesWhere(truth, node => node.state === 'ok' && node.self.id !== self.id)
+  const felt = cutForMs >= FELT_MS ? living : []
+  const hidden = felt.filter(peer => truth.link(peer, self.id) !== 'open')
+  const deaf = felt.filter(peer => truth.link(self.id, peer) !== 'open')
+  const dead = nodesWhere(
+    truth,
+    node => node.state === 'crashed' && scenario.view(self).peers[node.self.id]?.belief === 'alive',
+  )
+  const own = scenario.hindsight?.surprise(self, truth, breaches) ?? null
   const all: Blindness[] = own === null || own.weight < ERROR_WEIGHT ? [] : [{ kind: 'mission', ...own }]
   if (hidden.length > 1 && hidden.length === living.length) all.push({ kind: 'alone', nodes: hidden, weight: 95 })
   else if (hidden.length > 0) all.push({ kind: 'hidden', nodes: hidden, weight: 50 })
@@ -97,10 +97,10 @@ export function watchSight(
   seat: number,
   endMs: SimMs,
 ): Onlooker & { result(): { last: Sight; worst: Sight | null } } {
-  let last: Sight | null = null,
-    worst: Sight | null = null,
-    worstWorth = 0,
-    cut: Sight['cut'] = null
+  let last: Sight | null = null
+  let worst: Sight | null = null
+  let worstWorth = 0
+  let cut: Sight['cut'] = null
   const breaches: FactOf<'breached'>[] = []
   return {
     take(fact, sim) {
@@ -120,20 +120,20 @@ export function watchSight(
         cut = { sinceMs: fact.atMs, lost: 0 }
     },
     look(sim) {
-      const truth = truthOf(sim),
-        { nowMs } = sim.world,
-        self = sim.self(seat),
-        runs = truth.nodes[seat]?.state === 'ok'
+      const truth = truthOf(sim)
+      const { nowMs } = sim.world
+      const self = sim.self(seat)
+      const runs = truth.nodes[seat]?.state === 'ok'
       const isCut = self.peers.some(
         peer => truth.link(peer, self.id) !== 'open' || truth.link(self.id, peer) !== 'open',
       )
       cut = isCut ? (cut ?? { sinceMs: nowMs, lost: 0 }) : null
-      const error = runs ? errorOf(scenario, self, truth, nowMs - (cut?.sinceMs ?? nowMs), breaches) : null,
-        // "You were elected" puzzles a student for whom a bot stood in: any error of their own comes first.
-        worth = worthOf({ error, cut }) / (sim.world.nodes[seat]?.playedBy === 'student' ? 1 : 10),
-        isWorst =
-          error !== null &&
-          (worst === null || worth > worstWorth || (worth === worstWorth && sceneOf(error) === undefined))
+      const error = runs ? errorOf(scenario, self, truth, nowMs - (cut?.sinceMs ?? nowMs), breaches) : null
+      // "You were elected" puzzles a student for whom a bot stood in: any error of their own comes first.
+      const worth = worthOf({ error, cut }) / (sim.world.nodes[seat]?.playedBy === 'student' ? 1 : 10)
+      const isWorst =
+        error !== null &&
+        (worst === null || worth > worstWorth || (worth === worstWorth && sceneOf(error) === undefined))
       if (!isWorst && nowMs < endMs) return
       last = { ...mapOf(scenario, sim), peers: runs ? peersOf(scenario, self, truth, error) : [], error, cut }
       if (!isWorst) return

@@ -4,8 +4,8 @@ import type { Reveal } from './reveal.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** A slump is looked for in a fifth of the round; one of fewer points is the luck of customers. */
-const STEPS = COURSE_STEPS / 5,
-  POINTS_LEAST = 4
+const STEPS = COURSE_STEPS / 5
+const POINTS_LEAST = 4
 
 /**
  * The stretch in which a cluster fell furthest behind par by customers whom it did not serve. None where the cluster
@@ -18,10 +18,10 @@ export function slumps(
   if (earned.right >= par.low) return []
   const overAt = (step: number): number => (earned.course[step - 1] ?? 0) - (par.course[step - 1] ?? 0)
   return Array.from({ length: COURSE_STEPS - STEPS + 1 }, (_, step) => {
-    const atMs = Math.round((step * endMs) / COURSE_STEPS),
-      untilMs = Math.round(((step + STEPS) * endMs) / COURSE_STEPS),
-      isThen = (one: { atMs: SimMs }): boolean => one.atMs > atMs && one.atMs <= untilMs,
-      left = unserved.filter(isThen)
+    const atMs = Math.round((step * endMs) / COURSE_STEPS)
+    const untilMs = Math.round(((step + STEPS) * endMs) / COURSE_STEPS)
+    const isThen = (one: { atMs: SimMs }): boolean => one.atMs > atMs && one.atMs <= untilMs
+    const left = unserved.filter(isThen)
     return {
       kind: 'slump' as const,
       verdict: null,

@@ -23,8 +23,8 @@ export function actionOf(cluster: Pick<Played, 'scenario' | 'sim'>, seat: number
   const spec = Object.hasOwn(actions, sent.kind) ? actions[sent.kind] : undefined
   if (node === undefined || spec === undefined) return no({ code: 'unknown-action' })
   if (!node.up) return no({ code: 'crashed' })
-  const fills = machineFills(node, spec, sent),
-    parsed = parseFields(spec.fields, { ...fills, ...sent }, node.self)
+  const fills = machineFills(node, spec, sent)
+  const parsed = parseFields(spec.fields, { ...fills, ...sent }, node.self)
   if (!parsed.ok) return parsed
   const { letter, request, ...fields } = parsed.value
   for (const name in fills) if (sent[name] === undefined) delete fields[name]

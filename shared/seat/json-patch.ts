@@ -23,8 +23,8 @@ function compare(before: Json, after: Json, path: string, found: Operation[]): v
   if (!isKeyed(before) || !isKeyed(after) || Array.isArray(before) !== Array.isArray(after))
     return void found.push({ op: 'replace', path, value: after })
   if (Array.isArray(before)) return compareLists(before as readonly Json[], after as readonly Json[], path, found)
-  const was = before as Keyed,
-    is = after as Keyed
+  const was = before as Keyed
+  const is = after as Keyed
   for (const key of Object.keys(was))
     if (was[key] !== undefined && !holds(is, key)) found.push({ op: 'remove', path: `${path}/${escaped(key)}` })
   for (const key of Object.keys(is)) {

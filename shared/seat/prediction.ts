@@ -19,8 +19,8 @@ const optionsMax = 3
  * its values share one fate, for then there is nothing to foresee.
  */
 export function predictionOf(plate: readonly PlateValue[]): Prediction | null {
-  const disk = plate.filter(value => value.where === 'disk'),
-    memory = plate.filter(value => value.where === 'memory')
+  const disk = plate.filter(value => value.where === 'disk')
+  const memory = plate.filter(value => value.where === 'memory')
   const asks = memory.length <= disk.length ? 'gone' : 'kept'
   const [odd, others] = asks === 'gone' ? [memory[0], disk] : [disk[0], memory]
   if (odd === undefined || others.length === 0) return null
@@ -46,8 +46,8 @@ export function foreseen(
 ): Omit<Extract<Input, { kind: 'prediction' }>, 'atMs'> | null {
   const node = sim.world.nodes[seat]
   if (node === undefined || node.up) return null
-  const asked = predictionOf(scenario.view(told).plate),
-    answer = asked?.options[option]
+  const asked = predictionOf(scenario.view(told).plate)
+  const answer = asked?.options[option]
   if (asked === null || answer === undefined) return null
   return {
     kind: 'prediction',

@@ -237,10 +237,10 @@ export function patchOf(told: Self, now: Self, copy: (left: Self) => Self): { pa
     return before.filter(({ n }) => there.has(n))
   }
   const kept = {
-      ...told,
-      inbox: left('inbox', told.inbox, now.inbox),
-      requests: left('requests', told.requests, now.requests),
-    },
-    self = copy(kept)
+    ...told,
+    inbox: left('inbox', told.inbox, now.inbox),
+    requests: left('requests', told.requests, now.requests),
+  }
+  const self = copy(kept)
   return { patch: [...removed, ...patchBetween(kept, self)], self }
 }

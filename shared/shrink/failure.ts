@@ -64,8 +64,8 @@ function play(
 }
 
 function claimShown(scenario: Scenario, round: Round, claim: string): Shown | null {
-  let atMs = -1,
-    facts = 0
+  let atMs = -1
+  let facts = 0
   let shown: Shown | null = null
   play(
     scenario,

@@ -48,9 +48,9 @@ export const turnIn = ({ seed, settings: { nodes, turn } }: RoundStart): number 
 
 /** What claims, trials and figures know of their cluster: as it was at the start, whatever is chosen later. */
 export function clusterOf(scenario: Scenario, round: RoundStart): ClusterInfo {
-  const { nodes, level, chosen } = round.settings,
-    ids = nodeIds(nodes),
-    roles = scenario.cast?.(ids, turnIn(round))
+  const { nodes, level, chosen } = round.settings
+  const ids = nodeIds(nodes)
+  const roles = scenario.cast?.(ids, turnIn(round))
   return {
     nodes: ids,
     timings: timingsOf(scenario, level, nodes, chosen),
@@ -66,8 +66,8 @@ export const clockErrorMs = (timings: Timings): number =>
 /** What is wrong with numbers that a whole cluster chose, in words; null when nothing is. */
 export function wrongChoice(scenario: Scenario, nodes: number, chosen: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(chosen)) {
-    const choice = Object.hasOwn(scenario.choices ?? {}, name) ? scenario.choices?.[name] : undefined,
-      [least, most] = name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.least ?? 1, choice?.most(nodes) ?? 0]
+    const choice = Object.hasOwn(scenario.choices ?? {}, name) ? scenario.choices?.[name] : undefined
+    const [least, most] = name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.least ?? 1, choice?.most(nodes) ?? 0]
     if (most < least) return `${scenario.id} has no ${name} to choose.`
     if (!Number.isInteger(value) || value < least || value > most)
       return `${name} must be a whole number from ${least} to ${most}.`
@@ -122,18 +122,18 @@ export const wrongBelief = (
 export function createWorld(scenario: Scenario, seed: Seed, settings: Settings): World {
   const error = wrongSettings(scenario, seed, settings)
   assert(error === null, error ?? '')
-  const { nodes: ids, timings, roles } = clusterOf(scenario, { seed, settings }),
-    position = positionOf(scenario, settings.position)
+  const { nodes: ids, timings, roles } = clusterOf(scenario, { seed, settings })
+  const position = positionOf(scenario, settings.position)
   const nodes = ids.map((id, seat): NodeWorld => {
     const clock = trueClock(settings.clockOffsetsMs[seat] as number)
     const peers = ids.filter(other => other !== id)
     const clockMs = clockAt(clock, 0)
     const dice = diceOf(seed, id)
-    const fresh = scenario.state(id, peers, clockMs, timings, false, dice),
-      begun = position?.state(id, { ...fresh, clockMs, timings }) ?? fresh,
-      disk = cloneJson(begun.disk),
-      memory = position === undefined ? fresh.memory : cloneJson(begun.memory),
-      role = roles?.[id]
+    const fresh = scenario.state(id, peers, clockMs, timings, false, dice)
+    const begun = position?.state(id, { ...fresh, clockMs, timings }) ?? fresh
+    const disk = cloneJson(begun.disk)
+    const memory = position === undefined ? fresh.memory : cloneJson(begun.memory)
+    const role = roles?.[id]
     return {
       self: {
         id,

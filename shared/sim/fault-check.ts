@@ -108,9 +108,9 @@ export function reach(
   phases: readonly number[] = phaseMsOf(fault, params) === null ? [0] : [0, 1],
 ): { nodes: NodeId[]; links: [NodeId, NodeId][] } {
   // Plain loops: a hundred futures ask for every fault of each.
-  const nodes: NodeId[] = [],
-    links: [NodeId, NodeId][] = [],
-    seen = phases.map(phase => ({ ids, phase }))
+  const nodes: NodeId[] = []
+  const links: [NodeId, NodeId][] = []
+  const seen = phases.map(phase => ({ ids, phase }))
   for (const id of ids) {
     for (const now of seen) {
       if ((fault.node?.(params, id, now) ?? fault.clock?.(params, id, now) ?? null) === null) continue

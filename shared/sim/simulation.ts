@@ -189,8 +189,8 @@ function dispatch(run: Run, event: ScheduledEvent): void {
 
 /** A round that begins in the midst of things: what a node finds on its disk was written before. */
 function tellStart(run: Run, seat: number): void {
-  const node = nodeAt(run, seat),
-    { id, disk } = node.self
+  const node = nodeAt(run, seat)
+  const { id, disk } = node.self
   emitAt(
     run,
     node,

@@ -27,8 +27,8 @@ export const itemKey = ({ kind, name, occasion }: Item): string => `${kind}.${na
 
 /** The item of a key; null for what is none. */
 export function readItemKey(key: string): Item | null {
-  const [first, name = '', occasion = '', ...rest] = key.split('.'),
-    kind = ITEM_KINDS.find(one => one === first)
+  const [first, name = '', occasion = '', ...rest] = key.split('.')
+  const kind = ITEM_KINDS.find(one => one === first)
   return kind !== undefined && rest.length === 0 && ITEM_WORD.test(name) && ITEM_WORD.test(occasion)
     ? { kind, name, occasion }
     : null

@@ -44,8 +44,8 @@ export class Arena {
     }
     try {
       await this.#others.tell()
-      let happened = '',
-        held = true
+      let happened = ''
+      let held = true
       try {
         happened = await attack.run({ victim: this.#victim, another, frames })
         await this.#victim.health()

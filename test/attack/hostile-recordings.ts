@@ -13,8 +13,8 @@ import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
 
 const mission = scenarios['election']
 if (mission === undefined) throw new Error('there is no election')
-const NODES = 7,
-  seats = Array.from({ length: NODES }, (_, seat) => seat)
+const NODES = 7
+const seats = Array.from({ length: NODES }, (_, seat) => seat)
 const header = encodeLine(
   headerOf(
     mission,

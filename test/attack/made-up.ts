@@ -130,9 +130,9 @@ const COMMANDS: readonly object[] = [
 
 /** Puts something odd anywhere into a value. */
 function bend(dice: Dice, value: object): void {
-  const names = Object.keys(value),
-    name = oneOf(dice, [...names, 'more']),
-    inner = (value as { [name: string]: unknown })[name]
+  const names = Object.keys(value)
+  const name = oneOf(dice, [...names, 'more'])
+  const inner = (value as { [name: string]: unknown })[name]
   if (typeof inner === 'object' && inner !== null && dice(3) > 0) return bend(dice, inner)
   if (dice(6) === 0) delete (value as { [name: string]: unknown })[name]
   // A copy, since it may be bent in its turn.
@@ -141,8 +141,8 @@ function bend(dice: Dice, value: object): void {
 
 /** A message that can be read, of the student's or the instructor's kind, most of them with something odd in it. */
 export function madeUpMessage(seed: number, by: 'student' | 'host'): Buffer {
-  const dice = diceOf(seed),
-    seq = 1 + dice(1_000_000)
+  const dice = diceOf(seed)
+  const seq = 1 + dice(1_000_000)
   const [type, body]: [string, object] =
     by === 'host' && dice(8) > 0
       ? ['command', { seq, command: structuredClone(oneOf(dice, COMMANDS)) }]
@@ -161,8 +161,8 @@ export function madeUpMessage(seed: number, by: 'student' | 'host'): Buffer {
 
 /** Bytes that need not be a message, nor a frame. Whoever sends them may be closed for it. */
 export function madeUpNoise(seed: number): Buffer {
-  const dice = diceOf(seed),
-    bytes = Buffer.from(madeUpMessage(seed, 'student'))
+  const dice = diceOf(seed)
+  const bytes = Buffer.from(madeUpMessage(seed, 'student'))
   const payload = Buffer.from(Array.from({ length: dice(300) }, () => dice(256)))
   switch (dice(6)) {
     case 0:

@@ -22,8 +22,8 @@ export interface Told {
   lost: number
 }
 
-const STUDENTS = 5,
-  ASK_EVERY_MS = 100
+const STUDENTS = 5
+const ASK_EVERY_MS = 100
 const PLAY = '--play'
 
 export class Others {
@@ -51,8 +51,8 @@ export class Others {
 
 async function play(url: string): Promise<void> {
   const { code, secret } = await openAt(url, 'The others')
-  const host = await joinAt(url, code, { role: 'host', secret }),
-    pages: TestPage[] = [host]
+  const host = await joinAt(url, code, { role: 'host', secret })
+  const pages: TestPage[] = [host]
   for (let n = 1; n <= STUDENTS; n++) pages.push(await joinAt(url, code, { role: 'student', name: `Other ${n}` }))
   // At its usual pace, for longer than any attack.
   await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 60 }))
@@ -62,8 +62,8 @@ async function play(url: string): Promise<void> {
   const asked = new Map<string, number>()
   for (const [index, page] of pages.entries()) {
     page.room.onMessage('pong', ({ n }: { n: number }) => {
-      const key = `${index} ${n}`,
-        atMs = asked.get(key)
+      const key = `${index} ${n}`
+      const atMs = asked.get(key)
       asked.delete(key)
       if (atMs !== undefined) waits.push(performance.now() - atMs)
     })
@@ -77,8 +77,8 @@ async function play(url: string): Promise<void> {
   }
   process.on('disconnect', () => process.exit())
   process.on('message', () => {
-    const nowMs = performance.now(),
-      all = [...waits, ...[...asked.values()].map(atMs => nowMs - atMs)].sort((a, b) => a - b)
+    const nowMs = performance.now()
+    const all = [...waits, ...[...asked.values()].map(atMs => nowMs - atMs)].sort((a, b) => a - b)
     waits = []
     process.send?.({
       asked: all.length,

@@ -46,8 +46,8 @@ export async function placeAt(url: string, code: string, options: JoinOptions): 
 
 export const OPCODE = { more: 0, text: 1, bytes: 2, close: 8, ping: 9, pong: 10 } as const
 /** In the second byte of a frame: its payload is masked. The mask is zeros, so the payload stands as it is. */
-const MASKED = 0x80,
-  FINAL = 0x80
+const MASKED = 0x80
+const FINAL = 0x80
 
 /** A frame as a page sends it. `first`: its whole first byte, where it is to be wrong. */
 export function frameOf(opcode: number, payload: Uint8Array, first = FINAL | opcode): Buffer {
@@ -186,8 +186,8 @@ export class RawLine {
   }
 
   #next(): { opcode: number; payload: Buffer } | null {
-    const all = this.#unread,
-      short = (all[1] ?? 0) & 0x7f
+    const all = this.#unread
+    const short = (all[1] ?? 0) & 0x7f
     const start = short === 127 ? 10 : short === 126 ? 4 : 2
     if (all.length < start) return null
     const length = short === 127 ? Number(all.readBigUInt64BE(2)) : short === 126 ? all.readUInt16BE(2) : short

@@ -9,8 +9,8 @@ import { attacks } from './index.ts'
  * when any attack succeeds.
  */
 
-const FRAMES = 20_000,
-  FRAMES_MAX = 10_000_000
+const FRAMES = 20_000
+const FRAMES_MAX = 10_000_000
 
 function fail(sentence: string): never {
   process.stderr.write(
@@ -20,12 +20,12 @@ function fail(sentence: string): never {
 }
 
 function asked(args: readonly string[]): { names: string[]; frames: number } {
-  const at = args.indexOf('--frames'),
-    frames = at < 0 ? FRAMES : Number(args[at + 1])
+  const at = args.indexOf('--frames')
+  const frames = at < 0 ? FRAMES : Number(args[at + 1])
   if (!Number.isInteger(frames) || frames < 1 || frames > FRAMES_MAX)
     fail(`--frames takes a whole number from 1 to ${FRAMES_MAX}.`)
-  const names = args.filter((_, index) => at < 0 || (index !== at && index !== at + 1)),
-    unknown = names.find(name => !Object.hasOwn(attacks, name))
+  const names = args.filter((_, index) => at < 0 || (index !== at && index !== at + 1))
+  const unknown = names.find(name => !Object.hasOwn(attacks, name))
   if (unknown !== undefined) fail(`There is no attack ${JSON.stringify(unknown)}.`)
   return { names: names.length > 0 ? names : Object.keys(attacks), frames }
 }
@@ -33,8 +33,8 @@ function asked(args: readonly string[]): { names: string[]; frames: number } {
 const { names, frames } = asked(process.argv.slice(2))
 process.env[browsers.chromium.variable] = ensureBrowser(browsers.chromium) ?? ''
 ensureBuilt()
-const arena = await Arena.open(),
-  rows: string[][] = []
+const arena = await Arena.open()
+const rows: string[][] = []
 let succeeded = 0
 try {
   for (const name of names) {

@@ -24,12 +24,12 @@ import { jsonAsked, print } from './table.ts'
  * in time, since a sending that it saw late makes a delay seem short (`delay/awake.ts`).
  */
 
-const OPENS_MS = 15_000,
-  PLAYED_MS = 75_000
-const MEAN_MS_MAX = 2,
-  P99_MS_MAX = 10,
-  EARLY_MS_MAX = 2,
-  LATE_MS = 10
+const OPENS_MS = 15_000
+const PLAYED_MS = 75_000
+const MEAN_MS_MAX = 2
+const P99_MS_MAX = 10
+const EARLY_MS_MAX = 2
+const LATE_MS = 10
 
 const slow = (extraMs: number, share: number, shape: string): PlannedFault => ({
   type: 'latency',
@@ -78,12 +78,12 @@ async function measure(): Promise<void> {
     const referring = await startReference(import.meta.url)
     const loop = watchLoop()
     loop()
-    const before = await usage(child),
-      beganMs = performance.now()
+    const before = await usage(child)
+    const beganMs = performance.now()
     await pause(PLAYED_MS)
-    const after = await usage(child),
-      tookMs = performance.now() - beganMs,
-      own = loop()
+    const after = await usage(child)
+    const tookMs = performance.now() - beganMs
+    const own = loop()
     const bare = referring.stop()
     // Told to the last: what arrived after the time is not looked at.
     const endMs = beganMs + tookMs
@@ -108,8 +108,8 @@ async function measure(): Promise<void> {
       school.leave()
     }
     const whole = results.flatMap(({ deliveries }) => deliveries)
-    const all = figuresOf(whole),
-      inTime = figuresOf(whole.filter(isInTime))
+    const all = figuresOf(whole)
+    const inTime = figuresOf(whole.filter(isInTime))
     const isOk =
       all.count > 0 &&
       Math.abs(all.meanMs) <= MEAN_MS_MAX &&

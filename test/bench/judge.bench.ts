@@ -8,26 +8,26 @@ import { hashLoop, inTurn, jsonAsked, median, print, rateOf, short, timed } from
  * loop in the same process is the reference: the ratio says what each costs whatever the machine.
  */
 
-const WARM_UPS = 3,
-  RUNS = 9,
-  HASHED_WORDS = 5_000_000
+const WARM_UPS = 3
+const RUNS = 9
+const HASHED_WORDS = 5_000_000
 /** With less of a processor than this, the figures say more about the machine's other work than about ours. */
 const PROCESSOR_SHARE_MIN = 0.85
 /** What the project promises. */
-const MILLION_MS_MAX = 1_500,
-  FIXTURE_MS_MAX = 50,
-  EVENT_P99_US_MAX = 100
+const MILLION_MS_MAX = 1_500
+const FIXTURE_MS_MAX = 50
+const EVENT_P99_US_MAX = 100
 
 const json = jsonAsked(process.argv.slice(2))
-const outside = fromOutside(),
-  isOutside = outside.length > 0
+const outside = fromOutside()
+const isOutside = outside.length > 0
 const known = isOutside ? outside : knownHistories()
 /** Each alone, once, in a row. */
 const first = known.map(one => timed(() => judgeAll([one])).ms)
-const etcd = isOutside ? known.filter(({ name }) => name.includes('etcd_')) : known,
-  [kv] = largest(known, 'kv')
-const large = madeKeyValue(),
-  operations = million()
+const etcd = isOutside ? known.filter(({ name }) => name.includes('etcd_')) : known
+const [kv] = largest(known, 'kv')
+const large = madeKeyValue()
+const operations = million()
 
 const runs = inTurn(
   {
@@ -44,8 +44,8 @@ const runs = inTurn(
   RUNS,
 )
 
-const reference = rateOf(runs.reference),
-  wordsPerCpuMs = rateOf(runs.reference, 'cpuMs').median / 1_000
+const reference = rateOf(runs.reference)
+const wordsPerCpuMs = rateOf(runs.reference, 'cpuMs').median / 1_000
 const processorShare = reference.median / 1_000 / wordsPerCpuMs
 const of = `${etcd.length} ${isOutside ? 'etcd histories' : 'histories made like those of etcd'}`
 const wholes = (
@@ -61,8 +61,8 @@ const wholes = (
     ['millionWrong', 'the same with one wrong answer, and its witness'],
   ] as const
 ).map(([id, title]) => {
-  const ms = runs[id].map(one => one.ms),
-    cpuMs = median(runs[id].map(one => one.cpuMs))
+  const ms = runs[id].map(one => one.ms)
+  const cpuMs = median(runs[id].map(one => one.cpuMs))
   return {
     id,
     title,
@@ -77,8 +77,8 @@ const alone = slowestAlone(known)
 const online = Object.entries(onlineSorts).map(([id, { title, traffic }]) => ({ id, ...measureOnline(title, traffic) }))
 
 const msOf = (id: string): number => wholes.find(one => one.id === id)?.ms ?? Infinity
-const aloneMs = Math.max(...alone.flatMap(({ coldMs, warmMs }) => [coldMs, warmMs])),
-  eventP99Us = Math.max(...online.map(({ p99Us }) => p99Us))
+const aloneMs = Math.max(...alone.flatMap(({ coldMs, warmMs }) => [coldMs, warmMs]))
+const eventP99Us = Math.max(...online.map(({ p99Us }) => p99Us))
 const us = (value: number): string => value.toFixed(value < 10 ? 2 : 0)
 const limits = [
   {

@@ -6,10 +6,10 @@ import { hashLoop, inTurn, jsonAsked, median, print } from './table.ts'
  * How long the lab's page thinks before it draws: all charts of one move of a dial, beside a plain hash loop. The page
  * has 100 ms for thinking and drawing.
  */
-const MS_MAX = 100,
-  HASHED_WORDS = 20_000_000,
-  WARM_UPS = 3,
-  RUNS = 11
+const MS_MAX = 100
+const HASHED_WORDS = 20_000_000
+const WARM_UPS = 3
+const RUNS = 11
 const json = jsonAsked(process.argv.slice(2))
 let moved = 0
 const runs = inTurn(

@@ -11,14 +11,14 @@ import { gapsOf, sit } from '../shared/reveal/students.ts'
  */
 
 const { json, missions, rounds: ROUNDS } = missionsAsked(200)
-const ROUND_MS = 300_000,
-  SEATS = [0, 1, 2, 3, 4],
-  LIMITS_MS = { first: 20_000, median: 20_000, longest: 40_000 }
+const ROUND_MS = 300_000
+const SEATS = [0, 1, 2, 3, 4]
+const LIMITS_MS = { first: 20_000, median: 20_000, longest: 40_000 }
 
 function paceOf(rounds: readonly Thing[][]) {
-  const gaps = rounds.map(things => gapsOf(things, ROUND_MS)),
-    aMinute = (sort: Thing['what']): number =>
-      (rounds.flat().filter(({ what }) => what === sort).length * 60_000) / ROUND_MS / rounds.length
+  const gaps = rounds.map(things => gapsOf(things, ROUND_MS))
+  const aMinute = (sort: Thing['what']): number =>
+    (rounds.flat().filter(({ what }) => what === sort).length * 60_000) / ROUND_MS / rounds.length
   const busiest = (things: readonly Thing[]): number =>
     Math.max(...things.map(from => things.filter(({ atMs }) => atMs >= from.atMs && atMs < from.atMs + 60_000).length))
   return {
@@ -35,8 +35,8 @@ const results = missions.flatMap(mission =>
   (['L1', 'L2'] as const).flatMap(level => {
     // Where there are roles, a seat has another in each round: then a row is a role.
     const played = Array.from({ length: ROUNDS }, (_, n) => {
-      const { recording, things } = sit(mission, { seed: n + 1, level, seats: SEATS }),
-        { nodes, roles } = clusterOf(mission, recording.header)
+      const { recording, things } = sit(mission, { seed: n + 1, level, seats: SEATS })
+      const { nodes, roles } = clusterOf(mission, recording.header)
       return nodes.map((node, at) => ({ seat: roles?.[node] ?? node, things: things[at] ?? [] }))
     }).flat()
     return [...new Set(played.map(({ seat }) => seat))].toSorted().map(seat => ({

@@ -36,13 +36,13 @@ async function measure(args: readonly string[]): Promise<void> {
     process.exit(2)
   }
   ensureBuilt()
-  const child = otherSide(import.meta.url),
-    browser = await launch()
+  const child = otherSide(import.meta.url)
+  const browser = await launch()
   try {
     const url = `http://127.0.0.1:${await told<number>(child)}`
-    const join = await loading(browser, url),
-      alone = await stages(browser),
-      played = await playing(browser, url)
+    const join = await loading(browser, url)
+    const alone = await stages(browser)
+    const played = await playing(browser, url)
     const kept = minutes === null ? null : await memory(browser, url, minutes)
     const row = (what: string, value: number, digits: number, limit: string, holds: boolean): string[] => [
       what,

@@ -36,13 +36,13 @@ else await measure(jsonAsked(process.argv.slice(2)))
 
 async function measure(json: boolean): Promise<void> {
   ensureBuilt()
-  const child = otherSide(import.meta.url),
-    browser = await launch()
+  const child = otherSide(import.meta.url)
+  const browser = await launch()
   try {
-    const url = `http://127.0.0.1:${await told<number>(child)}`,
-      reference = timed(() => hashLoop(HASHED_WORDS)).ms
-    const long = [],
-      many = []
+    const url = `http://127.0.0.1:${await told<number>(child)}`
+    const reference = timed(() => hashLoop(HASHED_WORDS)).ms
+    const long = []
+    const many = []
     for (const id of Object.keys(scenarios)) {
       long.push(await longRound(browser, url, id))
       many.push(await futures(browser, url, id, RULES[id] ?? 'good'))

@@ -20,13 +20,13 @@ const { json, missions, rounds: ROUNDS } = missionsAsked(50)
 const PRINTED = 8
 
 function told(mission: Scenario, seed: number, slips: number) {
-  const seat = seed % 5,
-    { recording } = sit(mission, { seed, seats: [seat], slips }),
-    beganMs = performance.now(),
-    reveal = runThrough(revealSteps(mission, recording, seat)),
-    ms = performance.now() - beganMs,
-    sight = reveal.worst ?? reveal.last,
-    moments = chiefMoments(reveal.moments)
+  const seat = seed % 5
+  const { recording } = sit(mission, { seed, seats: [seat], slips })
+  const beganMs = performance.now()
+  const reveal = runThrough(revealSteps(mission, recording, seat))
+  const ms = performance.now() - beganMs
+  const sight = reveal.worst ?? reveal.last
+  const moments = chiefMoments(reveal.moments)
   const text = [
     `${headlineOf(sight).join(' ')} ${captionOf(sight, reveal)}`,
     ...moments.map(one => `  ${clockText(one.atMs, 'm:ss')} ${momentWords(one, mission).join(' ')}`),

@@ -14,11 +14,11 @@ import { print } from './table.ts'
  * the school for so long instead, round after round, and watches lines and memory.
  */
 
-const CLASS = 40,
-  CLUSTER_SIZE = 5,
-  STUDENTS = 2_000,
-  SETTLE_MS = 15_000,
-  PLAYED_MS = 40_000
+const CLASS = 40
+const CLUSTER_SIZE = 5
+const STUDENTS = 2_000
+const SETTLE_MS = 15_000
+const PLAYED_MS = 40_000
 const LIMITS = { addedP99Ms: 30, cpuRatio: 1.6, kbPerSecond: 2 }
 /** The frame of a WebSocket around a message from the server, at the most. */
 const FRAME_BYTES = 4
@@ -47,8 +47,8 @@ async function measure(args: readonly string[]): Promise<void> {
     (arg, at) =>
       ['--json', '--students', '--minutes'].includes(arg) || ['--students', '--minutes'].includes(args[at - 1] ?? ''),
   )
-  const students = numberAfter(args, '--students', CLASS, 2_400) ?? STUDENTS,
-    minutes = numberAfter(args, '--minutes', 10, 60)
+  const students = numberAfter(args, '--students', CLASS, 2_400) ?? STUDENTS
+  const minutes = numberAfter(args, '--minutes', 10, 60)
   if (!known || students % CLASS !== 0) usageError()
   const child = otherSide(import.meta.url)
   try {
@@ -73,12 +73,12 @@ async function measure(args: readonly string[]): Promise<void> {
     await pause(SETTLE_MS)
     const loop = watchLoop()
     loop()
-    const before = await usage(child),
-      beganMs = performance.now()
+    const before = await usage(child)
+    const beganMs = performance.now()
     await pause(PLAYED_MS)
-    const after = await usage(child),
-      endMs = performance.now(),
-      own = loop()
+    const after = await usage(child)
+    const endMs = performance.now()
+    const own = loop()
     await Promise.all(schools.map(school => school.end()))
     const deliveries = schools
       .flatMap(school => school.observed().flatMap(one => match(one, 1).deliveries))
@@ -87,8 +87,8 @@ async function measure(args: readonly string[]): Promise<void> {
     const acks = schools.flatMap(({ ackMs }) => ackMs)
     const { down, up, studentBytes } = trafficOf(schools, beganMs, endMs)
     for (const school of schools) school.leave()
-    const tookMs = endMs - beganMs,
-      cpuMs = after.cpuMs - before.cpuMs
+    const tookMs = endMs - beganMs
+    const cpuMs = after.cpuMs - before.cpuMs
     child.send('stop')
     const bareMs = await bareCpuMs(import.meta.url, schools.length * (CLASS + 1), down, up, tookMs)
     const report = {
@@ -169,8 +169,8 @@ function trafficOf(
   beganMs: number,
   endMs: number,
 ): { down: Frames; up: Frames; studentBytes: number } {
-  const down: [number, number, number][] = [],
-    up: [number, number, number][] = []
+  const down: [number, number, number][] = []
+  const up: [number, number, number][] = []
   let studentBytes = 0
   for (const [n, school] of schools.entries()) {
     const line = (page: number): number => n * (CLASS + 1) + page

@@ -11,15 +11,15 @@ import { hashLoop, inTurn, jsonAsked, print, rateOf, short } from './table.ts'
  * much memory an hour takes.
  */
 
-const NODES = 5,
-  ROUNDS = 24,
-  ROUND_MS = 600_000,
-  WARM_UPS = 8,
-  RUNS = 9,
-  HASHED_WORDS = 20_000_000
+const NODES = 5
+const ROUNDS = 24
+const ROUND_MS = 600_000
+const WARM_UPS = 8
+const RUNS = 9
+const HASHED_WORDS = 20_000_000
 /** What the project promises. */
-const FACTS_PER_SECOND_MIN = 600_000,
-  TIMES_REAL_MIN = 100_000
+const FACTS_PER_SECOND_MIN = 600_000
+const TIMES_REAL_MIN = 100_000
 /** With less of a processor than this, the figures say more about the machine's other work than about ours. */
 const PROCESSOR_SHARE_MIN = 0.85
 

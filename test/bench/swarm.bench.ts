@@ -9,27 +9,27 @@ import { hashLoop, inTurn, print, rateOf, short } from './table.ts'
  * just before each mission: the ratio says what a round costs whatever the machine.
  */
 const { json, missions, rounds: SEEDS } = missionsAsked(10_000)
-const ROUND_MS = 300_000,
-  THREADS = 2,
-  HASHED_WORDS = 20_000_000,
-  WARM_UPS = 2,
-  RUNS = 9
+const ROUND_MS = 300_000
+const THREADS = 2
+const HASHED_WORDS = 20_000_000
+const WARM_UPS = 2
+const RUNS = 9
 /** What the project promises, in ms. In `logical-clocks` every operation goes to every node and is stamped there. */
-const TOOK_MS_MAX = 60_000,
-  TOOK_MS_MAX_OF: { readonly [id: string]: number } = { 'logical-clocks': 150_000 }
+const TOOK_MS_MAX = 60_000
+const TOOK_MS_MAX_OF: { readonly [id: string]: number } = { 'logical-clocks': 150_000 }
 
 const results = []
 for (const scenario of missions) {
   const { id } = scenario
   const { reference } = inTurn({ reference: () => hashLoop(HASHED_WORDS) }, WARM_UPS, RUNS)
   const plan: RoundPlan = { seed: 1, rules: 'good', nodes: scenario.nodes.usual, durationMs: ROUND_MS, chaos: 'monkey' }
-  const crew = new Crew(THREADS),
-    beganMs = performance.now(),
-    began = process.cpuUsage()
+  const crew = new Crew(THREADS)
+  const beganMs = performance.now()
+  const began = process.cpuUsage()
   const { facts } = await playSeeds(crew, scenario, plan, SEEDS)
-  const tookMs = performance.now() - beganMs,
-    { user, system } = process.cpuUsage(began),
-    cpuMs = (user + system) / 1_000
+  const tookMs = performance.now() - beganMs
+  const { user, system } = process.cpuUsage(began)
+  const cpuMs = (user + system) / 1_000
   await crew.close()
   const hashedWordsPerRound = (rateOf(reference, 'cpuMs').median * cpuMs) / 1_000 / SEEDS
   results.push({ id, facts, tookMs, cpuMs, hashedWordsPerRound, tookMsMax: TOOK_MS_MAX_OF[id] ?? TOOK_MS_MAX })

@@ -24,8 +24,8 @@ export function median(values: readonly number[]): number {
 
 /** Times `work`, which says how much it did. */
 export function timed(work: () => number): Run {
-  const beganMs = performance.now(),
-    began = process.cpuUsage()
+  const beganMs = performance.now()
+  const began = process.cpuUsage()
   const done = work()
   const { user, system } = process.cpuUsage(began)
   return { work: done, ms: performance.now() - beganMs, cpuMs: (user + system) / 1_000 }

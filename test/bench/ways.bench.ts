@@ -21,16 +21,16 @@ const WAYS = ['idle', 'refusing', 'agreeing', 'good'] as const
 
 /** Means over rounds in which five students play in one way. */
 function playedBy(mission: Scenario, who: string, role?: string): { earned: number; par: number; quality: number } {
-  let earned = 0,
-    par = 0,
-    offered = 0,
-    agreed = 0
+  let earned = 0
+  let par = 0
+  let offered = 0
+  let agreed = 0
   for (let seed = 1; seed <= ROUNDS; seed++) {
-    const { recording, all } = play(mission, { seed, level: 'L2', who, role, together: true }),
-      { header } = recording,
-      watch = watchEarned(mission, header),
-      replayed = replay(recording),
-      { facts, endMs } = replayed
+    const { recording, all } = play(mission, { seed, level: 'L2', who, role, together: true })
+    const { header } = recording
+    const watch = watchEarned(mission, header)
+    const replayed = replay(recording)
+    const { facts, endMs } = replayed
     for (const fact of facts) watch.take(fact)
     earned += watch.result(endMs).total / ROUNDS
     par += (runThrough(parSteps(originOf(mission, replayed, 0)))?.total ?? 0) / ROUNDS

@@ -26,9 +26,9 @@ async function visit(browser: Browser, url: string, scenario: string): Promise<{
   const { context, page, cdp, bytes } = await open(browser, null)
   await page.goto(`${url}/?code=${code}`)
   await page.waitForTimeout(SETTLE_MS)
-  const join = bytes(),
-    files = new Map<string, string>(),
-    later = new Map<string, number>()
+  const join = bytes()
+  const files = new Map<string, string>()
+  const later = new Map<string, number>()
   cdp.on('Network.requestWillBeSent', ({ requestId, request }) => {
     files.set(requestId, new URL(request.url).pathname.replace(code, 'CODE'))
   })
@@ -49,14 +49,15 @@ async function visit(browser: Browser, url: string, scenario: string): Promise<{
 
 async function measure(): Promise<void> {
   ensureBuilt()
-  const child = otherSide(import.meta.url),
-    browser = await launch()
+  const child = otherSide(import.meta.url)
+  const browser = await launch()
   try {
-    const url = `http://127.0.0.1:${await told<number>(child)}`,
-      visits: { id: string; join: number; later: BytesByFile }[] = []
+    const url = `http://127.0.0.1:${await told<number>(child)}`
+    const visits: { id: string; join: number; later: BytesByFile }[] = []
     for (const id of Object.keys(missions)) visits.push({ id, ...(await visit(browser, url, id)) })
-    const isShared = ([file]: [string, number]): boolean => visits.filter(({ later }) => later.has(file)).length > 1,
-      kbOf = (files: Iterable<[string, number]>): number => [...files].reduce((sum, [, size]) => sum + size, 0) / 1_024
+    const isShared = ([file]: [string, number]): boolean => visits.filter(({ later }) => later.has(file)).length > 1
+    const kbOf = (files: Iterable<[string, number]>): number =>
+      [...files].reduce((sum, [, size]) => sum + size, 0) / 1_024
     const results = [
       { what: 'join page', kb: Math.max(...visits.map(({ join }) => join / 1_024)), limitKb: LIMITS_KB.join },
       {

@@ -80,9 +80,9 @@ test.each([3, 4, 5, 6, 7])(
       const lines = height < 400 ? 1 : 2
       const boxes = Object.entries(spots).flatMap(([id, { x, y, r }]) => {
         // As `client/components/stage/stage.tsx` hangs them: half a label is 50 px wide, that of the own node 72.
-        const ring = Math.max(7, r * 0.24),
-          half = id === 'B' ? 72 : 50,
-          top = y + r + ring + 10
+        const ring = Math.max(7, r * 0.24)
+        const half = id === 'B' ? 72 : 50
+        const top = y + r + ring + 10
         return [
           { of: id, left: x - r - ring, right: x + r + ring, top: y - r - ring, bottom: y + r + ring },
           { of: id, left: x - half, right: x + half, top, bottom: top + 16 * (id === 'B' ? 1 : lines) },
@@ -123,8 +123,8 @@ test('a cut is drawn where drawing it would part the same nodes', () => {
   const spots = layoutNodes({ viewport: 'above', nodes: [...'ABCDE'].map(id => node(id)) }, 800, 500)
   for (const side of [['A', 'B'], ['E', 'A'], ['C'], ['B', 'C', 'D']]) {
     const rest = [...'ABCDE'].filter(id => !side.includes(id))
-    const line = cutLine(spots, [side, rest], 800, 500),
-      sides = sidesOfLine(spots, ...line)
+    const line = cutLine(spots, [side, rest], 800, 500)
+    const sides = sidesOfLine(spots, ...line)
     expect(sides?.map(ids => ids.toSorted())).toEqual(expect.arrayContaining([side.toSorted(), rest.toSorted()]))
     const label = cutLabelAt([line], spots, 800, 500)
     // Its words, 130 by 40 px, lie inside the stage and on no node.
@@ -143,15 +143,15 @@ test('a cut is drawn where drawing it would part the same nodes', () => {
 })
 
 test('the words of a bridge stand on no node, whoever is the bridge and whoever is beyond it', () => {
-  const width = 802,
-    height = 456,
-    ids = [...'ABCDE'],
-    spots = layoutNodes({ viewport: 'above', nodes: ids.map(id => node(id)) }, width, height)
+  const width = 802
+  const height = 456
+  const ids = [...'ABCDE']
+  const spots = layoutNodes({ viewport: 'above', nodes: ids.map(id => node(id)) }, width, height)
   for (const bridge of ids)
     for (const one of ids)
       for (const two of ids) {
-        const side = [one, two],
-          rest = ids.filter(id => id !== bridge && !side.includes(id))
+        const side = [one, two]
+        const rest = ids.filter(id => id !== bridge && !side.includes(id))
         if (one >= two || side.includes(bridge)) continue
         const label = cutLabelAt(
           tearsOf({ sides: [side, rest] }, spots, width, height).map(tear => tear.line),
@@ -179,10 +179,10 @@ test('a cut that is thought of has its two sides marked each in its own way, and
     ['B', 'C'],
   ])
   expect(aim.links).toHaveLength(8)
-  const rings: string[] = [],
-    heads: number[] = []
-  let dash: readonly number[] = [],
-    at = ''
+  const rings: string[] = []
+  const heads: number[] = []
+  let dash: readonly number[] = []
+  let at = ''
   const context = {
     setLineDash: (next: readonly number[]) => {
       dash = next
@@ -211,8 +211,8 @@ test('a finger picks the nearest node within reach', () => {
   expect(nodeAt(square, 50, 50)).toBeNull()
 })
 
-const from = { x: 0, y: 0, r: 10 },
-  to = { x: 240, y: 0, r: 10 }
+const from = { x: 0, y: 0, r: 10 }
+const to = { x: 240, y: 0, r: 10 }
 const packet = (fate: StagePacket['fate'], arriveMs = 2000): StagePacket => ({
   key: 'k',
   from: 'A',
@@ -275,8 +275,8 @@ test('software WebGL is told from hardware by its name', () => {
 })
 
 test('what a cut loses ends at its tear, from either side, and nothing else does', () => {
-  const a = { x: 100, y: 100, r: 30 },
-    b = { x: 700, y: 100, r: 30 }
+  const a = { x: 100, y: 100, r: 30 }
+  const b = { x: 700, y: 100, r: 30 }
   const tear = [
     { x: 300, y: 0 },
     { x: 300, y: 600 },

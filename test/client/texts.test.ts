@@ -86,8 +86,8 @@ const UNSEEN = [/^\{0\} cannot be read/]
 
 /** Every sentence that stands in a file as text, with `{0}`, `{1}` for what is put in. */
 function sentencesIn(path: string): string[] {
-  const found: string[] = [],
-    text = readFileSync(join(top, path), 'utf8')
+  const found: string[] = []
+  const text = readFileSync(join(top, path), 'utf8')
   const visit = (value: unknown): void => {
     if (Array.isArray(value)) {
       value.forEach(visit)

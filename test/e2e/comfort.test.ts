@@ -12,9 +12,9 @@ const magnified = { width: 683, height: 384 }
 /** Controls that nobody can come to: cut off where nothing scrolls, or under something else. */
 function unreachable(page: Page): Promise<string[]> {
   return page.evaluate(() => {
-    const found: string[] = [],
-      root = document.documentElement,
-      dialog = document.querySelector('dialog[open]')
+    const found: string[] = []
+    const root = document.documentElement
+    const dialog = document.querySelector('dialog[open]')
     if (root.scrollWidth > root.clientWidth + 1) found.push(`the page scrolls sideways: ${root.scrollWidth} px`)
     for (const element of (dialog ?? document).querySelectorAll(
       'button, a[href], select, input:not([type=file], .code-field)',
@@ -25,8 +25,8 @@ function unreachable(page: Page): Promise<string[]> {
       )
         continue
       element.scrollIntoView({ block: 'center', inline: 'center' })
-      const { left, right, top, bottom } = element.getBoundingClientRect(),
-        at = document.elementFromPoint((left + right) / 2, (top + bottom) / 2)
+      const { left, right, top, bottom } = element.getBoundingClientRect()
+      const at = document.elementFromPoint((left + right) / 2, (top + bottom) / 2)
       if (at === null || !(element.contains(at) || at.contains(element)))
         found.push(
           `${element.tagName.toLowerCase()}.${element.className} "${(element.textContent ?? '').trim().slice(0, 30)}"`,
@@ -54,8 +54,8 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     '[COMFORT-1] magnified to 200%, every control of a student, an instructor and a replay can be reached, and no page scrolls sideways; without motion nothing moves for ever',
     { timeout: 180_000 },
     async () => {
-      const { code, secret } = await openAt(at.served.url),
-        join = await at.visit('/')
+      const { code, secret } = await openAt(at.served.url)
+      const join = await at.visit('/')
       await join.setViewportSize(magnified)
       await join.getByRole('heading', { name: 'You are one machine' }).waitFor()
       expect(await unreachable(join)).toEqual([])
@@ -130,9 +130,9 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     const seen = await page.evaluate(() =>
       [...document.querySelectorAll<HTMLElement>('.segmented [aria-checked="true"], .button[aria-pressed="true"]')].map(
         one => {
-          const other = one.parentElement?.querySelector('[aria-checked="false"]'),
-            style = getComputedStyle(one),
-            beside = other === null || other === undefined ? null : getComputedStyle(other)
+          const other = one.parentElement?.querySelector('[aria-checked="false"]')
+          const style = getComputedStyle(one)
+          const beside = other === null || other === undefined ? null : getComputedStyle(other)
           one.focus()
           return {
             differs:
@@ -165,8 +165,8 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     } finally {
       await context.close()
     }
-    const { code, secret } = await openAt(at.served.url),
-      page = await at.laptop()
+    const { code, secret } = await openAt(at.served.url)
+    const page = await at.laptop()
     for (const path of [
       '/',
       `/host#${code}.${secret}`,
@@ -197,10 +197,10 @@ describe.skipIf(needs('chromium'))('comfort', () => {
   })
 
   test('[COMFORT-6] a term explains itself to a mouse, to a finger, and to the keyboard, which needs one stop for the whole plate', async () => {
-    const { code, secret } = await openAt(at.served.url),
-      host = await joinAt(at.served.url, code, { role: 'host', secret, device: 'terms' })
-    const page = await at.visit(`/${code}`),
-      meanings = page.locator('.meanings')
+    const { code, secret } = await openAt(at.served.url)
+    const host = await joinAt(at.served.url, code, { role: 'host', secret, device: 'terms' })
+    const page = await at.visit(`/${code}`)
+    const meanings = page.locator('.meanings')
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByText('You are A.').waitFor()
     await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))

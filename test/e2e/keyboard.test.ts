@@ -30,10 +30,10 @@ async function tabTo(page: Page, wanted: string, most = 80): Promise<void> {
     const { name, seen } = await page.evaluate(() => {
       const element = document.activeElement
       if (!(element instanceof HTMLElement) || element === document.body) return { name: '', seen: true }
-      const style = getComputedStyle(element),
-        label =
-          element.getAttribute('aria-label') ??
-          (element instanceof HTMLInputElement ? (element.labels?.[0]?.textContent ?? '') : (element.textContent ?? ''))
+      const style = getComputedStyle(element)
+      const label =
+        element.getAttribute('aria-label') ??
+        (element instanceof HTMLInputElement ? (element.labels?.[0]?.textContent ?? '') : (element.textContent ?? ''))
       // The six boxes of the code show where the next letter goes by themselves.
       return {
         name: label.trim(),
@@ -60,8 +60,8 @@ describe.skipIf(needs('chromium'))('by keyboard alone', () => {
     '[KEYS-1] a student joins, votes, answers a customer, reads the rules, crashes and comes back, and opens the replay',
     { timeout: 240_000 },
     async () => {
-      const { code, secret } = await openAt(at.served.url),
-        host = await joinAt(at.served.url, code, { role: 'host', secret, device: 'keys' })
+      const { code, secret } = await openAt(at.served.url)
+      const host = await joinAt(at.served.url, code, { role: 'host', secret, device: 'keys' })
       const page = await withoutMouse(at, '/')
       await page.getByRole('heading', { name: 'You are one machine' }).waitFor()
       await page.keyboard.type(code.toLowerCase())
@@ -90,8 +90,8 @@ describe.skipIf(needs('chromium'))('by keyboard alone', () => {
       await done(host.command({ kind: 'speed', speed: 4 }))
       // Customers come to a node that does not lead: it sends them on. Whoever asks for a vote meanwhile may take the
       // keys first, and is answered.
-      const redirect = page.locator('.ticket-hot .key').filter({ hasText: 'Redirect' }),
-        vote = page.locator('.slip-hot .key')
+      const redirect = page.locator('.ticket-hot .key').filter({ hasText: 'Redirect' })
+      const vote = page.locator('.slip-hot .key')
       const sentOn = page.locator('.answers').getByText('sent on to').first()
       for (const untilMs = Date.now() + 120_000; Date.now() < untilMs && (await sentOn.count()) === 0;) {
         const key = (await redirect.count()) > 0 ? redirect.first() : vote.first()

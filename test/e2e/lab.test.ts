@@ -7,8 +7,8 @@ describe.skipIf(needs('chromium'))('the lab', () => {
   const at = site('lab')
 
   test("[LAB-1] starts with the lesson's numbers; a dial moved by keyboard changes both figures, both charts and the strip; no barrier", async () => {
-    const page = await at.visit('/lab'),
-      figure = (n: number): Promise<string> => page.locator('.lab-figures dd').nth(n).innerText()
+    const page = await at.visit('/lab')
+    const figure = (n: number): Promise<string> => page.locator('.lab-figures dd').nth(n).innerText()
     await page.getByRole('heading', { name: 'Lab: heartbeats and timeouts' }).waitFor()
     expect([await figure(0), await page.locator('.lab-figures small').innerText()]).toEqual([
       '2.2%',
@@ -35,11 +35,11 @@ describe.skipIf(needs('chromium'))('the lab', () => {
   })
 
   test('[LAB-2] the least delay never passes the most, whichever is moved', async () => {
-    const page = await at.visit('/lab'),
-      [least, most] = [
-        page.getByRole('slider', { name: 'Late by at least' }),
-        page.getByRole('slider', { name: 'Late by at most' }),
-      ]
+    const page = await at.visit('/lab')
+    const [least, most] = [
+      page.getByRole('slider', { name: 'Late by at least' }),
+      page.getByRole('slider', { name: 'Late by at most' }),
+    ]
     await least.fill('1.5')
     expect([await least.inputValue(), await most.inputValue()]).toEqual(['1.5', '1.5'])
     await most.fill('0.1')

@@ -28,9 +28,9 @@ function drawSeldom(beatMs: number): void {
   const sudden = new CSSStyleSheet({ media: '(prefers-reduced-motion: no-preference)' })
   sudden.replaceSync(':root { --m-tap: 0ms; --m-move: 0ms; --m-arrive: 0ms; --m-breach: 0ms }')
   document.adoptedStyleSheets = [sudden]
-  const repeat = window.setInterval.bind(window),
-    stop = window.clearInterval.bind(window),
-    onBeat = new Map<number, () => void>()
+  const repeat = window.setInterval.bind(window)
+  const stop = window.clearInterval.bind(window)
+  const onBeat = new Map<number, () => void>()
   repeat(() => {
     // Each by itself: one may fail, or stop another.
     for (const id of onBeat.keys()) queueMicrotask(() => onBeat.get(id)?.())
@@ -47,15 +47,15 @@ function drawSeldom(beatMs: number): void {
     onBeat.delete(id)
     stop(id)
   }) as typeof clearInterval
-  const ask = requestAnimationFrame.bind(window),
-    forget = cancelAnimationFrame.bind(window),
-    waiting = new Map<number, () => void>()
-  let ids = 0,
-    /** How many frames led to this moment, each asked for in the one before. Two show a change. */
-    inRow = 0
+  const ask = requestAnimationFrame.bind(window)
+  const forget = cancelAnimationFrame.bind(window)
+  const waiting = new Map<number, () => void>()
+  let ids = 0
+  /** How many frames led to this moment, each asked for in the one before. Two show a change. */
+  let inRow = 0
   window.requestAnimationFrame = callback => {
-    const id = ++ids,
-      before = inRow
+    const id = ++ids
+    const before = inRow
     const next = (): void => {
       const frame = ask(atMs => {
         waiting.delete(id)

@@ -67,8 +67,8 @@ describe.skipIf(needs('chromium'))('the test of a laptop', () => {
   })
 
   test("[PREFLIGHT-4] a server that restarts meanwhile is not the network's fault", async () => {
-    const page = await at.visit('/preflight?seconds=10'),
-      { port } = at.served.running
+    const page = await at.visit('/preflight?seconds=10')
+    const { port } = at.served.running
     await part(page, 'Connection').getByText('there and back').waitFor()
     await at.served.stop()
     await part(page, 'Connection').getByText('It is being opened once more.').waitFor()

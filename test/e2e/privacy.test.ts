@@ -39,8 +39,8 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
   })
 
   test('[PRIVACY-2] a browser has no cookies and keeps only what the page names, for students and instructors', async () => {
-    const { code, secret } = await openAt(at.served.url),
-      page = await at.visit(`/?code=${code}`)
+    const { code, secret } = await openAt(at.served.url)
+    const page = await at.visit(`/?code=${code}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByText('You are A.').waitFor()
     await page.goto(`${at.served.url}/host#${code}.${secret}`)
@@ -60,9 +60,9 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
   })
 
   test('[PRIVACY-3] an instructor deletes a class by keyboard, from the cockpit, after being told what will be gone', async () => {
-    const { code, secret } = await openAt(at.served.url, 'Monday'),
-      page = await at.visit(`/host#${code}.${secret}`),
-      student = await joinAt(at.served.url, code, { role: 'student', name: 'Ada' })
+    const { code, secret } = await openAt(at.served.url, 'Monday')
+    const page = await at.visit(`/host#${code}.${secret}`)
+    const student = await joinAt(at.served.url, code, { role: 'student', name: 'Ada' })
     await page.getByRole('button', { name: 'Close the class' }).focus()
     await page.keyboard.press('Enter')
     await page.getByText(/^Its names, rounds and links are deleted on .*, unless the class is used again\./).waitFor()
@@ -84,9 +84,9 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
   })
 
   test('[PRIVACY-4] a report leads its instructor to the class, whose names are removed there; its rounds stay', async () => {
-    const played = await playedClass(at.served.url, 2),
-      { code, secret } = played.opened,
-      [id = ''] = played.recordings
+    const played = await playedClass(at.served.url, 2)
+    const { code, secret } = played.opened
+    const [id = ''] = played.recordings
     await done(played.host.command({ kind: 'close' }))
     const page = await at.visit(`/host#${code}.${secret}`)
     await page.getByRole('heading', { name: 'The class is over' }).waitFor()
@@ -106,8 +106,8 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
   })
 
   test('[PRIVACY-5] a co-instructor is told that it is not theirs to decide', async () => {
-    const played = await playedClass(at.served.url, 1),
-      page = await at.visit(`/host#${played.opened.code}.${played.co}`)
+    const played = await playedClass(at.served.url, 1)
+    const page = await at.visit(`/host#${played.opened.code}.${played.co}`)
     await page.getByRole('button', { name: 'Replays' }).click()
     await page.getByText('Only whoever opened the class can do this.').waitFor()
     expect(await page.getByRole('button', { name: 'Delete the class' }).count()).toBe(0)
@@ -119,9 +119,9 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
       tokens: [token = ''],
       wall: wallKey,
     } = await playedClass(at.served.url, 1)
-    const wall = await at.visit(`/wall#${code}.${wallKey}`),
-      student = await at.visit(addressOfSeat(code, { name: 'Ann', token })),
-      host = await at.visit(`/host#${code}.${secret}`)
+    const wall = await at.visit(`/wall#${code}.${wallKey}`)
+    const student = await at.visit(addressOfSeat(code, { name: 'Ann', token }))
+    const host = await at.visit(`/host#${code}.${secret}`)
     await wall.locator('.wall-reveal').waitFor()
     await student.getByRole('button', { name: 'Yes, I am' }).click()
     await student.getByText('The round is over.').waitFor()
@@ -139,11 +139,11 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
 
   test('[PRIVACY-7] a class that is only over is not called deleted, until it is', async () => {
     const {
-        opened: { code, secret },
-        host,
-        wall: wallKey,
-      } = await playedClass(at.served.url, 1),
-      wall = await at.visit(`/wall#${code}.${wallKey}`)
+      opened: { code, secret },
+      host,
+      wall: wallKey,
+    } = await playedClass(at.served.url, 1)
+    const wall = await at.visit(`/wall#${code}.${wallKey}`)
     await wall.locator('.wall-reveal').waitFor()
     await done(host.command({ kind: 'close' }))
     await wall.getByText('Replays stay where they are.').waitFor()
@@ -159,10 +159,10 @@ describe.skipIf(needs('chromium'))('what was deleted by date', () => {
 
   test('[PRIVACY-8] is brought back where its instructor comes back to it; and the page says when the date is doubted', async () => {
     const {
-        opened: { code, secret },
-        host,
-      } = await playedClass(at.served.url, 1),
-      nowMs = Date.now()
+      opened: { code, secret },
+      host,
+    } = await playedClass(at.served.url, 1)
+    const nowMs = Date.now()
     await done(host.command({ kind: 'close' }))
     await until('the line to end', () => host.closed)
     expect(await store.binUnused({ nowMs, closedBeforeMs: nowMs + 60_000, openBeforeMs: 0 })).toBe(code)

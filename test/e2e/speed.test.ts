@@ -15,8 +15,8 @@ import { annAt, back, inRound, seatOf } from './student/ann.ts'
  * is judged by the clock. `test/server/socket/back.integration.test.ts` reconnects forty.
  */
 
-const SEAT_MS = 5_000,
-  HOST_MS = 3_000
+const SEAT_MS = 5_000
+const HOST_MS = 3_000
 /** Two cores for the server, the browser and whatever else runs: they are given this many times as long. */
 const SLACK = 1.5
 const TEN_MINUTES_MS = 600_000
@@ -33,15 +33,17 @@ function longestTaskMs(trace: Buffer): number {
   const { traceEvents } = JSON.parse(trace.toString()) as {
     traceEvents: { name: string; tid: number; tdur?: number; args?: { name?: string } }[]
   }
-  const pages = new Set(traceEvents.filter(({ args }) => args?.name === 'CrRendererMain').map(({ tid }) => tid)),
-    tasksUs = traceEvents.flatMap(({ name, tid, tdur }) => (name === 'RunTask' && pages.has(tid) ? (tdur ?? []) : []))
+  const pages = new Set(traceEvents.filter(({ args }) => args?.name === 'CrRendererMain').map(({ tid }) => tid))
+  const tasksUs = traceEvents.flatMap(({ name, tid, tdur }) =>
+    name === 'RunTask' && pages.has(tid) ? (tdur ?? []) : [],
+  )
   expect(tasksUs, 'tasks in the trace').not.toEqual([])
   return Math.max(...tasksUs) / 1_000
 }
 
 describe.skipIf(needs('chromium'))('how soon', () => {
-  const all = site('speed', () => ({ dropMs: 1_000 }), { asForPeople: true }),
-    playing = annAt(all)
+  const all = site('speed', () => ({ dropMs: 1_000 }), { asForPeople: true })
+  const playing = annAt(all)
 
   test('[BACK-10] a laptop that slept for ten minutes is in its seat within five seconds', async () => {
     const { page, air, host } = await playing()
@@ -69,8 +71,8 @@ describe.skipIf(needs('chromium'))('how soon', () => {
     await inRound(page)
     expect(performance.now() - beganMs).toBeLessThan(SEAT_MS * SLACK)
     await back(host)
-    const cockpit = await all.visit(`/host#${code}.${secret}`),
-      stage = cockpit.locator('.stage-host canvas')
+    const cockpit = await all.visit(`/host#${code}.${secret}`)
+    const stage = cockpit.locator('.stage-host canvas')
     await stage.waitFor()
     beganMs = performance.now()
     await cockpit.reload()
@@ -79,8 +81,8 @@ describe.skipIf(needs('chromium'))('how soon', () => {
   })
 
   test('a breach stands in the cockpit within a second of its cause', async () => {
-    const { opened, host, students } = await classOf(all.served.url, 5),
-      page = await all.visit(`/host#${opened.code}.${opened.secret}`)
+    const { opened, host, students } = await classOf(all.served.url, 5)
+    const page = await all.visit(`/host#${opened.code}.${opened.secret}`)
     // The machine sends a leader's heartbeats at this level: the first one shows that it leads.
     await startRound(host, 5, false, { level: 'L2' })
     await page.locator('.stage-label').nth(4).waitFor()
@@ -102,8 +104,8 @@ describe.skipIf(needs('chromium'))('how soon', () => {
       rules: 'good',
       chaos: 'monkey',
     })
-    const page = await all.visit('/replay/'),
-      path = join(all.folder, 'long.jsonl')
+    const page = await all.visit('/replay/')
+    const path = join(all.folder, 'long.jsonl')
     await all.browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline'] })
     writeFileSync(path, encodeRecording(long))
     await page.locator('input[type="file"]').first().setInputFiles(path)

@@ -17,8 +17,8 @@ const THEMES = ['dark', 'light']
  * Another build of the browser draws the edges of letters a little differently: colours may differ by so much, and so
  * many of a thousand pixels by more.
  */
-const COLOUR_OFF = 0.2,
-  PER_MILLE_OFF = 0.8
+const COLOUR_OFF = 0.2
+const PER_MILLE_OFF = 0.8
 
 async function pictureOf(page: Page, theme: string, part: string): Promise<PNG> {
   return PNG.sync.read(
@@ -33,9 +33,9 @@ function difference(seen: PNG, wanted: PNG): { perMille: number; picture: PNG | 
   // A line that breaks elsewhere may make a part a pixel higher.
   if (seen.width !== wanted.width || Math.abs(seen.height - wanted.height) > 1)
     return { perMille: 1_000, picture: null }
-  const { width } = seen,
-    height = Math.min(seen.height, wanted.height),
-    picture = new PNG({ width, height })
+  const { width } = seen
+  const height = Math.min(seen.height, wanted.height)
+  const picture = new PNG({ width, height })
   const count = pixelmatch(
     seen.data.subarray(0, width * height * 4),
     wanted.data.subarray(0, width * height * 4),
@@ -60,13 +60,13 @@ describe.skipIf(needs('chromium'))('the style guide looks as it did', () => {
   const at = site('styleguide')
 
   test('[VISUAL-1] every part in both themes', async () => {
-    const page = await guide(at.visit),
-      wrong: string[] = []
+    const page = await guide(at.visit)
+    const wrong: string[] = []
     expect(await barriers(page)).toEqual([])
     for (const theme of THEMES) {
       for (const part of PARTS) {
-        const file = join(FOLDER, `${part}-${theme}.png`),
-          seen = await pictureOf(page, theme, part)
+        const file = join(FOLDER, `${part}-${theme}.png`)
+        const seen = await pictureOf(page, theme, part)
         if (process.env['UPDATE_VISUAL'] === '1') {
           mkdirSync(FOLDER, { recursive: true })
           writeFileSync(file, PNG.sync.write(seen))
@@ -87,19 +87,19 @@ describe.skipIf(needs('chromium'))('the style guide looks as it did', () => {
   })
 
   test('[VISUAL-2] each of five small changes is found', async () => {
-    const page = await guide(at.visit),
-      changes: [what: string, part: string, selector: string, style: string][] = [
-        ['a packet of another colour', 'packets', '.packet-glyph path', 'fill: red !important'],
-        ['a tab that has moved', 'nodes', '.node-glyph rect', 'transform: translateY(6px)'],
-        ['a ring without its dashes', 'nodes', '.node-glyph circle', 'stroke-dasharray: none !important'],
-        ['a key without its number', 'keys', '.key-cap', 'visibility: hidden'],
-        [
-          'a hot card that does not look hot',
-          'inbox',
-          '.slip-hot',
-          'border-color: transparent !important; box-shadow: none !important',
-        ],
-      ]
+    const page = await guide(at.visit)
+    const changes: [what: string, part: string, selector: string, style: string][] = [
+      ['a packet of another colour', 'packets', '.packet-glyph path', 'fill: red !important'],
+      ['a tab that has moved', 'nodes', '.node-glyph rect', 'transform: translateY(6px)'],
+      ['a ring without its dashes', 'nodes', '.node-glyph circle', 'stroke-dasharray: none !important'],
+      ['a key without its number', 'keys', '.key-cap', 'visibility: hidden'],
+      [
+        'a hot card that does not look hot',
+        'inbox',
+        '.slip-hot',
+        'border-color: transparent !important; box-shadow: none !important',
+      ],
+    ]
     // Our policy allows no style in the page's text; a sheet that a script makes is none.
     const sheet = await page.evaluateHandle(() => {
       const made = new CSSStyleSheet()

@@ -3,10 +3,10 @@ import type { Answer } from './answer.ts'
 import { differences } from './compare.ts'
 import type { Expected } from './compare.ts'
 
-const one = '1111111111111111',
-  two = '2222222222222222',
-  three = '3333333333333333',
-  other = 'eeeeeeeeeeeeeeee'
+const one = '1111111111111111'
+const two = '2222222222222222'
+const three = '3333333333333333'
+const other = 'eeeeeeeeeeeeeeee'
 const expected: Expected = {
   tables: { hashes: one, threefry: two },
   rounds: [

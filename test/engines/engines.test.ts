@@ -22,8 +22,8 @@ import { CHAOS, MINUTES, record, ROUNDS, rounds } from './recordings.ts'
 /** The same world everywhere: 200 recordings give the same facts in every engine that a class may use. */
 
 const ENGINE_MS_MAX = 120_000
-const played = rounds(),
-  some = played.slice(0, draws({ test: 40, soak: ROUNDS }))
+const played = rounds()
+const some = played.slice(0, draws({ test: 40, soak: ROUNDS }))
 let work: Given[] = []
 let expected: Expected = { tables: {}, rounds: [] }
 let bundled: Bundle = { folder: '', shell: '', page: '' }
@@ -44,8 +44,8 @@ async function askShell(
   given: readonly Given[],
 ): Promise<Answer> {
   const run = mkdtempSync(join(bundled.folder, 'run-'))
-  const workFile = join(run, 'work.json'),
-    answerFile = join(run, 'answer.json')
+  const workFile = join(run, 'work.json')
+  const answerFile = join(run, 'answer.json')
   writeFileSync(workFile, JSON.stringify(given))
   await promisify(execFile)(engine, [...args, program, workFile, answerFile], { timeout: ENGINE_MS_MAX })
   return answer.parse(JSON.parse(readFileSync(answerFile, 'utf8')))

@@ -26,11 +26,11 @@ export interface Round {
 
 /** Everything goes by turns, so that each mission meets all of it, however many missions there are. */
 function roundOf(seed: Seed): Round {
-  const missions = Object.values(scenarios),
-    inTurn = <T>(all: readonly T[], turn: number): T => all[turn % all.length]!,
-    scenario = inTurn(missions, seed),
-    turn = Math.floor(seed / missions.length),
-    { min, max } = scenario.nodes
+  const missions = Object.values(scenarios)
+  const inTurn = <T>(all: readonly T[], turn: number): T => all[turn % all.length]!
+  const scenario = inTurn(missions, seed)
+  const turn = Math.floor(seed / missions.length)
+  const { min, max } = scenario.nodes
   // Lists of one length would go in step, so each begins its next lap one place on.
   const one = <T>(all: readonly T[]): T => inTurn(all, turn + Math.floor(turn / all.length))
   return {

@@ -88,8 +88,8 @@ const GRID: readonly number[] = [...WORDS, ...Array.from({ length: 4_096 }, (_, 
 
 /** Folds each value in, and its place. */
 function digestOf(values: Iterable<unknown>): string {
-  let h = 0,
-    count = 0
+  let h = 0
+  let count = 0
   for (const value of values) h = mixValue(mix(h, count++), value)
   return digestHex([finish(h), count])
 }

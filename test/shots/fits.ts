@@ -3,8 +3,8 @@ import type { Page } from 'playwright-core'
 /** What is wrong with a page's layout at its present size, a line for each thing. `fits`: it must not scroll. */
 export function misfits(page: Page, fits: boolean): Promise<string[]> {
   return page.evaluate(mustFit => {
-    const found: string[] = [],
-      { clientWidth, clientHeight, scrollHeight } = document.documentElement
+    const found: string[] = []
+    const { clientWidth, clientHeight, scrollHeight } = document.documentElement
     const nameOf = (element: Element): string =>
       `${element.tagName.toLowerCase()}.${[...element.classList].join('.')} "${(element.textContent ?? '').trim().slice(0, 30)}"`
     const shown = (element: Element): boolean =>
@@ -13,8 +13,8 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
     /** Whether something scrolls it out of sight, which a reader can undo. */
     const scrolledOut = (element: Element, x: number, y: number): boolean => {
       for (let up = element.parentElement; up !== null; up = up.parentElement) {
-        const { overflowY } = getComputedStyle(up),
-          { top, bottom, left, right } = up.getBoundingClientRect()
+        const { overflowY } = getComputedStyle(up)
+        const { top, bottom, left, right } = up.getBoundingClientRect()
         if ((overflowY === 'auto' || overflowY === 'scroll') && (y < top || y > bottom || x < left || x > right))
           return true
       }
@@ -25,9 +25,9 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
      * hit.
      */
     const hitBeside = (element: Element, byX: number, byY: number): Element | null => {
-      const { left, right, top, bottom } = element.getBoundingClientRect(),
-        x = (left + right) / 2 + byX,
-        y = (top + bottom) / 2 + byY
+      const { left, right, top, bottom } = element.getBoundingClientRect()
+      const x = (left + right) / 2 + byX
+      const y = (top + bottom) / 2 + byY
       const hit =
         x < 0 || x >= clientWidth || y < 0 || y >= clientHeight || scrolledOut(element, x, y)
           ? null
@@ -49,8 +49,8 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
     const modal = document.querySelector('dialog[open], .node-menu')
     for (const element of (modal ?? document).querySelectorAll('*')) {
       if (!shown(element)) continue
-      const box = element.getBoundingClientRect(),
-        style = getComputedStyle(element)
+      const box = element.getBoundingClientRect()
+      const style = getComputedStyle(element)
       if (
         box.width > 0 &&
         (box.right > clientWidth + 1 || box.left < -1) &&
@@ -82,9 +82,9 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
         element.matches('button:not(.code-row *), a[href], select, input:not([type=file], .code-field)') &&
         box.width > 0
       ) {
-        const x = (box.left + box.right) / 2,
-          y = (box.top + box.bottom) / 2,
-          top = document.elementFromPoint(x, y)
+        const x = (box.left + box.right) / 2
+        const y = (box.top + box.bottom) / 2
+        const top = document.elementFromPoint(x, y)
         const inside = y > 0 && y < document.documentElement.clientHeight
         if (
           inside &&

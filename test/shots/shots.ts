@@ -73,9 +73,9 @@ function asked(args: readonly string[]): Asked {
 const { walk, only, part, to, mock } = asked(process.argv.slice(2))
 ensureBuilt()
 mkdirSync(to, { recursive: true })
-const served = await serve(),
-  browser = await launch(),
-  rows: string[] = []
+const served = await serve()
+const browser = await launch()
+const rows: string[] = []
 let wrong = 0
 
 async function shoot({ name, page, fits }: Stop): Promise<void> {
@@ -93,8 +93,8 @@ async function shoot({ name, page, fits }: Stop): Promise<void> {
       `<figure><figcaption>${file}</figcaption><img loading="lazy" src="${file}" alt="">${found.map(one => `<p>${one.replaceAll('<', '&lt;')}</p>`).join('')}</figure>`,
     )
   }
-  const twin = MOCKS[name],
-    picture = mock === null || twin === undefined ? null : join(mock, `${twin}.png`)
+  const twin = MOCKS[name]
+  const picture = mock === null || twin === undefined ? null : join(mock, `${twin}.png`)
   if (picture !== null && existsSync(picture)) {
     copyFileSync(picture, join(to, `mock-${twin}.png`))
     rows.push(

@@ -65,8 +65,8 @@ export async function aside({ url, look, visit, browser }: Walk): Promise<void> 
 
 /** What becomes of a class, asked once more, where an instructor's browser holds its key. */
 async function classesOfOne({ url, look, visit }: Pick<Walk, 'url' | 'look' | 'visit'>): Promise<void> {
-  const { code, secret } = await openAt(url, 'Tuesday'),
-    page = await visit(`/host#${code}.${secret}`)
+  const { code, secret } = await openAt(url, 'Tuesday')
+  const page = await visit(`/host#${code}.${secret}`)
   await page.getByRole('button', { name: 'Close the class' }).click()
   await page.getByRole('button', { name: 'Remove the names' }).waitFor()
   await look('host-end', page)

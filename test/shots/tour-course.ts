@@ -4,9 +4,9 @@ import type { Walk } from './tour-class.ts'
 
 /** The map of the course: before a new class, after two missions in the other language and colours, and in practice. */
 export async function course({ url, look, visit }: Walk): Promise<void> {
-  const { code, secret } = await openAt(url),
-    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
-    cockpit = await visit(`/host#${code}.${secret}`)
+  const { code, secret } = await openAt(url)
+  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const cockpit = await visit(`/host#${code}.${secret}`)
   await cockpit.getByRole('button', { name: 'Map of the course' }).waitFor()
   await look('course-lobby', cockpit)
   await cockpit.getByRole('button', { name: 'Map of the course' }).click()

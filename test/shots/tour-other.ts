@@ -12,8 +12,8 @@ export async function others({ browser, url, look, visit }: Walk): Promise<void>
   const light = await newContext(browser, { reducedMotion: 'reduce' })
   try {
     await light.addInitScript(() => localStorage.setItem('netsplit-theme', 'light'))
-    const student = await visit(`/play?code=${code}&lang=es#name=Marta`),
-      bright = await light.newPage()
+    const student = await visit(`/play?code=${code}&lang=es#name=Marta`)
+    const bright = await light.newPage()
     await student.getByText('Eres A.').waitFor()
     await look('lobby-spanish', student)
     await bright.goto(`${url}/play?code=${code}#name=Luz`)

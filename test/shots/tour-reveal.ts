@@ -25,16 +25,16 @@ function quietSpell(mission: Scenario): { recording: Recording; fromMs: SimMs } 
   for (const slips of ['idle', 0] as const)
     for (let seed = 1; seed <= 60; seed++) {
       const { recording, things } = sit(mission, {
-          seed,
-          seats: [mission.practiceSeat ?? 0],
-          durationMs: 120_000,
-          slips,
-        }),
-        own = [{ what: 'bet', atMs: 0 }, ...(things[0] ?? []).slice(0, slips === 'idle' ? 2 : Infinity)],
-        from = own.find(({ what }, at) => {
-          const [bet, next] = own.slice(at + 1)
-          return what === 'bet' && bet?.what === 'bet' && (next?.atMs ?? 0) > bet.atMs + 1_000
-        })
+        seed,
+        seats: [mission.practiceSeat ?? 0],
+        durationMs: 120_000,
+        slips,
+      })
+      const own = [{ what: 'bet', atMs: 0 }, ...(things[0] ?? []).slice(0, slips === 'idle' ? 2 : Infinity)]
+      const from = own.find(({ what }, at) => {
+        const [bet, next] = own.slice(at + 1)
+        return what === 'bet' && bet?.what === 'bet' && (next?.atMs ?? 0) > bet.atMs + 1_000
+      })
       if (from !== undefined) return { recording, fromMs: from.atMs }
     }
   return null
@@ -42,10 +42,10 @@ function quietSpell(mission: Scenario): { recording: Recording; fromMs: SimMs } 
 
 /** A whole round, with some slips. */
 async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<void> {
-  const { recording } = sit(mission, { seed: 10, seats: [mission.practiceSeat ?? 0], slips: 2 }),
-    quiet = quietSpell(mission),
-    calm = await visit('/solo'),
-    page = await visit('/solo')
+  const { recording } = sit(mission, { seed: 10, seats: [mission.practiceSeat ?? 0], slips: 2 })
+  const quiet = quietSpell(mission)
+  const calm = await visit('/solo')
+  const page = await visit('/solo')
   await takeUp(calm, mission, quiet?.recording ?? recording, quiet?.fromMs ?? 0)
   await calm.getByRole('button', { name: 'Go on' }).click()
   await calm.locator('.bet .key').first().waitFor({ timeout: 120_000 })
@@ -60,10 +60,10 @@ async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<voi
 
 /** Eight clusters at four times the speed. One student has a page, and hardly plays; bots play the rest. */
 async function inClass({ url, visit, look }: Walk, { id }: Scenario): Promise<void> {
-  const { code, secret } = await openAt(url, id),
-    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
-    wall = await visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`),
-    student = await visit(`/?code=${code}`)
+  const { code, secret } = await openAt(url, id)
+  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const wall = await visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`)
+  const student = await visit(`/?code=${code}`)
   await student.getByRole('button', { name: 'Join the class' }).click()
   await student.getByText('You are A.').waitFor()
   for (let n = 1; n < 40; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })

@@ -26,8 +26,8 @@ export async function solo({ look, visit }: Walk): Promise<void> {
   await choose.getByRole('button', { name: 'Start' }).waitFor()
   await look('solo-choose', choose)
   await choose.close()
-  const practice = await visit('/solo#tutorial'),
-    step = (n: number) => practice.locator('.coach').getByText(`${n} of 10`, { exact: true }).waitFor()
+  const practice = await visit('/solo#tutorial')
+  const step = (n: number) => practice.locator('.coach').getByText(`${n} of 10`, { exact: true }).waitFor()
   await step(1)
   await look('tutorial-send', practice, true)
   for (const until of [3, 5]) {

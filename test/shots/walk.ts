@@ -31,10 +31,10 @@ async function pageOf(browser: Browser, url: string): Promise<Page> {
 
 /** The code is on the wall; then whatever glows is pressed by its figure, a request before a card. */
 async function student(browser: Browser, url: string, to: string): Promise<void> {
-  const { code, secret } = await openAt(url, 'First lesson'),
-    host = await joinAt(url, code, { role: 'host', secret, device: 'walk' })
-  const page = await pageOf(browser, url),
-    step = steps(page, 'student', to)
+  const { code, secret } = await openAt(url, 'First lesson')
+  const host = await joinAt(url, code, { role: 'host', secret, device: 'walk' })
+  const page = await pageOf(browser, url)
+  const step = steps(page, 'student', to)
   await page.locator('input').first().waitFor()
   await step('opens the start page, and types the code from the wall into the box that waits')
   await page.keyboard.type(code)
@@ -54,8 +54,8 @@ async function student(browser: Browser, url: string, to: string): Promise<void>
   for (let pressed = 0; pressed < 40; pressed++) {
     const key = page.locator('.ticket-hot .key-hot, .slip-hot .key-hot').first()
     await key.waitFor()
-    const label = (await key.textContent()) ?? '',
-      ofRequest = (await page.locator('.ticket-hot .key-hot').count()) > 0
+    const label = (await key.textContent()) ?? ''
+    const ofRequest = (await page.locator('.ticket-hot .key-hot').count()) > 0
     const figure = await (ofRequest ? page.locator('.ticket-hot .key-hot .key-cap') : key.locator('.key-cap'))
       .first()
       .textContent()
@@ -72,8 +72,8 @@ async function student(browser: Browser, url: string, to: string): Promise<void>
 
 /** From the start page: the yellow button each time, then the button that says cut, and a line with the mouse. */
 async function lecturer(browser: Browser, url: string, to: string): Promise<void> {
-  const page = await pageOf(browser, `${url}/host`),
-    step = steps(page, 'lecturer', to)
+  const page = await pageOf(browser, `${url}/host`)
+  const step = steps(page, 'lecturer', to)
   await page.locator('.button-primary').waitFor()
   await step('opens the page for a class, presses the yellow button')
   await page.locator('.button-primary').click()

@@ -90,9 +90,9 @@ function Node({ at, letter, radius = GLYPH.radius, state, leads, ring }: Of<'nod
  */
 function drawnOut(outline: string, size: number, apart: number): string {
   return outline.replaceAll(/([MLHVA])([^A-Za-z]+)/g, (_all, command: string, given: string) => {
-    const numbers = (given.match(/-?(?:\d*\.\d+|\d+)/g) ?? []).map(Number),
-      xAt = command === 'V' ? null : command === 'H' ? 0 : numbers.length - 2,
-      isFlag = (at: number): boolean => command === 'A' && at >= 2 && at <= 4
+    const numbers = (given.match(/-?(?:\d*\.\d+|\d+)/g) ?? []).map(Number)
+    const xAt = command === 'V' ? null : command === 'H' ? 0 : numbers.length - 2
+    const isFlag = (at: number): boolean => command === 'A' && at >= 2 && at <= 4
     return (
       command +
       numbers
@@ -104,8 +104,8 @@ function drawnOut(outline: string, size: number, apart: number): string {
 
 function Slip({ at, family, words, width, height, hollow, back }: Of<'slip'>) {
   // For its size a hexagon is higher than a tag or a ticket; and the flat end of a tag is nearer than its point.
-  const size = height / (family === 'order' ? 1.2 : 0.92),
-    shift = family === 'answer' ? size * 0.07 : 0
+  const size = height / (family === 'order' ? 1.2 : 0.92)
+  const shift = family === 'answer' ? size * 0.07 : 0
   return (
     <g class="card-slip" transform={`translate(${at.join(' ')})`}>
       <path

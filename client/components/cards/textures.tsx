@@ -52,12 +52,12 @@ export function Hatch({ at: [x, y], width, height }: Extract<CardMark, { kind: '
 
 /** A cut: two torn edges that match, void and hatch between. */
 export function Tear({ mark }: { mark: Extract<CardMark, { kind: 'tear' | 'tear-ring' }> }) {
-  const hatch = useId(),
-    place = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE }),
-    path =
-      mark.kind === 'tear'
-        ? tornLine([place(mark.x, mark.top), place(mark.x, mark.bottom)])
-        : tornRing(place(...mark.at), mark.radius / TEAR_SCALE)
+  const hatch = useId()
+  const place = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE })
+  const path =
+    mark.kind === 'tear'
+      ? tornLine([place(mark.x, mark.top), place(mark.x, mark.bottom)])
+      : tornRing(place(...mark.at), mark.radius / TEAR_SCALE)
   return (
     <g fill="none" transform={`scale(${TEAR_SCALE})`}>
       <pattern id={hatch} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">

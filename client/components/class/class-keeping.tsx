@@ -29,11 +29,11 @@ export interface ClassKeepingProps {
  * How long a class is kept, and how it or its names are deleted: asked once more, in words that say what will be gone.
  */
 export function ClassKeeping({ code, secret, onDeleted, onBack, children }: ClassKeepingProps) {
-  const [keeping, setKeeping] = useState<Keeping | null>(null),
-    [refused, setRefused] = useState(''),
-    [asking, setAsking] = useState<'sureNames' | 'sureAll' | null>(null),
-    [busy, setBusy] = useState(false),
-    [gone, setGone] = useState(false)
+  const [keeping, setKeeping] = useState<Keeping | null>(null)
+  const [refused, setRefused] = useState('')
+  const [asking, setAsking] = useState<'sureNames' | 'sureAll' | null>(null)
+  const [busy, setBusy] = useState(false)
+  const [gone, setGone] = useState(false)
   const status = useRef<HTMLParagraphElement>(null)
   const refuse = ({ reason, gone: isGone }: { reason: string; gone: boolean }): void => {
     setRefused(reason)
@@ -162,8 +162,8 @@ function Sure({
   onYes: () => void
   onNo: () => void
 }) {
-  const words = texts[what],
-    box = useRef<HTMLDivElement>(null)
+  const words = texts[what]
+  const box = useRef<HTMLDivElement>(null)
   useEffect(() => {
     box.current?.querySelector('button')?.focus()
   }, [])

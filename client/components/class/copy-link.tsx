@@ -28,8 +28,8 @@ async function copyOf(field: HTMLInputElement | HTMLTextAreaElement | null): Pro
 
 /** An address to be copied. */
 export function CopyLink({ label, url, children }: CopyLinkProps) {
-  const field = useRef<HTMLInputElement>(null),
-    [said, setSaid] = useState('')
+  const field = useRef<HTMLInputElement>(null)
+  const [said, setSaid] = useState('')
   return (
     <div class="copy-link">
       <label>
@@ -62,8 +62,8 @@ export interface CopyTextProps {
 
 /** Some lines of text to be copied. */
 export function CopyText({ label, text, copy, rows = text.split('\n').length, children }: CopyTextProps) {
-  const field = useRef<HTMLTextAreaElement>(null),
-    [said, setSaid] = useState('')
+  const field = useRef<HTMLTextAreaElement>(null)
+  const [said, setSaid] = useState('')
   return (
     <div class="copy-text">
       <label>

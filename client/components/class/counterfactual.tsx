@@ -7,9 +7,9 @@ import { useSteps } from '../hooks/use-steps.ts'
 
 /** A mission's own "what if" about some rounds, and its answer once they are played again; nothing without one. */
 export function Counterfactual({ scenario, recordings }: { scenario: Scenario; recordings: readonly Recording[] }) {
-  const { counterfactual } = scenario,
-    other = useLoaded(() => counterfactual?.load(), [counterfactual]),
-    both = useSteps(() => other && counterfactualSteps(scenario, other, recordings), [other, recordings])
+  const { counterfactual } = scenario
+  const other = useLoaded(() => counterfactual?.load(), [counterfactual])
+  const both = useSteps(() => other && counterfactualSteps(scenario, other, recordings), [other, recordings])
   if (counterfactual === undefined) return null
   return (
     <p class="counterfactual" aria-live="polite">

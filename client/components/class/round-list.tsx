@@ -24,8 +24,8 @@ export interface RoundListProps {
 
 /** The rounds that a class has played, the latest first, each with the ways to its replays and reports. */
 export function RoundList({ code, secret, missionTitle, before = Infinity, head, children }: RoundListProps) {
-  const [rounds, setRounds] = useState<readonly PlayedRound[] | 'silent' | 'deleted' | null>(null),
-    [tries, setTries] = useState(0)
+  const [rounds, setRounds] = useState<readonly PlayedRound[] | 'silent' | 'deleted' | null>(null)
+  const [tries, setTries] = useState(0)
   useEffect(() => {
     let gone = false
     void askRounds(code, secret).then(told => {

@@ -77,9 +77,9 @@ interface BarProps {
 
 /** A share of its own vote: not as many may have answered both times. */
 function Bar({ name, tally, option, isOwn, withConfidence }: BarProps) {
-  const { count = 0, confidence = null } = tally[option] ?? {},
-    all = tally.reduce((sum, one) => sum + one.count, 0),
-    percent = all === 0 ? 0 : Math.round((100 * count) / all)
+  const { count = 0, confidence = null } = tally[option] ?? {}
+  const all = tally.reduce((sum, one) => sum + one.count, 0)
+  const percent = all === 0 ? 0 : Math.round((100 * count) / all)
   return (
     <span class={isOwn ? 'vote-cell is-own' : 'vote-cell'}>
       {name !== null && <span class="sr-only">{name}</span>}

@@ -34,12 +34,12 @@ export interface CourseMapProps {
  * arrow keys walk through them in the order of the course.
  */
 export function CourseMap(props: CourseMapProps) {
-  const { progress, chosen } = props,
-    { columns, rows, bands, cells, ways } = layout
+  const { progress, chosen } = props
+  const { columns, rows, bands, cells, ways } = layout
   const chosenLast = ways.toSorted((one, other) => Number(one.to === chosen) - Number(other.to === chosen))
-  const land = useRef<HTMLDivElement>(null),
-    { width, height } = useSize(land),
-    isTight = !roomyCells.some(cell => width / columns >= cell.width && height / rows >= cell.height)
+  const land = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(land)
+  const isTight = !roomyCells.some(cell => width / columns >= cell.width && height / rows >= cell.height)
   return (
     <div
       class={isTight ? 'course-map is-tight' : 'course-map'}
@@ -71,9 +71,9 @@ export function CourseMap(props: CourseMapProps) {
 }
 
 function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMapProps & { stop: Stop; area: string }) {
-  const light = lightOf(stop, progress),
-    number = stopsIn(stops, progress.course).indexOf(stop) + 1,
-    { name, question } = wordsOf(stop)
+  const light = lightOf(stop, progress)
+  const number = stopsIn(stops, progress.course).indexOf(stop) + 1
+  const { name, question } = wordsOf(stop)
   return (
     <label class={`course-stop is-${light}${stop.id === chosen ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
       <input type="radio" name="stop" value={stop.id} checked={stop.id === chosen} onChange={() => onChoose(stop)} />
@@ -95,19 +95,19 @@ function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMa
 /** What a mission builds on, and whether that was played. */
 function needsWords({ needs }: Stop, { played }: Progress): string {
   const names = (ids: readonly string[]): string =>
-      ids
-        .flatMap(id => stopOf(id) ?? [])
-        .map(need => wordsOf(need).name)
-        .join(texts.and),
-    missing = needs.filter(id => !played.has(id))
+    ids
+      .flatMap(id => stopOf(id) ?? [])
+      .map(need => wordsOf(need).name)
+      .join(texts.and)
+  const missing = needs.filter(id => !played.has(id))
   if (needs.length === 0) return texts.needsNothing
   return missing.length === 0 ? texts.needsPlayed(names(needs)) : texts.needsFirst(names(missing))
 }
 
 /** The line below the map: which mission is chosen, and what it needs. */
 export function ChosenLine({ stop, progress }: { stop: Stop; progress: Progress }) {
-  const { name, question } = wordsOf(stop),
-    next = nextStop(stops, progress)
+  const { name, question } = wordsOf(stop)
+  const next = nextStop(stops, progress)
   return (
     <p class="course-chosen">
       <b>{stop !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith(name) : texts.next(name)}</b>{' '}

@@ -62,9 +62,9 @@ export function OpenHomework({ own, ...seat }: Seat & { own: OwnWork }) {
  * homework until they are handed in, and the latest mark. No mark is spelled out: neighbours read along.
  */
 export function WorkKeys({ own, mission, ...seat }: Seat & { own: OwnWork; mission: string }) {
-  const sheet = sheetToDo(own, mission),
-    homework = homeworkOf(own, Date.now()).find(({ isDone }) => !isDone),
-    [marked] = markedSheets(own)
+  const sheet = sheetToDo(own, mission)
+  const homework = homeworkOf(own, Date.now()).find(({ isDone }) => !isDone)
+  const [marked] = markedSheets(own)
   const key = (words: string, path: string) => (
     <a href={path} target="_blank" rel="noopener">
       {words}

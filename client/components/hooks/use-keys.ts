@@ -7,10 +7,10 @@ import { useLayoutEffect } from 'preact/hooks'
 export function useKeys(hear: (event: KeyboardEvent) => void): void {
   useLayoutEffect(() => {
     const down = (event: KeyboardEvent): void => {
-      const { ctrlKey, altKey, metaKey, repeat, target } = event,
-        isTyped =
-          target instanceof HTMLTextAreaElement ||
-          (target instanceof HTMLInputElement && target.type !== 'range' && target.type !== 'radio')
+      const { ctrlKey, altKey, metaKey, repeat, target } = event
+      const isTyped =
+        target instanceof HTMLTextAreaElement ||
+        (target instanceof HTMLInputElement && target.type !== 'range' && target.type !== 'radio')
       if (!(ctrlKey || altKey || metaKey || repeat || isTyped) && document.querySelector('dialog[open]') === null)
         hear(event)
     }

@@ -6,13 +6,13 @@ import { watchWorker } from '../../link/page/updates.ts'
 
 /** Par of each recording of a round, by its id, as they come: reckoned beside the page, one after the other. */
 export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
-  const [pars, setPars] = useState<ReadonlyMap<string, Par>>(new Map()),
-    asked = ids.join()
+  const [pars, setPars] = useState<ReadonlyMap<string, Par>>(new Map())
+  const asked = ids.join()
   useEffect(() => {
     if (ids.length === 0) return
-    const mine = new AbortController(),
-      worker = watchWorker(new Worker(new URL('../../workers/par-worker.ts', import.meta.url), { type: 'module' })),
-      left = [...ids]
+    const mine = new AbortController()
+    const worker = watchWorker(new Worker(new URL('../../workers/par-worker.ts', import.meta.url), { type: 'module' }))
+    const left = [...ids]
     const next = async (): Promise<void> => {
       const id = left.shift()
       if (id === undefined) {

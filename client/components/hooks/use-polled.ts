@@ -10,8 +10,8 @@ export function usePolled<T>(
   { code, key }: Access,
   everyMs: number,
 ): Polled<T> & Pick<Polling, 'refresh'> {
-  const [polled, setPolled] = useState<Polled<T>>({ value: null, trouble: null }),
-    polling = useRef<Polling | null>(null)
+  const [polled, setPolled] = useState<Polled<T>>({ value: null, trouble: null })
+  const polling = useRef<Polling | null>(null)
   useEffect(() => {
     polling.current = key === '' ? null : poll(() => ask({ code, key }), everyMs, setPolled)
     return polling.current?.stop

@@ -5,8 +5,8 @@ import { recordingText } from '../../link/api/recording-text.ts'
 
 /** Finished rounds from the server; null until all are here. What cannot be played as it went is left out. */
 export function useRecordings(ids: readonly string[]): readonly Recording[] | null {
-  const asked = ids.join(),
-    [got, setGot] = useState<{ asked: string; recordings: Recording[] } | null>(null)
+  const asked = ids.join()
+  const [got, setGot] = useState<{ asked: string; recordings: Recording[] } | null>(null)
   useLayoutEffect(() => {
     const mine = new AbortController()
     const load = async (): Promise<void> => {

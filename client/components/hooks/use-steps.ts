@@ -10,8 +10,8 @@ export function useSteps<R>(
   inputs: readonly unknown[],
   { sliceMs, onFailed }: { sliceMs?: number; onFailed?: () => void } = {},
 ): R | null {
-  const steps = useMemo(stepsOf, inputs),
-    [done, setDone] = useState<{ steps: unknown; result: R } | null>(null)
+  const steps = useMemo(stepsOf, inputs)
+  const [done, setDone] = useState<{ steps: unknown; result: R } | null>(null)
   useLayoutEffect(() => {
     if (steps === null) return
     const mine = new AbortController()

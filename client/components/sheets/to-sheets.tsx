@@ -10,20 +10,20 @@ async function lastPlayed(code: string, token: string | null): Promise<string | 
 
 /** The ways from a class to its worksheets. `mission`: the one that was just played, where the page knows it. */
 export function ToSheets({ code, mission }: { code: string; mission?: string }) {
-  const kept = keptSeat(code)?.token ?? null,
-    token = seatInAddress(location.hash)?.token ?? kept,
-    parts = useLoaded(
-      () =>
-        Promise.all([
-          import('./sheet-links.tsx'),
-          import('../../link/page/sheet-address.ts'),
-          mission ?? lastPlayed(code, token),
-        ]),
-      [mission],
-    )
+  const kept = keptSeat(code)?.token ?? null
+  const token = seatInAddress(location.hash)?.token ?? kept
+  const parts = useLoaded(
+    () =>
+      Promise.all([
+        import('./sheet-links.tsx'),
+        import('../../link/page/sheet-address.ts'),
+        mission ?? lastPlayed(code, token),
+      ]),
+    [mission],
+  )
   if (parts === null) return null
-  const [{ SheetLinks }, { sheetPath }, played] = parts,
-    // A seat travels in an address only where the browser does not keep it.
-    seat = token === kept ? '' : location.hash
+  const [{ SheetLinks }, { sheetPath }, played] = parts
+  // A seat travels in an address only where the browser does not keep it.
+  const seat = token === kept ? '' : location.hash
   return <SheetLinks mission={played} pathOf={sheet => sheetPath({ code, sheet }) + seat} />
 }

@@ -5,7 +5,7 @@ import { Stage } from '../stage/stage.tsx'
 
 /** A cluster of bots from above, as far into its round as the slide is old. */
 export function DemoStage({ scenario, forMs }: { scenario: string; forMs(): number }) {
-  const mission = missionNow(scenario),
-    sceneAt = useMemo(() => (mission === null ? null : demoScenes(mission)), [mission])
+  const mission = missionNow(scenario)
+  const sceneAt = useMemo(() => (mission === null ? null : demoScenes(mission)), [mission])
   return sceneAt && <Stage theme="light" scene={() => sceneAt(forMs())} />
 }

@@ -9,9 +9,9 @@ const MISSIONS = ['quorum-store', 'election']
 
 /** The terms that classes ask for most, from the glossary. */
 export function KeyTerms() {
-  const ofMissions = Object.fromEntries(MISSIONS.map(id => [id, missionNow(id)?.lesson.glossary ?? {}])),
-    glossary = glossaryOf(readingWords.terms, ofMissions, language),
-    entries = texts.terms.key.flatMap(wanted => glossary.find(({ term }) => term === wanted) ?? [])
+  const ofMissions = Object.fromEntries(MISSIONS.map(id => [id, missionNow(id)?.lesson.glossary ?? {}]))
+  const glossary = glossaryOf(readingWords.terms, ofMissions, language)
+  const entries = texts.terms.key.flatMap(wanted => glossary.find(({ term }) => term === wanted) ?? [])
   return (
     <div class="slide">
       <h2>{texts.terms.title}</h2>

@@ -22,13 +22,13 @@ const middle = [{ x: 0.5, y: 0.5, radius: 0.5 }] as const
 export function FogPanel({ children, clearings = middle }: FogPanelProps) {
   const canvas = useRef<HTMLCanvasElement>(null)
   useEffect(() => {
-    const element = canvas.current,
-      context = element?.getContext('2d')
+    const element = canvas.current
+    const context = element?.getContext('2d')
     if (!element || !context) return
     const paint = () => {
-      const { clientWidth: width, clientHeight: height } = element,
-        scale = Math.min(2, devicePixelRatio),
-        side = Math.min(width, height)
+      const { clientWidth: width, clientHeight: height } = element
+      const scale = Math.min(2, devicePixelRatio)
+      const side = Math.min(width, height)
       element.width = width * scale
       element.height = height * scale
       context.scale(scale, scale)

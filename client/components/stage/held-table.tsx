@@ -18,8 +18,8 @@ interface Props {
 /** What all nodes truly hold, a row a node, beside the stage; nothing in a mission whose badges do not tell. */
 export function HeldTable({ mission, nodes, badges }: Props) {
   if (badges.every(({ held }) => held === undefined)) return null
-  const places = heldPlaces(badges),
-    isWordy = badges.some(({ held = [] }) => held.some(([, shown]) => typeof shown === 'string'))
+  const places = heldPlaces(badges)
+  const isWordy = badges.some(({ held = [] }) => held.some(([, shown]) => typeof shown === 'string'))
   return (
     <figure
       class={isWordy ? 'held is-wordy' : places.length > NARROW_PLACES_MAX ? 'held is-wide' : 'held'}

@@ -40,11 +40,11 @@ export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' 
         </g>
       )
     case 'arc': {
-      const { radius, from, to } = mark,
-        at = (turn: number): string =>
-          `${x + radius * Math.sin(2 * Math.PI * turn)} ${y - radius * Math.cos(2 * Math.PI * turn)}`,
-        // In two halves: one arc cannot close a ring.
-        halves = [(from + to) / 2, to].map(turn => `A${radius} ${radius} 0 0 1 ${at(turn)}`)
+      const { radius, from, to } = mark
+      const at = (turn: number): string =>
+        `${x + radius * Math.sin(2 * Math.PI * turn)} ${y - radius * Math.cos(2 * Math.PI * turn)}`
+      // In two halves: one arc cannot close a ring.
+      const halves = [(from + to) / 2, to].map(turn => `A${radius} ${radius} 0 0 1 ${at(turn)}`)
       return (
         <path class={classes('mark-arc', mark.tone)} d={`M${at(from)}${halves.join('')}`} stroke-width={mark.width} />
       )

@@ -27,21 +27,21 @@ interface Props {
 
 /** The mission's drawing, between the nodes of the stage on which it lies. */
 export function MissionDrawing({ scenario, self, request, letter, charted }: Props) {
-  const place = useRef<HTMLDivElement>(null),
-    { width, height } = useSize(place),
-    room = frameOf(width, height).drawing,
-    canvas = CANVASES.find(one => one.width <= room.width && one.height <= room.height) ?? CANVASES[1],
-    scale = Math.min(SCALE_MAX, room.width / canvas.width, room.height / canvas.height),
-    left = (width - canvas.width * scale) / 2,
-    top = room.top + (room.height - canvas.height * scale) / 2,
-    drawing =
-      scale <= 0
-        ? undefined
-        : charted === undefined
-          ? scenario.drawing?.(self, canvas, request, letter)
-          : scenario.chart?.draw(charted, canvas)
-  const nodes = [self.id, ...self.peers].map(id => ({ id, own: id === self.id })),
-    spots = layoutNodes({ viewport: 'student', framed: true, nodes }, width, height)
+  const place = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(place)
+  const room = frameOf(width, height).drawing
+  const canvas = CANVASES.find(one => one.width <= room.width && one.height <= room.height) ?? CANVASES[1]
+  const scale = Math.min(SCALE_MAX, room.width / canvas.width, room.height / canvas.height)
+  const left = (width - canvas.width * scale) / 2
+  const top = room.top + (room.height - canvas.height * scale) / 2
+  const drawing =
+    scale <= 0
+      ? undefined
+      : charted === undefined
+        ? scenario.drawing?.(self, canvas, request, letter)
+        : scenario.chart?.draw(charted, canvas)
+  const nodes = [self.id, ...self.peers].map(id => ({ id, own: id === self.id }))
+  const spots = layoutNodes({ viewport: 'student', framed: true, nodes }, width, height)
   const endAt = ({ x, y, r }: Spot): Point => [
     (x - left) / scale,
     ((y < room.top ? room.top : y - r - TIE_GAP_PX) - top) / scale,
@@ -79,8 +79,8 @@ export function MissionDrawing({ scenario, self, request, letter, charted }: Pro
 
 function MissionMarked({ mark, scenario }: { mark: Exclude<Mark, { kind: 'tie' }>; scenario: Scenario }) {
   if (mark.kind !== 'packet') return <Marked mark={mark} />
-  const [x, y] = mark.at,
-    spec = scenario.messages[mark.message]
+  const [x, y] = mark.at
+  const spec = scenario.messages[mark.message]
   return spec === undefined ? null : (
     <g transform={`translate(${x - 18} ${y - 18})`}>
       <PacketGlyph family={spec.family} letter={spec.letter} hollow={mark.hollow === true} dim={mark.dim === true} />

@@ -4,8 +4,8 @@
 export function Rift({ heightPx = 90, label }: { heightPx?: number; label?: string }) {
   const spoken =
     label === undefined ? { 'aria-hidden': 'true' as const } : { role: 'img' as const, 'aria-label': label }
-  const left = 'M9 0L3 13L13 26L5 39L12 52L2 65L10 78L5 90',
-    right = 'L17 90L22 78L14 65L24 52L17 39L25 26L15 13L21 0z'
+  const left = 'M9 0L3 13L13 26L5 39L12 52L2 65L10 78L5 90'
+  const right = 'L17 90L22 78L14 65L24 52L17 39L25 26L15 13L21 0z'
   return (
     <svg class="rift" width={heightPx / 3} height={heightPx} viewBox="0 0 28 90" preserveAspectRatio="none" {...spoken}>
       <path d={left + right} fill="var(--void)" />

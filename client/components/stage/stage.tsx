@@ -142,8 +142,8 @@ export function Stage({
         )}
         {host.current &&
           cuts.map(cut => {
-            const width = host.current?.clientWidth ?? 0,
-              height = host.current?.clientHeight ?? 0
+            const width = host.current?.clientWidth ?? 0
+            const height = host.current?.clientHeight ?? 0
             const tears = cut.label === '' ? [] : tearsOf(cut, spots, width, height)
             if (tears.length === 0) return null
             const at = cutLabelAt(

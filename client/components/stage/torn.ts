@@ -8,10 +8,10 @@ const tooth = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5)
 
 /** The middle of a tear between two places, as an SVG path. */
 export function tornLine([from, to]: readonly [Place, Place]): string {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1,
-    x = (to.x - from.x) / length,
-    y = (to.y - from.y) / length,
-    teeth = Math.ceil(length / 16)
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
+  const x = (to.x - from.x) / length
+  const y = (to.y - from.y) / length
+  const teeth = Math.ceil(length / 16)
   return `M${Array.from({ length: teeth + 1 }, (_, n) => `${from.x + (x * length * n) / teeth + y * tooth(n)} ${from.y + (y * length * n) / teeth - x * tooth(n)}`).join('L')}`
 }
 

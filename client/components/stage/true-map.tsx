@@ -14,10 +14,10 @@ type Spots = Record<NodeId, Spot>
 
 /** The tears that one node meets: a ring where it is cut off alone, a line through a partition, else one a link. */
 function tearsAt(map: TrueMap, id: NodeId, spots: Spots, width: number, height: number): string[] {
-  const ids = map.nodes.map(node => node.id),
-    spot = spots[id],
-    far = ids.filter(one => isParted(map, id, one)),
-    near = ids.filter(one => !far.includes(one))
+  const ids = map.nodes.map(node => node.id)
+  const spot = spots[id]
+  const far = ids.filter(one => isParted(map, id, one))
+  const near = ids.filter(one => !far.includes(one))
   if (far.length === 0 || spot === undefined) return []
   if (near.length === 1) return [tornRing(spot, spot.r * 1.8 + 8)]
   const whole = near.every(a => far.every(b => isParted(map, a, b)))
@@ -59,15 +59,15 @@ export function TrueMapPicture({
   marked?: readonly NodeId[]
   children?: ComponentChildren
 }) {
-  const hatch = useId(),
-    ids = map.nodes.map(({ id }) => id),
-    closedAt = (id: NodeId): number => map.closed.filter(link => link.includes(id)).length,
-    torn = own ?? ids.toSorted((a, b) => closedAt(b) - closedAt(a))[0] ?? '',
-    tears = tearsAt(map, torn, spots, width, height).join('')
+  const hatch = useId()
+  const ids = map.nodes.map(({ id }) => id)
+  const closedAt = (id: NodeId): number => map.closed.filter(link => link.includes(id)).length
+  const torn = own ?? ids.toSorted((a, b) => closedAt(b) - closedAt(a))[0] ?? ''
+  const tears = tearsAt(map, torn, spots, width, height).join('')
   const links = ids.flatMap(from =>
     ids.map(to => {
-      const a = spots[from],
-        b = spots[to]
+      const a = spots[from]
+      const b = spots[to]
       if (a === undefined || b === undefined || from === to || (own !== undefined && from !== own && to !== own))
         return null
       if (!isClosed(map, from, to)) return <line class="true-link" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />

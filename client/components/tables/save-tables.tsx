@@ -29,15 +29,15 @@ const storageKey = 'netsplit-spreadsheet'
 
 /** What the reader chose last time, else what the browser's languages suggest. */
 function firstDialect(): DialectId {
-  const kept = attempt(() => localStorage.getItem(storageKey), null),
-    { separator, point } = dialectOf(spreadsheetLocale())
+  const kept = attempt(() => localStorage.getItem(storageKey), null)
+  const { separator, point } = dialectOf(spreadsheetLocale())
   return DIALECT_IDS.find(id => id === kept) ?? (point === ',' ? 'comma' : separator === ';' ? 'swiss' : 'point')
 }
 
 /** A sheet over the page that saves tables as CSV, one a file, in the way of the reader's spreadsheet. */
 export function SaveTables({ tables, onClose }: { tables: readonly TableFile[]; onClose: () => void }) {
-  const [chosen, setChosen] = useState(firstDialect),
-    dialect = dialects[chosen]
+  const [chosen, setChosen] = useState(firstDialect)
+  const dialect = dialects[chosen]
   const choose = (id: DialectId): void => {
     setChosen(id)
     attempt(() => localStorage.setItem(storageKey, id), undefined)

@@ -24,16 +24,16 @@ export interface ChartProps {
  * its place.
  */
 export function Chart({ label, times, series, marks = [], theme }: ChartProps) {
-  const place = useRef<HTMLDivElement>(null),
-    chart = useRef<uPlot | null>(null)
+  const place = useRef<HTMLDivElement>(null)
+  const chart = useRef<uPlot | null>(null)
   const latest = useRef({ times, series, marks })
   latest.current = { times, series, marks }
   const shape = JSON.stringify(series.map(({ label: name, dash, bold }) => [name, dash, bold]))
   useEffect(() => {
     const element = place.current
     if (element === null) return
-    const style = getComputedStyle(element),
-      colour = (name: string): string => style.getPropertyValue(name).trim()
+    const style = getComputedStyle(element)
+    const colour = (name: string): string => style.getPropertyValue(name).trim()
     const made = new uPlot(
       {
         width: element.clientWidth,

@@ -30,8 +30,8 @@ export function Band({
   style: { [name: string]: string }
   msPerPx: () => number
 }) {
-  const from = useRef(0),
-    [byPx, setByPx] = useState(0)
+  const from = useRef(0)
+  const [byPx, setByPx] = useState(0)
   const { edit } = band
   if (edit === undefined)
     return (
@@ -40,8 +40,8 @@ export function Band({
       </span>
     )
   const keys = (event: KeyboardEvent): void => {
-    const far = event.shiftKey ? 10_000 : 1_000,
-      byMs = event.key === 'ArrowLeft' ? -far : event.key === 'ArrowRight' ? far : 0
+    const far = event.shiftKey ? 10_000 : 1_000
+    const byMs = event.key === 'ArrowLeft' ? -far : event.key === 'ArrowRight' ? far : 0
     if (byMs !== 0) edit.move(byMs)
     else if (event.key === 'Delete' || event.key === 'Backspace') edit.remove()
     else return

@@ -72,13 +72,13 @@ export function Timeline({
   rowsMost = Infinity,
   children,
 }: TimelineProps) {
-  const place = useRef<HTMLDivElement>(null),
-    { width } = useSize(place)
-  const toMs = fromMs + durationMs,
-    isIn = ({ atMs }: { atMs: number }) => atMs >= fromMs && atMs <= toMs
-  const bands = allBands.filter(band => band.fromMs <= toMs && band.toMs >= fromMs),
-    breaches = allBreaches.filter(isIn),
-    ticks = readable(allTicks, durationMs / Math.max(1, width)).filter(isIn)
+  const place = useRef<HTMLDivElement>(null)
+  const { width } = useSize(place)
+  const toMs = fromMs + durationMs
+  const isIn = ({ atMs }: { atMs: number }) => atMs >= fromMs && atMs <= toMs
+  const bands = allBands.filter(band => band.fromMs <= toMs && band.toMs >= fromMs)
+  const breaches = allBreaches.filter(isIn)
+  const ticks = readable(allTicks, durationMs / Math.max(1, width)).filter(isIn)
   const percent = (atMs: number) => `${Math.max(0, Math.min(1, (atMs - fromMs) / Math.max(1, durationMs))) * 100}%`
   const rows = bandRows(bands).map(row => Math.min(row, rowsMost - 1))
   const rowCount = Math.max(1, ...rows.map(row => row + 1))
@@ -177,12 +177,12 @@ export function Timeline({
       })}
       {marks.filter(isIn).map(mark => {
         const at = {
-            class: 'timeline-mark',
-            style: { left: percent(mark.atMs) },
-            'aria-label': mark.label,
-            title: mark.label,
-          },
-          sign = <Icon name={mark.icon} sizePx={14} />
+          class: 'timeline-mark',
+          style: { left: percent(mark.atMs) },
+          'aria-label': mark.label,
+          title: mark.label,
+        }
+        const sign = <Icon name={mark.icon} sizePx={14} />
         return onSeek ? (
           <button
             {...at}

@@ -21,28 +21,28 @@ export interface Polling {
  * does not ask again by itself: the server counts wrong keys.
  */
 export function poll<T>(ask: () => Promise<Asked<T>>, everyMs: number, tell: (polled: Polled<T>) => void): Polling {
-  let known: Polled<T> = { value: null, trouble: null },
-    begun = 0,
-    shown = 0,
-    isRefused = false
+  let known: Polled<T> = { value: null, trouble: null }
+  let begun = 0
+  let shown = 0
+  let isRefused = false
   async function refresh(): Promise<void> {
-    const mine = ++begun,
-      told = await ask()
+    const mine = ++begun
+    const told = await ask()
     // An answer that was overtaken is older than what is shown.
     if (mine < shown) return
     shown = mine
     isRefused = !told.ok && told.passing !== true
-    const isNews = told.ok && JSON.stringify(told.value) !== JSON.stringify(known.value),
-      value = isRefused ? null : isNews ? told.value : known.value,
-      trouble = told.ok ? null : told.reason
+    const isNews = told.ok && JSON.stringify(told.value) !== JSON.stringify(known.value)
+    const value = isRefused ? null : isNews ? told.value : known.value
+    const trouble = told.ok ? null : told.reason
     if (value === known.value && trouble === known.trouble) return
     known = { value, trouble }
     tell(known)
   }
   const again = (): void => {
-      if (!document.hidden && !isRefused) void refresh()
-    },
-    timer = setInterval(again, everyMs)
+    if (!document.hidden && !isRefused) void refresh()
+  }
+  const timer = setInterval(again, everyMs)
   document.addEventListener('visibilitychange', again)
   void refresh()
   return {

@@ -27,12 +27,12 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
   while (holdsMore(batches.length)) batches.push(keysHeld(batches.length))
   try {
     for (let batch = 0; ; batch++) {
-      const shown = await ask(batches[batch] ?? {}),
-        answer = shown.status === WAIT ? await ask({}) : shown
+      const shown = await ask(batches[batch] ?? {})
+      const answer = shown.status === WAIT ? await ask({}) : shown
       if (!answer.ok) return null
       // Our own server's answer, of the type that it is written with.
-      const about = (await answer.json()) as RecordingAbout,
-        held = heldClass(about.classCode ?? '')
+      const about = (await answer.json()) as RecordingAbout
+      const held = heldClass(about.classCode ?? '')
       // An old class comes to the front, where all other questions about it find its key.
       if (batch > 0 && held !== undefined) holdClass(held)
       if (about.viewer !== 'anyone' || batch + 1 === batches.length) return about

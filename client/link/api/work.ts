@@ -69,9 +69,9 @@ export interface PieceWriter {
  */
 export function pieceWriter(access: Access, item: Item, revision: number): PieceWriter {
   const writer = Array.from(crypto.getRandomValues(new Uint32Array(2)), part => part.toString(36)).join('-')
-  let base = revision,
-    count = 0,
-    last: Promise<unknown> = Promise.resolve()
+  let base = revision
+  let count = 0
+  let last: Promise<unknown> = Promise.resolve()
 
   function write(what: Pick<Write, 'content' | 'handIn'>, forMs: number): Promise<Asked<Written>> {
     const done = last.then(async () => {

@@ -20,13 +20,15 @@ export interface SheetAddress {
 
 export function sheetPath({ code, sheet, occasion, isHanded = false, question, untilMs }: SheetAddress): string {
   const asked = Object.entries({
-      class: code,
-      sheet,
-      ...occasion,
-      question,
-      until: untilMs,
-      handed: isHanded ? '' : undefined,
-    }),
-    search = new URLSearchParams(asked.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])))
+    class: code,
+    sheet,
+    ...occasion,
+    question,
+    until: untilMs,
+    handed: isHanded ? '' : undefined,
+  })
+  const search = new URLSearchParams(
+    asked.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),
+  )
   return pathTo(`/sheet?${search.toString()}`.replace(/\?$/, ''))
 }

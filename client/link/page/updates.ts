@@ -31,8 +31,8 @@ export function reloadIfOutdated({ headers }: Response): boolean {
   return build !== undefined && served !== null && served !== build && reload()
 }
 
-let isWaiting = false,
-  loadingAhead = 0
+let isWaiting = false
+let loadingAhead = 0
 
 /** Loads what is needed only later. If it fails nobody's round is interrupted: whoever needs it asks again. */
 export async function loadAhead(load: () => Promise<unknown>): Promise<void> {

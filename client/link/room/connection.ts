@@ -46,8 +46,8 @@ export interface Link {
   close(): void
 }
 
-const retryMsLeast = 300,
-  retryGrowth = 1.6
+const retryMsLeast = 300
+const retryGrowth = 1.6
 /**
  * Whoever has a seat is back in it within five seconds of the server or the network, and the instructor, on whom all
  * others wait, within three.
@@ -85,27 +85,28 @@ export function connect(
   on: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
   dial: Dial = dialRoom,
 ): Link {
-  const state = signal<LinkState>('connecting'),
-    refusal = signal<string | null>(null),
-    refusedBy = signal<RefusedBy | null>(null),
-    blocked = signal(false),
-    busy = signal(false),
-    proxyFault = signal<string | null>(null)
-  const rttMs = signal<number | null>(null),
-    lobby = signal<LobbyView | null>(null)
-  let wire: Wire | null = null,
-    closed = false,
-    met = false,
-    tries = 0,
-    noClassTries = 0,
-    shutTries = 0
+  const state = signal<LinkState>('connecting')
+  const refusal = signal<string | null>(null)
+  const refusedBy = signal<RefusedBy | null>(null)
+  const blocked = signal(false)
+  const busy = signal(false)
+  const proxyFault = signal<string | null>(null)
+  const rttMs = signal<number | null>(null)
+  const lobby = signal<LobbyView | null>(null)
+  let wire: Wire | null = null
+  let closed = false
+  let met = false
+  let tries = 0
+  let noClassTries = 0
+  let shutTries = 0
   /** The join that is on its way. Two at once would put each other out of the seat. */
   let joining: { sinceMs: number; isNew: boolean; giveUp: AbortController } | null = null
   /** By the wall clock, which goes on while a laptop sleeps. */
   let probedMs = -Infinity
   /** Names this page to the room, which knows by it whether a line that hangs is its own. */
   const load = Math.random().toString(36).slice(2, 10)
-  let retryTimer: ReturnType<typeof setTimeout> | undefined, wakeTimer: ReturnType<typeof setTimeout> | undefined
+  let retryTimer: ReturnType<typeof setTimeout> | undefined
+  let wakeTimer: ReturnType<typeof setTimeout> | undefined
   let pingsSent = 0
   /** When each ping that has no pong yet was sent. */
   const unanswered = new Map<number, number>()
@@ -159,12 +160,12 @@ export function connect(
 
   function open(): void {
     const mine = ++generation
-    const asked = options(),
-      join = (joining = {
-        sinceMs: performance.now(),
-        isNew: asked.role === 'student' && asked.token === undefined,
-        giveUp: new AbortController(),
-      })
+    const asked = options()
+    const join = (joining = {
+      sinceMs: performance.now(),
+      isNew: asked.role === 'student' && asked.token === undefined,
+      giveUp: new AbortController(),
+    })
     const current = (): boolean => mine === generation && !closed
     const early: (() => void)[] = []
     role = asked.role
@@ -266,8 +267,8 @@ export function connect(
   const probe = (): void => {
     if (Date.now() - probedMs < sameWakeMs) return
     probedMs = Date.now()
-    const before = generation,
-      limitMs = Math.max(wakeAnswerMsMax, 2 * (rttMs.value ?? 0))
+    const before = generation
+    const limitMs = Math.max(wakeAnswerMsMax, 2 * (rttMs.value ?? 0))
     measure()
     const asked = pingsSent
     clearTimeout(wakeTimer)

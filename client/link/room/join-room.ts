@@ -87,10 +87,11 @@ export const dialAt =
   (endpoint: () => string): Dial =>
   async (code, options, events, givenUp) => {
     const { Client } = await import('@colyseus/sdk')
-    let begun = false,
-      byProxy: ProxyError | null = null,
-      letGo = (): void => {}
-    let slow: ReturnType<typeof setTimeout> | undefined, late: ReturnType<typeof setTimeout> | undefined
+    let begun = false
+    let byProxy: ProxyError | null = null
+    let letGo = (): void => {}
+    let slow: ReturnType<typeof setTimeout> | undefined
+    let late: ReturnType<typeof setTimeout> | undefined
     const client = new (class extends Client {
       /**
        * The SDK makes the room as soon as HTTP has answered, and begins with its line. It waits for that as long as the
@@ -110,15 +111,15 @@ export const dialAt =
     })(endpoint(), {
       async fetchFn(url, init) {
         // The oldest browsers that we serve lack `AbortSignal.any`.
-        const either = new AbortController(),
-          timer = setTimeout(() => either.abort(), answerMsMax)
+        const either = new AbortController()
+        const timer = setTimeout(() => either.abort(), answerMsMax)
         givenUp.addEventListener('abort', () => {
           clearTimeout(timer)
           either.abort()
         })
         givenUp.throwIfAborted()
-        const answer = await fetch(url, { ...init, signal: either.signal }),
-          fault = await proxyFault(answer)
+        const answer = await fetch(url, { ...init, signal: either.signal })
+        const fault = await proxyFault(answer)
         // The SDK would hand on no more of an error than its message.
         if (fault !== null) throw (byProxy = new ProxyError(fault))
         if (reloadIfOutdated(answer)) throw new Error(texts.link.noAnswer)

@@ -72,12 +72,12 @@ export function localLink(
   on: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
   onFact: (fact: Fact) => void,
 ): LocalLink {
-  const { scenario, settings, seed, seat } = round,
-    { durationMs } = settings,
-    now = (): number => performance.now()
-  const ids = nodeIds(settings.nodes),
-    inputs: Input[] = [],
-    leaders = watchLeaders(scenario)
+  const { scenario, settings, seed, seat } = round
+  const { durationMs } = settings
+  const now = (): number => performance.now()
+  const ids = nodeIds(settings.nodes)
+  const inputs: Input[] = []
+  const leaders = watchLeaders(scenario)
   const sim: Simulation = start(
     {
       scenario,
@@ -100,11 +100,11 @@ export function localLink(
       on[type]?.(message)
     },
   }
-  const pace = new Pace(0, scenario.speed(settings.level)),
-    plan = new RunningPlan(round.steps, { seed: null })
-  let timer: ReturnType<typeof setTimeout> | undefined,
-    ranMs = now(),
-    closed = false
+  const pace = new Pace(0, scenario.speed(settings.level))
+  const plan = new RunningPlan(round.steps, { seed: null })
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let ranMs = now()
+  let closed = false
 
   const lobby = signal<LobbyView>({
     title: '',

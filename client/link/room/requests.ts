@@ -38,10 +38,10 @@ export interface Requests {
  * and the second answer finds nobody waiting.
  */
 export function makeRequests(send: (type: Asking, message: ToServer[Asking]) => void): Requests {
-  let open: Open[] = [],
-    next = 1,
-    live = false,
-    over: string | null = null
+  let open: Open[] = []
+  let next = 1
+  let live = false
+  let over: string | null = null
   const numbered = (one: Open): ToServer[Asking] => {
     const seq = one.seq ?? next++
     one.seq = seq

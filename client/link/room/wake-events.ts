@@ -20,8 +20,8 @@ export function onWake(hear: () => void): () => void {
   const seen = (): void => {
     if (!document.hidden) hear()
   }
-  const over = new AbortController(),
-    { signal } = over
+  const over = new AbortController()
+  const { signal } = over
   if (typeof addEventListener === 'function') addEventListener('online', hear, { signal })
   if (typeof document === 'object') document.addEventListener('visibilitychange', seen, { signal })
   return () => {

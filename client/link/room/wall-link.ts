@@ -11,10 +11,10 @@ import { reloadIfOutdated } from '../page/updates.ts'
 import { showAddress } from '../page/history-entry.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
-const everyMs = 500,
-  hiddenMs = 5_000,
-  retryMs = 3_000,
-  answerMsMax = 8_000
+const everyMs = 500
+const hiddenMs = 5_000
+const retryMs = 3_000
+const answerMsMax = 8_000
 
 export interface WallKey {
   code: string
@@ -55,11 +55,11 @@ const stateOf = (status: number): WallState => (status === 403 ? 'wrong' : statu
 
 /** Asks for the wall twice a second, less often while nobody looks. The last picture stays when the server is gone. */
 export function wallLink({ code, key }: WallKey): WallLink {
-  const view = signal<WallView | null>(null),
-    state = signal<WallState>('connecting'),
-    readAtMs = signal(0)
-  let timer: ReturnType<typeof setTimeout> | undefined,
-    closed = false
+  const view = signal<WallView | null>(null)
+  const state = signal<WallState>('connecting')
+  const readAtMs = signal(0)
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let closed = false
   // A class that is over has no wall any more, like one that was deleted.
   const howGone = async (): Promise<WallState> => ((await isDeleted(code)) ? 'deleted' : 'gone')
   const ask = async (): Promise<WallState> => {

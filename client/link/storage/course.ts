@@ -2,8 +2,8 @@ import { attempt } from './attempt.ts'
 
 /** What this browser remembers of the course: which ready one it follows, and which missions were practised here. */
 
-const courseKey = 'netsplit-course',
-  practisedKey = 'netsplit-played'
+const courseKey = 'netsplit-course'
+const practisedKey = 'netsplit-played'
 
 export const keptCourse = (): string | null => attempt(() => localStorage.getItem(courseKey), null)
 

@@ -18,10 +18,10 @@ export type Unpacked = { ok: true; text: string } | { ok: false; why: 'damaged' 
  * has. Rejects with the signal's reason when that is aborted.
  */
 export async function unpacked(file: Blob, bytesMax: number, signal?: AbortSignal): Promise<Unpacked> {
-  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader(),
-    decoder = new TextDecoder()
-  let text = '',
-    bytes = 0
+  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader()
+  const decoder = new TextDecoder()
+  let text = ''
+  let bytes = 0
   for (;;) {
     const part = await reader.read().catch(() => null)
     signal?.throwIfAborted()

@@ -61,8 +61,8 @@ export function addressOfSeat(code: string, { name, token }: KeptSeat): string {
 /** The seat, or the name that wants one, that came along in the address; null for neither. */
 export function seatInAddress(hash: string): KeptSeat | null {
   const carried = new URLSearchParams(hash.replace(/^#/, ''))
-  const name = carried.get('name') ?? '',
-    token = carried.get('seat') ?? ''
+  const name = carried.get('name') ?? ''
+  const token = carried.get('seat') ?? ''
   return name === '' ? null : { name, token: token === '' ? null : token }
 }
 
@@ -86,8 +86,8 @@ export function keepTheme(theme: Theme): void {
  * ''.
  */
 export function codeInAddress(address: { search: string; hash: string; pathname: string }): string {
-  const decoded = (part: string): string => attempt(() => decodeURIComponent(part), ''),
-    asked = new URLSearchParams(address.search).get('code') ?? decoded(address.hash.slice(1)),
-    last = decoded(address.pathname.replace(/\/$/, '').split('/').pop() ?? '')
+  const decoded = (part: string): string => attempt(() => decodeURIComponent(part), '')
+  const asked = new URLSearchParams(address.search).get('code') ?? decoded(address.hash.slice(1))
+  const last = decoded(address.pathname.replace(/\/$/, '').split('/').pop() ?? '')
   return cleanCode(asked !== '' ? asked : looksLikeCode(last) ? last : '')
 }

@@ -50,19 +50,19 @@ export function needsOf(
   const soonMs = scenario.leading?.soonMs(scenario.timings(level)) ?? Infinity
   return clusters
     .flatMap((cluster): Need[] => {
-      const atMs = nowMs(cluster),
-        leaders = cluster.leaders(),
-        forMs = atMs - cluster.leadersSinceMs,
-        here = idle.filter(one => one.cluster === cluster.cluster),
-        stoodIn = here.filter(one => one.isStoodIn),
-        own = {
-          cluster: cluster.cluster,
-          name: cluster.name,
-          idle: here.filter(one => !one.isStoodIn),
-        }
+      const atMs = nowMs(cluster)
+      const leaders = cluster.leaders()
+      const forMs = atMs - cluster.leadersSinceMs
+      const here = idle.filter(one => one.cluster === cluster.cluster)
+      const stoodIn = here.filter(one => one.isStoodIn)
+      const own = {
+        cluster: cluster.cluster,
+        name: cluster.name,
+        idle: here.filter(one => !one.isStoodIn),
+      }
       if (cluster.ended) return []
-      const milestone = position === undefined ? null : cluster.awaited(position, atMs),
-        breach = cluster.above.breaches.findLast(one => one.severity === 'severe' && one.atMs > atMs - NEWS_MS)
+      const milestone = position === undefined ? null : cluster.awaited(position, atMs)
+      const breach = cluster.above.breaches.findLast(one => one.severity === 'severe' && one.atMs > atMs - NEWS_MS)
       if (milestone !== null && own.idle.length > 0) return [{ ...own, kind: 'held-up', milestone }]
       if (milestone !== null && breach === undefined) return [{ ...own, kind: 'awaits', milestone }]
       if (cluster.led && leaders.length === 0 && forMs >= (own.idle.length > 0 ? LASTS_MS : soonMs))

@@ -206,19 +206,19 @@ export function cockpit(scenario: Scenario, level: Level): Cockpit {
 }
 
 function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wallMs: number): Folded {
-  const { nodes, seed, chosen } = start,
-    round = { seed, settings: { nodes: nodes.length, level, chosen } }
-  const score: ScoreState = newScore(nodes),
-    earned = watchEarned(scenario, round),
-    trials = watchTrials(scenario, round)
+  const { nodes, seed, chosen } = start
+  const round = { seed, settings: { nodes: nodes.length, level, chosen } }
+  const score: ScoreState = newScore(nodes)
+  const earned = watchEarned(scenario, round)
+  const trials = watchTrials(scenario, round)
   const figures = figureFolds(scenario, round)
   const metrics = newMetrics(nodes)
-  const leaders = watchLeaders(scenario),
-    leaderless = watchLeaderless(scenario),
-    /** By node, when its student last did something. */
-    acted = new Map<NodeId, SimMs>(),
-    /** By seat. In a round from a start position each is told at time 0. */
-    disks: Shape['disk'][] = []
+  const leaders = watchLeaders(scenario)
+  const leaderless = watchLeaderless(scenario)
+  /** By node, when its student last did something. */
+  const acted = new Map<NodeId, SimMs>()
+  /** By seat. In a round from a start position each is told at time 0. */
+  const disks: Shape['disk'][] = []
   let leading = 0
   /** The last facts, by their number modulo how many are kept. */
   const recent: Fact[] = []

@@ -19,18 +19,18 @@ export function demoScenes(scenario: Scenario): (forMs: number) => StageScene {
     () => {},
   )
   const begin = (lap: number) => {
-    const seen = above(nodeIds(settings.nodes), scenario, Infinity, settings.clockOffsetsMs),
-      sim = start({ scenario, faults, sink: fact => seen.add([fact]) }, SEED, settings)
+    const seen = above(nodeIds(settings.nodes), scenario, Infinity, settings.clockOffsetsMs)
+    const sim = start({ scenario, faults, sink: fact => seen.add([fact]) }, SEED, settings)
     return { lap, seen, sim, coming: [...inputs] }
   }
   let round = begin(0)
   return forMs => {
-    const sinceMs = Math.max(0, Math.floor(forMs)),
-      lap = Math.floor(sinceMs / DEMO_MS)
+    const sinceMs = Math.max(0, Math.floor(forMs))
+    const lap = Math.floor(sinceMs / DEMO_MS)
     if (lap !== round.lap) round = begin(lap)
-    const { seen, sim, coming } = round,
-      // The wall hears of the time twice a second, and what it hears may lie a little back.
-      nowMs = Math.max(sim.world.nowMs, sinceMs % DEMO_MS)
+    const { seen, sim, coming } = round
+    // The wall hears of the time twice a second, and what it hears may lie a little back.
+    const nowMs = Math.max(sim.world.nowMs, sinceMs % DEMO_MS)
     for (let input = coming[0]; input !== undefined && input.atMs <= nowMs; input = coming[0]) {
       sim.submit(input)
       coming.shift()

@@ -50,8 +50,8 @@ export function measures(): Measures {
   const all = new Map<FactNo, Measured>()
   const acting = new Map<FactNo, { links: ReadonlySet<string>; nodes: ReadonlySet<NodeId> }>()
   /** When a copy is due at its node, and which fault keeps it back, by message and copy. */
-  const dueMs = new Map<string, SimMs>(),
-    keeper = new Map<string, FactNo>()
+  const dueMs = new Map<string, SimMs>()
+  const keeper = new Map<string, FactNo>()
   const letGo = (copy: string): void => {
     const one = all.get(keeper.get(copy) ?? -1)
     if (one !== undefined) one.keeps--
@@ -70,8 +70,8 @@ export function measures(): Measures {
     }
   }
   const delivered = (fact: Extract<Fact, { kind: 'delivered' }>): void => {
-    const copy = `${fact.message}.${fact.copy}`,
-      due = dueMs.get(copy)
+    const copy = `${fact.message}.${fact.copy}`
+    const due = dueMs.get(copy)
     dueMs.delete(copy)
     for (const [fault, { nodes }] of acting) {
       const one = nodes.has(fact.node) ? all.get(fault) : undefined

@@ -5,7 +5,7 @@ import type { Badge } from '#shared/sim/model/shown/screen.ts'
  * longest row. So no row lacks a cell for any other reason than that its node does. None in a mission without `held`.
  */
 export function heldPlaces(badges: readonly Badge[]): number[] {
-  const rows = badges.map(({ held = [] }) => held),
-    places = [...new Set(rows.flat().map(([place]) => place))].toSorted((a, b) => a - b)
+  const rows = badges.map(({ held = [] }) => held)
+  const places = [...new Set(rows.flat().map(([place]) => place))].toSorted((a, b) => a - b)
   return places.slice(places.length - Math.max(0, ...rows.map(({ length }) => length)))
 }

@@ -166,8 +166,8 @@ export function flights(scenario: Scenario): Flights {
       file(onward)
     },
     caught(fact) {
-      const last = lastOf(fact),
-        copies = bySent.get(fact.before[0] ?? -1)
+      const last = lastOf(fact)
+      const copies = bySent.get(fact.before[0] ?? -1)
       if (last === null || copies === undefined) return
       const { leg } = last
       const inHand = standing.get(leg)
@@ -178,10 +178,10 @@ export function flights(scenario: Scenario): Flights {
         if (fact.how === 'lose') leg.arriveMs = fact.atMs + dropMs
         file(leg)
       }
-      const [from, to] = leg.part ?? WHOLE,
-        share = (fact.atMs - leg.departMs) / Math.max(1, leg.arriveMs - leg.departMs),
-        here = from + (to - from) * Math.min(1, share),
-        endMs = fact.atMs + fact.inMs
+      const [from, to] = leg.part ?? WHOLE
+      const share = (fact.atMs - leg.departMs) / Math.max(1, leg.arriveMs - leg.departMs)
+      const here = from + (to - from) * Math.min(1, share)
+      const endMs = fact.atMs + fact.inMs
       if (fact.how === 'double') {
         const second = follow(leg, fact.atMs, endMs, 'delivered')
         copies[fact.copy + COPIES_MAX] = { ...second, key: `${second.key}/second`, part: [here, 1] }
@@ -194,8 +194,8 @@ export function flights(scenario: Scenario): Flights {
       // It stands in the hand, and flies the rest of its way after that.
       const restMs = fact.how === 'hold' ? Math.min(fact.inMs, leg.arriveMs - fact.atMs) : fact.inMs
       Object.assign(leg, { arriveMs: fact.atMs, part: [from, here], fate: 'kept' })
-      const stands: StagePacket = { ...follow(leg, fact.atMs, endMs - restMs, 'kept'), part: [here, here] },
-        flies: StagePacket = { ...follow(stands, endMs - restMs, endMs, 'delivered'), part: [here, 1] }
+      const stands: StagePacket = { ...follow(leg, fact.atMs, endMs - restMs, 'kept'), part: [here, here] }
+      const flies: StagePacket = { ...follow(stands, endMs - restMs, endMs, 'delivered'), part: [here, 1] }
       if (stands.arriveMs > stands.departMs) {
         file(stands)
         standing.set(flies, stands)

@@ -54,8 +54,8 @@ export function faultsSeen(nodes: readonly NodeId[]): FaultsSeen {
   const active = (fault: FaultSeen, nowMs: SimMs): boolean =>
     fault.startedMs <= nowMs && (fault.endedMs === null || fault.endedMs > nowMs)
   const open = (fault: FaultSeen, phase: number, atMs: SimMs): void => {
-    const parts = cutsOf(fault, nodes, phase),
-      span = { key: `${fault.id}.${fault.fact}.${phase}`, fromMs: atMs, toMs: null, parts }
+    const parts = cutsOf(fault, nodes, phase)
+    const span = { key: `${fault.id}.${fault.fact}.${phase}`, fromMs: atMs, toMs: null, parts }
     const made = parts.map((one, at): Cut => ({ ...one, fault, span, first: at === 0 }))
     cuts.push(...made)
     if (made.length > 0) cutSpans.push(span)
@@ -110,8 +110,8 @@ export function faultsSeen(nodes: readonly NodeId[]): FaultsSeen {
     at: nowMs => all.filter(fault => active(fault, nowMs)),
     cutsAt: (nowMs, still) =>
       cuts.flatMap((cut, index): StageCut[] => {
-        const { fromMs, toMs } = cut.span,
-          { endsAtMs } = cut.fault
+        const { fromMs, toMs } = cut.span
+        const { endsAtMs } = cut.fault
         if (fromMs > nowMs || (toMs !== null && toMs + (still ? 0 : tearMs) <= nowMs)) return []
         const progress = still
           ? 1

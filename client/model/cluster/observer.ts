@@ -100,9 +100,9 @@ export function above(
   keepMs: number = Infinity,
   clockOffsetsMs: readonly number[] = [],
 ): Above {
-  const inFlight = flights(scenario),
-    broken = faultsSeen(nodes),
-    clocks = clocksSeen(nodes, clockOffsetsMs)
+  const inFlight = flights(scenario)
+  const broken = faultsSeen(nodes)
+  const clocks = clocksSeen(nodes, clockOffsetsMs)
   const power = new Map<NodeId, PowerChange[]>(nodes.map(id => [id, [{ atMs: 0, power: 'ok', lostWrite: false }]]))
   const breaches: BreachSeen[] = []
   let version = 0
@@ -149,8 +149,8 @@ export function above(
 
   const wordsOf = (id: NodeId, change: PowerChange, badge: Badge, nowMs: SimMs): string => {
     if (change.power === 'crashed') {
-      const end = broken.endOf(id, 'crash', nowMs),
-        what = change.lostWrite ? texts.stage.lostPower : texts.stage.crashed
+      const end = broken.endOf(id, 'crash', nowMs)
+      const what = change.lostWrite ? texts.stage.lostPower : texts.stage.crashed
       return end === null ? what : texts.stage.backIn(what, Math.max(0, Math.ceil((end - nowMs) / 1_000)))
     }
     if (change.power === 'paused') {
@@ -167,9 +167,9 @@ export function above(
     nodes.map((id, seat): StageNode => {
       const change = latest(power.get(id) ?? [], nowMs)
       const badge = badges[seat] ?? unknownBadge
-      const idle = change.power === 'ok' ? (look.idle?.(seat) ?? null) : null,
-        words = idle ?? wordsOf(id, change, badge, nowMs),
-        actedMs = look.acted?.(seat) ?? null
+      const idle = change.power === 'ok' ? (look.idle?.(seat) ?? null) : null
+      const words = idle ?? wordsOf(id, change, badge, nowMs)
+      const actedMs = look.acted?.(seat) ?? null
       return {
         id,
         shape: (look.students?.(seat) ?? true) ? 'circle' : 'square',
@@ -252,8 +252,8 @@ function linesOf(
 
 /** The last change at or before a time; of several in one millisecond the last. */
 function latest(changes: readonly PowerChange[], nowMs: SimMs): PowerChange {
-  let low = 0,
-    high = changes.length
+  let low = 0
+  let high = changes.length
   while (low < high) {
     const middle = (low + high) >> 1
     if ((changes[middle]?.atMs ?? Infinity) <= nowMs) low = middle + 1

@@ -42,14 +42,14 @@ export const STOP_WIDTH = 0.86
 export function layOut(stops: readonly Stop[]): MapLayout {
   const columnOf = new Map<string, number>()
   for (const { id, needs } of stops) columnOf.set(id, Math.max(-1, ...needs.map(need => columnOf.get(need) ?? -1)) + 1)
-  const bands: Band[] = [],
-    cells: Cell[] = []
+  const bands: Band[] = []
+  const cells: Cell[] = []
   let rows = 0
   for (const part of PARTS) {
     const top = rows
     for (const stop of stops.filter(one => one.part === part)) {
-      const column = columnOf.get(stop.id) ?? 0,
-        row = top + cells.filter(cell => cell.row >= top && cell.column === column).length
+      const column = columnOf.get(stop.id) ?? 0
+      const row = top + cells.filter(cell => cell.row >= top && cell.column === column).length
       cells.push({ stop, column, row })
       rows = Math.max(rows, row + 1)
     }
@@ -75,19 +75,19 @@ export function layOut(stops: readonly Stop[]): MapLayout {
  */
 function trackOf(from: Cell, cells: readonly Cell[]): number {
   const turning = cells.filter(
-      one => one.column === from.column && cells.some(to => to.row !== one.row && to.stop.needs.includes(one.stop.id)),
-    ),
-    below = turning.filter(one => one.row > from.row).length
+    one => one.column === from.column && cells.some(to => to.row !== one.row && to.stop.needs.includes(one.stop.id)),
+  )
+  const below = turning.filter(one => one.row > from.row).length
   return from.column + STOP_WIDTH + ((1 - STOP_WIDTH) * (below + 1)) / (turning.length + 2)
 }
 
 /** Along the row of `to` where that is free, and else between two rows. */
 function route(from: Cell, to: Cell, cells: readonly Cell[]): Point[] {
-  const track = trackOf(from, cells),
-    [fromY, toY] = [from.row + 0.5, to.row + 0.5],
-    isFree = !cells.some(({ row, column }) => row === to.row && column > from.column && column < to.column),
-    betweenY = from.row > to.row ? to.row + 1 : to.row,
-    beforeX = to.column - (1 - STOP_WIDTH) / 4
+  const track = trackOf(from, cells)
+  const [fromY, toY] = [from.row + 0.5, to.row + 0.5]
+  const isFree = !cells.some(({ row, column }) => row === to.row && column > from.column && column < to.column)
+  const betweenY = from.row > to.row ? to.row + 1 : to.row
+  const beforeX = to.column - (1 - STOP_WIDTH) / 4
   const middle: Point[] = isFree
     ? [[track, toY]]
     : [

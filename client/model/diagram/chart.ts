@@ -78,18 +78,18 @@ const isFlag = (fact: Fact): boolean => fact.kind === 'requested' || fact.kind =
  */
 export function chartOf(round: Round, kind: AxisKind, lines: readonly Line[] = linesOf(round)): Chart {
   const {
-      facts,
-      recording: {
-        header: { nodes },
-      },
-    } = round.replayed,
-    axis = axisOf(kind, facts, round.endMs)
-  const seats = new Map(nodes.map((node, seat) => [node, seat])),
-    seatOf = (node: NodeId): number => seats.get(node) ?? 0
+    facts,
+    recording: {
+      header: { nodes },
+    },
+  } = round.replayed
+  const axis = axisOf(kind, facts, round.endMs)
+  const seats = new Map(nodes.map((node, seat) => [node, seat]))
+  const seatOf = (node: NodeId): number => seats.get(node) ?? 0
   const placed = lines
     .flatMap((line): PlacedLine[] => {
-      const { packet } = line,
-        of = { line, fromSeat: seatOf(packet.from), toSeat: seatOf(packet.to) }
+      const { packet } = line
+      const of = { line, fromSeat: seatOf(packet.from), toSeat: seatOf(packet.to) }
       if (kind === 'true') return [{ ...of, from: packet.departMs, to: Math.min(packet.arriveMs, round.endMs) }]
       // Waiting takes no logical time: one line from its sending to its end, one step long where it has none.
       return line.first
@@ -101,20 +101,20 @@ export function chartOf(round: Round, kind: AxisKind, lines: readonly Line[] = l
     placed.map(one => one.from),
     placed.map(one => one.to),
   )
-  const lives = nodes.map((): FactNo[] => []),
-    asked = nodes.map((): FactNo[] => [])
+  const lives = nodes.map((): FactNo[] => [])
+  const asked = nodes.map((): FactNo[] => [])
   for (const fact of facts) {
     if (fact.node === null) continue
     lives[seatOf(fact.node)]?.push(fact.n)
     if (isFlag(fact)) asked[seatOf(fact.node)]?.push(fact.n)
   }
   const placesOf = (life: readonly FactNo[]): Float64Array => Float64Array.from(life, n => axis.of(n))
-  const places = lives.map(placesOf),
-    askedPlaces = asked.map(placesOf)
+  const places = lives.map(placesOf)
+  const askedPlaces = asked.map(placesOf)
   const slice = (list: readonly FactNo[][], at: readonly Float64Array[], { from, to }: View): Placed[] =>
     list.flatMap((life, seat) => {
-      const where = at[seat] as Float64Array,
-        first = countBelow(where, from)
+      const where = at[seat] as Float64Array
+      const first = countBelow(where, from)
       return life
         .slice(first, countUpTo(where, to))
         .map((fact, n): Placed => ({ fact, at: where[first + n] as number, seat }))
@@ -148,19 +148,19 @@ export function chartOf(round: Round, kind: AxisKind, lines: readonly Line[] = l
       return places.map(where => {
         let before = countBelow(where, view.from)
         return Array.from({ length: bins }, (_, bin) => {
-          const until = bin === bins - 1 ? countUpTo(where, view.to) : countBelow(where, view.from + (bin + 1) * width),
-            count = until - before
+          const until = bin === bins - 1 ? countUpTo(where, view.to) : countBelow(where, view.from + (bin + 1) * width)
+          const count = until - before
           before = until
           return count
         })
       })
     },
     nearest(seat, at) {
-      const where = places[seat],
-        life = lives[seat]
+      const where = places[seat]
+      const life = lives[seat]
       if (where === undefined || life === undefined || life.length === 0) return null
-      const after = countBelow(where, at),
-        before = Math.max(0, after - 1)
+      const after = countBelow(where, at)
+      const before = Math.max(0, after - 1)
       const best =
         after < life.length && Math.abs((where[after] as number) - at) < Math.abs((where[before] as number) - at)
           ? after

@@ -38,8 +38,8 @@ export function intervals(starts: readonly number[], ends: readonly number[]): I
 
 /** How many of an ascending list are at most `most`. Binary search. */
 export function countUpTo(ascending: ArrayLike<number>, most: number): number {
-  let low = 0,
-    high = ascending.length
+  let low = 0
+  let high = ascending.length
   while (low < high) {
     const middle = (low + high) >> 1
     if ((ascending[middle] as number) <= most) low = middle + 1
@@ -50,8 +50,8 @@ export function countUpTo(ascending: ArrayLike<number>, most: number): number {
 
 /** How many of an ascending list are below `least`. Binary search. */
 export function countBelow(ascending: ArrayLike<number>, least: number): number {
-  let low = 0,
-    high = ascending.length
+  let low = 0
+  let high = ascending.length
   while (low < high) {
     const middle = (low + high) >> 1
     if ((ascending[middle] as number) < least) low = middle + 1

@@ -49,20 +49,20 @@ interface Way {
 
 /** All messages of a round, every copy and leg once, by when they left. */
 export function linesOf(round: Pick<Round, 'replayed' | 'above' | 'endMs'>): Line[] {
-  const { facts, recording } = round.replayed,
-    boundMs = usualMsMax(recording.header.settings.latency)
+  const { facts, recording } = round.replayed
+  const boundMs = usualMsMax(recording.header.settings.latency)
   const ways = waysOf(facts)
   const byFact = new Map([...ways].map(([message, way]) => [way.sent, { message, way }]))
   return round.above
     .packetsBetween(0, round.endMs)
     .flatMap((packet): Line[] => {
-      const [name = '', leg = '0'] = packet.key.split('/'),
-        [sent = '', copyText = '0'] = name.split('.')
-      const found = byFact.get(Number(sent)),
-        copy = Number(copyText)
+      const [name = '', leg = '0'] = packet.key.split('/')
+      const [sent = '', copyText = '0'] = name.split('.')
+      const found = byFact.get(Number(sent))
+      const copy = Number(copyText)
       if (found === undefined) return []
-      const { message, way } = found,
-        end = way.ends.get(copy)
+      const { message, way } = found
+      const end = way.ends.get(copy)
       // Where it had arrived already when its node crashed, the loss is the node's: the packet did land.
       const landed = packet.fate !== 'lost' && packet.arriveMs <= round.endMs
       const late =
@@ -104,8 +104,8 @@ function waysOf(facts: readonly Fact[]): Map<MessageId, Way> {
       if (way === undefined) continue
       way.ends.set(fact.copy, fact)
       if (fact.kind === 'lost') continue
-      const link = `${fact.from} ${fact.node}`,
-        latest = reached.get(link) ?? -1
+      const link = `${fact.from} ${fact.node}`
+      const latest = reached.get(link) ?? -1
       if (latest > way.sent) way.overtaken.add(fact.copy)
       else reached.set(link, way.sent)
     } else if (fact.kind === 'held') ways.get(fact.message)?.kept.add(fact.copy)

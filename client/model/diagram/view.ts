@@ -13,9 +13,9 @@ const PAD_MS = 6_000
 export const STRETCH_MS_MAX = 60_000
 const PAGE_MS = 24_000
 /** A page of logical time, and the room round a witness in it, in steps of a clock. */
-const PAGE_STEPS = 60,
-  PAD_STEPS = 8,
-  STRETCH_STEPS_MAX = 160
+const PAGE_STEPS = 60
+const PAD_STEPS = 8
+const STRETCH_STEPS_MAX = 160
 /** Nothing is to be seen closer than this: a fifth of a second, or so many steps. */
 const LEAST: { readonly [K in Axis['kind']]: number } = { true: 200, logical: 4 }
 /** A little beyond the ends of the round, as a share of what is shown. */
@@ -27,8 +27,8 @@ export function within(axis: Axis, view: View): View {
     Math.min(LEAST[axis.kind], axis.end),
     Math.min(view.to - view.from, axis.end * (1 + 2 * BEYOND)),
   )
-  const middle = (view.from + view.to) / 2,
-    beyond = Math.max(width * BEYOND, (width - axis.end) / 2)
+  const middle = (view.from + view.to) / 2
+  const beyond = Math.max(width * BEYOND, (width - axis.end) / 2)
   const from = Math.max(-beyond, Math.min(axis.end + beyond - width, middle - width / 2))
   return { from, to: from + width }
 }
@@ -38,19 +38,19 @@ export function within(axis: Axis, view: View): View {
  * happens round the cursor.
  */
 export function fitted(axis: Axis, walk: BreachWalk | null, cursor: number): View {
-  const logical = axis.kind === 'logical',
-    page = logical ? PAGE_STEPS : PAGE_MS
+  const logical = axis.kind === 'logical'
+  const page = logical ? PAGE_STEPS : PAGE_MS
   if (walk === null) {
     const from = Math.floor(cursor / page) * page
     return within(axis, { from: from - page / 10, to: from + page * 1.1 })
   }
-  const pad = logical ? PAD_STEPS : PAD_MS,
-    most = logical ? STRETCH_STEPS_MAX : STRETCH_MS_MAX
+  const pad = logical ? PAD_STEPS : PAD_MS
+  const most = logical ? STRETCH_STEPS_MAX : STRETCH_MS_MAX
   // A breach itself is no event of a node, and has no logical time.
   const at = [...walk.steps.map(({ fact }) => fact.n), ...(logical && walk.steps.length > 0 ? [] : [walk.n])].map(n =>
-      axis.of(n),
-    ),
-    last = Math.max(...at)
+    axis.of(n),
+  )
+  const last = Math.max(...at)
   return within(axis, { from: Math.max(last + pad - most, Math.min(...at) - pad), to: last + pad })
 }
 
@@ -94,7 +94,7 @@ const TICK_STEPS: readonly number[] = [
 export function ticksOf(axis: Axis, view: View, most: number): number[] {
   const choice = axis.kind === 'true' ? TICKS_MS : TICK_STEPS
   const every = choice.find(one => (view.to - view.from) / one <= most) ?? (choice.at(-1) as number)
-  const first = Math.ceil(Math.max(0, view.from) / every),
-    last = Math.floor(Math.min(axis.end, view.to) / every)
+  const first = Math.ceil(Math.max(0, view.from) / every)
+  const last = Math.floor(Math.min(axis.end, view.to) / every)
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, n) => (first + n) * every)
 }

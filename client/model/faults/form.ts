@@ -177,8 +177,8 @@ export const inFigures = (value: number): string => value.toLocaleString(languag
 
 /** A dial's value with its unit: `20%`, `2,500 ms`; one without a unit says what it counts. */
 export function numberText(field: Extract<FaultField, { type: 'integer' }>, value: number): string {
-  const number = inFigures(value),
-    what = field.unit === '' ? field.label.toLowerCase() : field.unit
+  const number = inFigures(value)
+  const what = field.unit === '' ? field.label.toLowerCase() : field.unit
   return what === '%' ? `${number}%` : `${number} ${value === 1 ? what.replace(/^(\p{L}{3,})s\b/u, '$1') : what}`
 }
 

@@ -95,20 +95,20 @@ export function restOf(
   faults: readonly FaultSeen[],
   fromMs: SimMs,
 ): ChaosPlan {
-  const halts = coming.flatMap(({ step }, place) => (step.do === 'halt' ? [idOf(step, place)] : [])),
-    named: { old: string; id: string }[] = []
+  const halts = coming.flatMap(({ step }, place) => (step.do === 'halt' ? [idOf(step, place)] : []))
+  const named: { old: string; id: string }[] = []
   for (const { id, plan } of coming)
     named.push({ old: nameIn(plan, id), id: unlike([...halts, ...named.map(one => one.id)], id) })
   const steps = coming.map(({ step, atMs, plan }, at): PlanStep => {
     const inMs = Math.max(0, atMs - fromMs)
-    const { when, ...bare } = step,
-      plain = bare.do === 'halt' ? bare : { ...bare, id: named[at]?.id ?? '' }
+    const { when, ...bare } = step
+    const plain = bare.do === 'halt' ? bare : { ...bare, id: named[at]?.id ?? '' }
     if (when?.kind !== 'after') return { ...plain, atMs: inMs, ...(when === undefined ? {} : { when }) }
-    const other = nameIn(plan, when.fault),
-      comes = named.find(one => one.old === other)
+    const other = nameIn(plan, when.fault)
+    const comes = named.find(one => one.old === other)
     if (comes !== undefined) return { ...plain, atMs: inMs, when: { ...when, fault: comes.id } }
-    const began = faults.findLast(fault => fault.id === other),
-      overMs = began?.endedMs ?? began?.endsAtMs ?? null
+    const began = faults.findLast(fault => fault.id === other)
+    const overMs = began?.endedMs ?? began?.endsAtMs ?? null
     return { ...plain, atMs: overMs === null ? inMs : Math.max(inMs, Math.ceil(overMs + when.ms - fromMs)) }
   })
   return { format: PLAN_FORMAT, title, scenario: null, seed: null, steps }

@@ -41,8 +41,8 @@ export function toCome(
   return begun
     .flatMap(plan =>
       plan.steps.flatMap((step, place): StepToCome[] => {
-        const id = idOf(step, place),
-          atMs = plan.fromMs + step.atMs
+        const id = idOf(step, place)
+        const atMs = plan.fromMs + step.atMs
         const waits = step.when !== undefined
         // A halt leaves no fault behind by which it is known: it has come when nothing acts that began before it.
         const done =

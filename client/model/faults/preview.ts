@@ -62,8 +62,8 @@ export const touchedBy = (fault: Fault, params: FaultParams, nodes: readonly Nod
 
 /** `Touches 4 of 20 directions, 5 of 5 nodes.` A node at either end of a link that is touched counts. */
 function touchesWords(aim: StageAim, count: number): string {
-  const touched = nodesOf(aim),
-    { links } = aim
+  const touched = nodesOf(aim)
+  const { links } = aim
   return texts.faults.touchesWords(
     [
       ...(links.length === 0 ? [] : [texts.faults.directions(links.length, count * (count - 1))]),
@@ -74,7 +74,7 @@ function touchesWords(aim: StageAim, count: number): string {
 
 /** Why a mission allows a fault in none of its forms; null when some preset can be started. */
 export function neverAllowed(fault: Fault, mission: Allowing): string | null {
-  const reasons = fault.presets.map(preset => notAllowed(fault, preset.params, mission)),
-    first = reasons[0] ?? null
+  const reasons = fault.presets.map(preset => notAllowed(fault, preset.params, mission))
+  const first = reasons[0] ?? null
   return first === null || reasons.includes(null) ? null : faultRefusalWords(first, faults)
 }

@@ -37,11 +37,11 @@ export function already(
   nowMs: SimMs,
 ): Already | null {
   if (entry.does === undefined) return null
-  const untilMs = runbook.find(({ atMs }) => atMs > entry.atMs)?.atMs ?? Infinity,
-    isThen = (atMs: SimMs): boolean => atMs >= entry.atMs - earlierMsMost && atMs < untilMs
-  const same = faults.filter(fault => fault.type === entry.does && fault.startedMs <= nowMs),
-    near = coming.filter(({ step, atMs }) => step.do === 'fault' && step.type === entry.does && isThen(atMs)),
-    planned = near.find(({ atMs }) => atMs >= entry.atMs) ?? near.at(-1)
+  const untilMs = runbook.find(({ atMs }) => atMs > entry.atMs)?.atMs ?? Infinity
+  const isThen = (atMs: SimMs): boolean => atMs >= entry.atMs - earlierMsMost && atMs < untilMs
+  const same = faults.filter(fault => fault.type === entry.does && fault.startedMs <= nowMs)
+  const near = coming.filter(({ step, atMs }) => step.do === 'fault' && step.type === entry.does && isThen(atMs))
+  const planned = near.find(({ atMs }) => atMs >= entry.atMs) ?? near.at(-1)
   // A plan may have several faults of a sort: the entry is about the first from its time on, however long that waited,
   // until another entry asks for the same.
   const againMs = runbook.find(({ atMs, does }) => atMs > entry.atMs && does === entry.does)?.atMs ?? Infinity
@@ -77,8 +77,8 @@ export function dueIn(
     nowMs: SimMs,
   ]
 ): Due[] {
-  let lateMs: number | null = 0,
-    lastMs = 0
+  let lateMs: number | null = 0
+  let lastMs = 0
   return runbook.flatMap((entry): Due[] => {
     const by = already(runbook, entry, faults, coming, nowMs)
     if (entry.does !== undefined)

@@ -36,12 +36,12 @@ export class Outbox {
 
   /** Resolves when the mark is in the list, or among the unkept. */
   async give(post: Post, piece: HandedPiece, wanted: WantedMark): Promise<void> {
-    const key = pieceKey(piece),
-      sent = this.last.then(() => post.send(piece, wanted))
+    const key = pieceKey(piece)
+    const sent = this.last.then(() => post.send(piece, wanted))
     this.last = sent
     this.onTheirWay.value = new Map(this.onTheirWay.value).set(key, wanted)
-    const told = await sent,
-      others = this.unkept.value.filter(one => pieceKey(one.piece) !== key)
+    const told = await sent
+    const others = this.unkept.value.filter(one => pieceKey(one.piece) !== key)
     this.unkept.value =
       told.ok && told.value.outcome === 'kept' ? others : [...others, { piece, reason: told.ok ? null : told.reason }]
     await post.refresh()

@@ -18,8 +18,8 @@ export const waits = (piece: HandedPiece): boolean => standingOf(piece) !== 'mar
 export function pilesOf(all: readonly HandedPiece[]): Pile[] {
   const piles = new Map<string, Pile>()
   for (const piece of all.toSorted((a, b) => a.handed.firstAtMs - b.handed.firstAtMs)) {
-    const { item } = piece,
-      key = itemKey(item)
+    const { item } = piece
+    const key = itemKey(item)
     if (item.kind === 'sheet' && isSheetId(item.name))
       piles.set(key, { key, item, sheet: item.name, pieces: [...(piles.get(key)?.pieces ?? []), piece] })
   }

@@ -24,7 +24,7 @@ export const PART_MS = 300_000
 
 /** The part of a long round in which a time lies: parts follow each other, so that nothing moves until the next one. */
 export function partAt(nowMs: SimMs, endMs: SimMs): { fromMs: SimMs; toMs: SimMs } {
-  const last = Math.max(0, Math.ceil(endMs / PART_MS) - 1),
-    part = Math.min(last, Math.floor(nowMs / PART_MS))
+  const last = Math.max(0, Math.ceil(endMs / PART_MS) - 1)
+  const part = Math.min(last, Math.floor(nowMs / PART_MS))
   return { fromMs: part * PART_MS, toMs: Math.max(part * PART_MS + 1, Math.min(endMs, (part + 1) * PART_MS)) }
 }

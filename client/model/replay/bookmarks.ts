@@ -22,8 +22,8 @@ export interface Asked {
 }
 
 /** No more are kept of a round, and none longer, in characters. */
-export const BOOKMARKS_MAX = 100,
-  BOOKMARK_CHARS_MAX = 80
+export const BOOKMARKS_MAX = 100
+export const BOOKMARK_CHARS_MAX = 80
 /** A second mark this near takes the first one away, in ms. */
 const SAME_MS = 500
 
@@ -96,8 +96,8 @@ export function notedBookmark(own: readonly Bookmark[], mark: Bookmark, text: st
  * text.
  */
 export function withBookmarks(text: string, { entries }: Pick<Recording, 'entries'>, own: readonly Bookmark[]): string {
-  const recorded = recordedBookmarks({ entries }),
-    added = own.filter(mark => !recorded.some(({ atMs, text: note }) => atMs === mark.atMs && note === mark.text))
+  const recorded = recordedBookmarks({ entries })
+  const added = own.filter(mark => !recorded.some(({ atMs, text: note }) => atMs === mark.atMs && note === mark.text))
   if (added.length === 0) return text
   const lines = text.split('\n')
   // From the last to the first: no line moves before it was found. The header stands above the entries.

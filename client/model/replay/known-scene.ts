@@ -31,8 +31,8 @@ export class KnownScene {
 
   /** `scene`: the truth at fact `until`, or shortly after it. */
   at(scene: StageScene, node: NodeId, until: FactNo): StageScene {
-    const last = this.#knowledge.lastOf(node, until),
-      horizon = this.#knowledge.horizon(node, until)
+    const last = this.#knowledge.lastOf(node, until)
+    const horizon = this.#knowledge.horizon(node, until)
     const isKnown = (one: StageNode): boolean => {
       const its = horizon.find(known => known.node === one.id)
       return (
@@ -54,8 +54,8 @@ export class KnownScene {
   }
 
   #lookThen(node: NodeId, fact: FactNo, atMs: SimMs): string {
-    const key = `${node} ${fact}`,
-      known = this.#looked.get(key)
+    const key = `${node} ${fact}`
+    const known = this.#looked.get(key)
     if (known !== undefined) return known
     const then = this.#round.above.nodesAt(atMs, this.#cursor.at(atMs).badges, {}).find(({ id }) => id === node)
     const look = then === undefined ? '' : lookOf(then)

@@ -19,9 +19,9 @@ export interface Player {
 
 /** Runs from 0 to `endMs`. Playing at the end begins anew; at the end it stands. */
 export function player(endMs: SimMs): Player {
-  const playing = signal(false),
-    speed = signal(1),
-    version = signal(0)
+  const playing = signal(false)
+  const speed = signal(1)
+  const version = signal(0)
   let base = { ms: 0, wallMs: 0 }
   const at = (wallMs: number): SimMs =>
     Math.min(endMs, playing.value ? base.ms + Math.max(0, wallMs - base.wallMs) * speed.value : base.ms)

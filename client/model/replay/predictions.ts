@@ -28,15 +28,15 @@ export function foreseenIn({
   scenario,
   cursor,
 }: Pick<Round, 'replayed' | 'scenario' | 'cursor'>): Foreseen[] {
-  const { header } = replayed.recording,
-    last = new Map<number, Extract<Input, { kind: 'prediction' }>>()
+  const { header } = replayed.recording
+  const last = new Map<number, Extract<Input, { kind: 'prediction' }>>()
   for (const input of inputsOf(replayed.recording))
     if (input.kind === 'prediction' && input.n >= CRASH_QUESTIONS_FROM) last.set(input.n, input)
   return [...last.values()]
     .toSorted((a, b) => a.atMs - b.atMs)
     .map(({ atMs, seat, answer, confidence }) => {
-      const node = header.nodes[seat] ?? '',
-        crash = replayed.facts.findLast(fact => fact.kind === 'crashed' && fact.node === node && fact.atMs <= atMs)
+      const node = header.nodes[seat] ?? ''
+      const crash = replayed.facts.findLast(fact => fact.kind === 'crashed' && fact.node === node && fact.atMs <= atMs)
       const self = crash === undefined ? undefined : cursor.at(crash.atMs - 1).selves[seat]
       const [asked, own] =
         self === undefined ? [] : [missionOf(header), scenario].map(mission => predictionOf(mission.view(self).plate))

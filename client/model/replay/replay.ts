@@ -127,8 +127,8 @@ function bandsOf(seen: Above, endMs: SimMs): TimeBand[] {
 /** Whom a fault touches, by its parameters, e.g. `A B`. */
 export function targetOf(fault: { params: { readonly [name: string]: unknown } }): string {
   const lists = Object.values(fault.params).filter((value): value is string[] => Array.isArray(value))
-  const named = lists.map(list => list.join(' ')),
-    { to, eachToEach } = cockpitTexts.faults
+  const named = lists.map(list => list.join(' '))
+  const { to, eachToEach } = cockpitTexts.faults
   return named[0] === named[1] && named[0]?.includes(' ') === true
     ? `${named[0]}, ${eachToEach}`
     : named.join(` ${to} `)
@@ -145,8 +145,8 @@ function ticksOf(endMs: SimMs): { atMs: SimMs; label: string }[] {
 
 /** Index of the last fact at or before a time; -1 before the first. Binary search. */
 export function factIndexAt(facts: readonly Fact[], ms: SimMs): number {
-  let low = 0,
-    high = facts.length
+  let low = 0
+  let high = facts.length
   while (low < high) {
     const middle = (low + high) >> 1
     if ((facts[middle]?.atMs ?? Infinity) <= ms) low = middle + 1

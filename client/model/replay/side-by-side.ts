@@ -12,8 +12,8 @@ const texts = all.compare
 
 /** Names that tell the clusters of two rounds apart: their own, or which is which where they have one name. */
 export function namesOf(round: Round, other: Round): readonly [string, string] {
-  const own = round.replayed.recording.header.cluster,
-    its = other.replayed.recording.header.cluster
+  const own = round.replayed.recording.header.cluster
+  const its = other.replayed.recording.header.cluster
   return own === its ? [texts.here(own), texts.there(its)] : [own, its]
 }
 

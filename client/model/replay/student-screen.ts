@@ -27,11 +27,11 @@ const OWN = 'own'
  * Makes the page of a node's student, at the start of a replayed round. It names nobody.
  */
 export function eyesOf(round: Round, node: NodeId): Eyes {
-  const { header } = round.replayed.recording,
-    { nodes, settings } = header,
-    durationMs = lengthOf(round.replayed.recording)
-  const replay = new SeatReplay(round.replayed, nodes.indexOf(node)),
-    figures = settings.level === 'L3' ? new FiguresAt(round) : null
+  const { header } = round.replayed.recording
+  const { nodes, settings } = header
+  const durationMs = lengthOf(round.replayed.recording)
+  const replay = new SeatReplay(round.replayed, nodes.indexOf(node))
+  const figures = settings.level === 'L3' ? new FiguresAt(round) : null
   let nowMs = 0
   const lobby = signal<LobbyView>({
     title: '',
@@ -95,10 +95,10 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
     game,
     lobby: () => lobby.value,
     to(ms) {
-      const playedBy = replay.to(ms, page),
-        {
-          clusters: [own],
-        } = lobby.value
+      const playedBy = replay.to(ms, page)
+      const {
+        clusters: [own],
+      } = lobby.value
       if (own !== undefined && own.seats.some((seat, at) => seat.playedBy !== playedBy[at]))
         lobby.value = {
           ...lobby.value,

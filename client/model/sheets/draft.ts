@@ -28,8 +28,8 @@ export const fingerprint = (work: SheetWork): string => hexOfText(JSON.stringify
 /** The draft of this sheet, in a value from the browser's storage; null for anything else. */
 export function draftIn(value: unknown, sheet: SheetId): Draft | null {
   const { data } = z
-      .object({ work: z.unknown(), base: z.number().int().min(0), unanswered: z.array(z.string()).max(UNANSWERED_MAX) })
-      .safeParse(value),
-    work = workIn(data?.work, sheet)
+    .object({ work: z.unknown(), base: z.number().int().min(0), unanswered: z.array(z.string()).max(UNANSWERED_MAX) })
+    .safeParse(value)
+  const work = workIn(data?.work, sheet)
   return data === undefined || work === null ? null : { ...data, work }
 }

@@ -164,8 +164,8 @@ export class SheetKeeper {
 
   /** Puts together what the server has and what is here. */
   private meet({ content, ...head }: OwnPiece): void {
-    const theirs = workIn(content, this.work.value.sheet),
-      print = theirs === null ? null : fingerprint(theirs)
+    const theirs = workIn(content, this.work.value.sheet)
+    const print = theirs === null ? null : fingerprint(theirs)
     batch(() => {
       this.head.value = head
       if (theirs !== null && (!this.isAhead.value || print === fingerprint(this.work.value))) {
@@ -183,8 +183,8 @@ export class SheetKeeper {
   /** Says whether the server kept it. */
   private async send(write: (writer: PieceWriter, work: SheetWork) => Promise<Asked<Written>>): Promise<boolean> {
     if (this.remote === null || this.rival.value !== null) return false
-    const work = this.work.value,
-      print = fingerprint(work)
+    const work = this.work.value
+    const print = fingerprint(work)
     this.unanswered = [...this.unanswered.filter(one => one !== print), print].slice(-UNANSWERED_MAX)
     if (this.isAhead.value) this.store()
     const told = await write((this.writer ??= this.remote.writerFrom(this.base)), work)

@@ -25,8 +25,8 @@ export function homeworkOf(
 
 /** The sheet that suits the latest round, which was of `mission`; null once it is handed in. */
 export function sheetToDo(own: Pick<OwnWork, 'pieces' | 'round'>, mission: string): SheetId | null {
-  const [name] = sheetsAfter(mission),
-    occasion = occasionOf({ round: own.round })
+  const [name] = sheetsAfter(mission)
+  const occasion = occasionOf({ round: own.round })
   return name === undefined || isHanded(own, { kind: 'sheet', name, occasion }) ? null : name
 }
 

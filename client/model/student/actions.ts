@@ -43,9 +43,9 @@ function choicesOf(
   on: On,
   target: NodeId | null,
 ): Choice[] {
-  const filled = level === 'L0' ? {} : (spec.fill?.(self, on) ?? {}),
-    action: Action = { kind, ...filled },
-    asks: Asked[] = []
+  const filled = level === 'L0' ? {} : (spec.fill?.(self, on) ?? {})
+  const action: Action = { kind, ...filled }
+  const asks: Asked[] = []
   let aimed = false
   for (const [name, field] of Object.entries(spec.fields)) {
     switch (field.type) {
@@ -72,8 +72,8 @@ function choicesOf(
   const choice = (
     own: Pick<Choice, 'id' | 'number' | 'label' | 'consequence' | 'action' | 'asks' | 'inRow'>,
   ): Choice => {
-    const ready = own.asks.length === 0,
-      refusal = ready ? (spec.refusal?.(self, own.action) ?? null) : null
+    const ready = own.asks.length === 0
+    const refusal = ready ? (spec.refusal?.(self, own.action) ?? null) : null
     return {
       ...own,
       fills: Object.keys(filled),
@@ -88,8 +88,8 @@ function choicesOf(
     ? null
     : (spec.consequence?.(self, on, aimed ? target : null) ?? (aimed && target !== null ? texts.toPeer(target) : null))
   const [{ name, field } = { name: '', field: null }] = asks
-  const few = field?.type === 'choice' && field.options.length <= OPTIONS_MAX ? field : null,
-    words = spec.row?.(self) ?? few?.options
+  const few = field?.type === 'choice' && field.options.length <= OPTIONS_MAX ? field : null
+  const words = spec.row?.(self) ?? few?.options
   if (asks.length !== 1 || words === undefined)
     return [choice({ id, number: spec.key ?? null, label: spec.label(self), consequence, action, asks, inRow: false })]
   const row = words.flatMap((word, at) =>
@@ -119,9 +119,9 @@ function choicesOf(
  * none: only numbers are left to the hand, and each has its slider.
  */
 export function deskOf(scenario: Scenario, self: Self, level: Level, before: Picked, target: NodeId | null): Desk {
-  const view = scenario.view(self),
-    aim = usualPeer(view, target),
-    isPolicy = level === 'L3'
+  const view = scenario.view(self)
+  const aim = usualPeer(view, target)
+  const isPolicy = level === 'L3'
   const specs = Object.entries<Spec>(scenario.actions)
   const byItself = (kind: string): boolean =>
     scenario.levels[level].includes(kind) && scenario.rules[kind]?.sort === 'chore'
@@ -157,9 +157,9 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
       each.letter.n === before.letter && each.choices.length > 0 && (each.waits || each.letter.n === before.taken),
   )
   const hotLetter = kept ?? letters.find(each => each.waits) ?? null
-  const due = requests.filter(({ early, request }) => early !== true || request.n === before.takenRequest),
-    first = due.length === 0 ? requests : due,
-    hotRequest = isPolicy ? null : (first.find(each => each.request.n === before.request) ?? first[0] ?? null)
+  const due = requests.filter(({ early, request }) => early !== true || request.n === before.takenRequest)
+  const first = due.length === 0 ? requests : due
+  const hotRequest = isPolicy ? null : (first.find(each => each.request.n === before.request) ?? first[0] ?? null)
   const room = KEYS_MAX - Math.min(dock.length, KEYS_MAX)
   const both = (hotLetter?.choices.length ?? 0) + (hotRequest?.choices.length ?? 0)
   const onlyOne = hotLetter !== null && hotRequest !== null && both > room

@@ -9,8 +9,8 @@ import { openQuestions } from '#shared/analysis/decisions/open-questions.ts'
  */
 
 /** A student who had so many things in the last minute, or before whom a key waits, is left alone for longer. */
-const BUSY_COUNT = 6,
-  BUSY_QUIET_MS = 25_000
+const BUSY_COUNT = 6
+const BUSY_QUIET_MS = 25_000
 /** After a crash or a pause there is so long to look around. */
 const WAKING_MS = 6_000
 /** A bet that has stood for so long gives way to the next decision. */
@@ -27,8 +27,8 @@ interface AskedBet {
 
 /** A question with the numbers of this moment, so that it never contradicts the screen beside it. */
 function followed({ bets }: Scenario, asked: AskedBet, self: Self, nowMs: SimMs): AskedBet {
-  const spec = bets?.[asked.bet],
-    values = asked.isPast ? null : (spec?.values(self) ?? null)
+  const spec = bets?.[asked.bet]
+  const values = asked.isPast ? null : (spec?.values(self) ?? null)
   return values === null || (spec?.isAboutPeer === true && values[0] !== asked.values[0])
     ? { ...asked, isPast: true }
     : { ...asked, values, aboutMs: nowMs }
@@ -43,11 +43,11 @@ export interface BetWatch {
 
 /** Watches one seat from `fromMs` on. No bet is asked that the round's end, at `endMs()`, would leave open. */
 export function watchBets(scenario: Scenario, fromMs: SimMs, endMs: () => SimMs): BetWatch {
-  let asked: AskedBet | null = null,
-    lastBet = '',
-    open: readonly string[] = [],
-    thingsMs: SimMs[] = [],
-    stoppedMs = -Infinity
+  let asked: AskedBet | null = null
+  let lastBet = ''
+  let open: readonly string[] = []
+  let thingsMs: SimMs[] = []
+  let stoppedMs = -Infinity
   /** Never the same bet twice in a row, unless there is no other. */
   const nextBet = (self: Self, askedMs: SimMs): AskedBet | null => {
     const possible = Object.entries(scenario.bets ?? {}).flatMap(([bet, spec]) => {
@@ -67,11 +67,11 @@ export function watchBets(scenario: Scenario, fromMs: SimMs, endMs: () => SimMs)
         return null
       }
       asked &&= followed(scenario, asked, self, nowMs)
-      const questions = openQuestions(scenario, level, self).filter(({ isHandWork }) => !isHandWork),
-        isNew = questions.some(({ key }) => !open.includes(key)),
-        recentMs = thingsMs.filter(ms => nowMs - ms < 60_000),
-        isBusy = recentMs.length >= BUSY_COUNT || questions.some(({ action }) => action !== null),
-        isQuiet = nowMs - (thingsMs.at(-1) ?? fromMs) >= (isBusy ? BUSY_QUIET_MS : QUIET_MS)
+      const questions = openQuestions(scenario, level, self).filter(({ isHandWork }) => !isHandWork)
+      const isNew = questions.some(({ key }) => !open.includes(key))
+      const recentMs = thingsMs.filter(ms => nowMs - ms < 60_000)
+      const isBusy = recentMs.length >= BUSY_COUNT || questions.some(({ action }) => action !== null)
+      const isQuiet = nowMs - (thingsMs.at(-1) ?? fromMs) >= (isBusy ? BUSY_QUIET_MS : QUIET_MS)
       open = questions.map(({ key }) => key)
       const bet = !isNew && isQuiet && nowMs - stoppedMs >= WAKING_MS ? nextBet(self, nowMs) : null
       if (!isNew && bet === null) return null

@@ -13,8 +13,8 @@ export interface Flights {
 }
 
 export function makeFlights(): Flights {
-  let flights: StagePacket[] = [],
-    count = 0
+  let flights: StagePacket[] = []
+  let count = 0
   return {
     add({ scenario, self }, one, atMs) {
       const spec = scenario.messages[one.body.kind]

@@ -87,8 +87,8 @@ export function makeGame({
     missionOf,
   )
   const link = connectIt(student.hear)
-  const live = (): boolean => link.state.value === 'live',
-    say = (text: string): void => student.say(text, 'warning')
+  const live = (): boolean => link.state.value === 'live'
+  const say = (text: string): void => student.say(text, 'warning')
   const hands: Hands = makeHands({
     now,
     live,

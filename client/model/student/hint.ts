@@ -13,8 +13,8 @@ const hintsMost = 2
  * that are due.
  */
 function eventsOf(scenario: Scenario, self: Self, desk: Desk): NodeEvent[] {
-  const card = desk.cards.find(({ state }) => state === 'hot'),
-    ticket = desk.tickets.find(({ hot }) => hot)
+  const card = desk.cards.find(({ state }) => state === 'hot')
+  const ticket = desk.tickets.find(({ hot }) => hot)
   return [
     ...(card === undefined ? [] : [{ on: 'message' as const, letter: card.letter }]),
     ...(ticket === undefined ? [] : [{ on: 'request' as const, request: ticket.request }]),

@@ -17,10 +17,10 @@ export interface NodeClock {
 }
 
 export function nodeClock(): NodeClock {
-  let toldMs = 0,
-    toldAtMs = 0,
-    speed = 0,
-    shownMs = 0
+  let toldMs = 0
+  let toldAtMs = 0
+  let speed = 0
+  let shownMs = 0
   const run = (pageMs: number): ClockMs => toldMs + Math.max(0, pageMs - toldAtMs) * speed
   return {
     tell(clockMs, pageMs) {

@@ -11,8 +11,8 @@ const ended = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`
  * every second. `verbs`: keys of the dock that the sentences are about. They are yellow too.
  */
 export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken: string; verbs: string[] } {
-  const ticket = desk.tickets.find(each => each.hot && each.choices.length > 0),
-    card = desk.cards.find(each => each.state === 'hot')
+  const ticket = desk.tickets.find(each => each.hot && each.choices.length > 0)
+  const card = desk.cards.find(each => each.state === 'hot')
   const { ring, now, nowAbout, aim = null } = desk.view
   const parts: { seen: string; spoken: string; verbs: string[] }[] = []
   const add = (seen: string, spoken = seen, verbs: string[] = []): void => {

@@ -11,8 +11,8 @@ import { keyAt } from './actions.ts'
 import type { Action, Choice, Picked, Hands } from './desk.ts'
 
 /** A second press does what a warning warns of: not at once, lest a double click count as two, and not for ever. */
-export const WARNED_MS_LEAST = 250,
-  WARNED_MS_MOST = 8_000
+export const WARNED_MS_LEAST = 250
+export const WARNED_MS_MOST = 8_000
 /** A number that has just come to mean something else is not pressed by a finger that was on its way to the old one. */
 export const STEADY_MS = 500
 const NUMBER_MAX = 9
@@ -37,17 +37,17 @@ const covers = (action: Action, part: Action): boolean =>
   Object.entries(part).every(([name, value]) => JSON.stringify(action[name]) === JSON.stringify(value))
 
 export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
-  const picked = signal<Picked>({ letter: null, request: null, taken: null, last: null }),
-    target = signal<NodeId | null>(null)
-  const warned = signal<string | null>(null),
-    editing = signal<string | null>(null),
-    sending = signal<ReadonlySet<string>>(new Set())
+  const picked = signal<Picked>({ letter: null, request: null, taken: null, last: null })
+  const target = signal<NodeId | null>(null)
+  const warned = signal<string | null>(null)
+  const editing = signal<string | null>(null)
+  const sending = signal<ReadonlySet<string>>(new Set())
   const underWay = signal<ReadonlySet<string>>(new Set())
   /** What was asked of the node, oldest first: it does it in this order. */
   let asked: { id: string; action: Action }[] = []
-  let warnedAtMs = 0,
-    warnedOf = '',
-    performedAtMs = -Infinity
+  let warnedAtMs = 0
+  let warnedOf = ''
+  let performedAtMs = -Infinity
   /** What each number means now, and until when it meant something else. */
   const numbers = new Map<number, { meaning: string | null; otherUntilMs: number }>()
 
@@ -141,10 +141,10 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
       if (what === 'nothing left') return setAsked([])
       if (what !== 'refused' && !('kind' in what)) {
         // A press that the network lost is being sent again, and the room does not know of it yet.
-        const known = what.waiting.map(action => ({ id: '', action: action as Action })),
-          resent = asked.filter(
-            one => sending.value.has(one.id) && !known.some(({ action }) => covers(action, one.action)),
-          )
+        const known = what.waiting.map(action => ({ id: '', action: action as Action }))
+        const resent = asked.filter(
+          one => sending.value.has(one.id) && !known.some(({ action }) => covers(action, one.action)),
+        )
         // After a reload the card and the ticket whose keys are down are in hand again.
         for (const { letter = picked.value.letter, request = picked.value.request } of what.waiting)
           picked.value = { ...picked.value, letter, request }
@@ -163,15 +163,15 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
     see(desk, question = null) {
       const held = picked.value
       // Only what is shown hot is kept: the other column chooses anew when its turn comes.
-      const letter = desk.picked.letter ?? held.letter,
-        request = desk.picked.request ?? held.request
+      const letter = desk.picked.letter ?? held.letter
+      const request = desk.picked.request ?? held.request
       if (letter !== held.letter || request !== held.request) picked.value = { ...held, letter, request }
       for (let number = 1; number <= NUMBER_MAX; number++) {
-        const choice = keyAt(desk, number),
-          // A key that comes up on waking has changed: who still hammers on it would act twice.
-          meaning = question ?? (choice === null ? null : isDown(choice) ? 'down' : meaningOf(choice)),
-          known = numbers.get(number) ?? { meaning: null, otherUntilMs: -Infinity },
-          hasEnded = known.meaning !== null && known.meaning !== meaning
+        const choice = keyAt(desk, number)
+        // A key that comes up on waking has changed: who still hammers on it would act twice.
+        const meaning = question ?? (choice === null ? null : isDown(choice) ? 'down' : meaningOf(choice))
+        const known = numbers.get(number) ?? { meaning: null, otherUntilMs: -Infinity }
+        const hasEnded = known.meaning !== null && known.meaning !== meaning
         numbers.set(number, { meaning, otherUntilMs: hasEnded ? now() : known.otherUntilMs })
         if (hasEnded && known.meaning === warnedOf) warned.value = null
       }

@@ -55,15 +55,15 @@ export function dialsOf(scenario: Scenario, self: Self, target: NodeId | null): 
   return settersOf(scenario)
     .filter(([, { role = self.role }]) => role === self.role)
     .flatMap(([kind, spec]): Dial[] => {
-      const peer = asksPeer(spec),
-        picked = target !== null && self.peers.includes(target) ? target : null
+      const peer = asksPeer(spec)
+      const picked = target !== null && self.peers.includes(target) ? target : null
       if (peer !== null && picked === null) return []
-      const numbers = Object.entries(spec.fields).filter(isNumber),
-        now = spec.now?.(self, picked) ?? {}
+      const numbers = Object.entries(spec.fields).filter(isNumber)
+      const now = spec.now?.(self, picked) ?? {}
       const values = Object.fromEntries(numbers.map(([name, field]) => [name, now[name] ?? field.usual]))
       const action: Action = { kind, ...values, ...(peer === null || picked === null ? {} : { [peer]: picked }) }
-      const group = peer === null ? kind : `${kind} ${picked}`,
-        handBack = (spec.handBack?.(self, picked) ?? null) as readonly Action[] | null
+      const group = peer === null ? kind : `${kind} ${picked}`
+      const handBack = (spec.handBack?.(self, picked) ?? null) as readonly Action[] | null
       return numbers.map(([name, field]) => ({
         id: `${group} ${name}`,
         group,
@@ -113,8 +113,8 @@ export interface DialTools {
  * together.
  */
 export function makeDials({ hands, live, say, figures }: DialTools): Dials {
-  const held = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({}),
-    before = signal<FiguresTold['values'] | null>(null)
+  const held = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({})
+  const before = signal<FiguresTold['values'] | null>(null)
   const resting = new Map<string, ReturnType<typeof setTimeout>>()
 
   const isUnderWay = (group: string): boolean => hands.sending.value.has(group) || hands.underWay.value.has(group)

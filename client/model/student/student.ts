@@ -33,31 +33,31 @@ export function makeStudent(
   onDid: (did: Did) => void,
   missionOf: (id: string) => Scenario | null = missionNow,
 ): Student {
-  const seat = signal<Seat | null>(null),
-    outcomes = signal<readonly Outcome[]>([]),
-    frozen = signal(false),
-    crash = signal<Crash | null>(null)
-  const recording = signal<{ round: number; scenario: string; name: string; id: string } | null>(null),
-    said = signal<Said | null>(null),
-    studentId = signal<string | null>(null)
-  const told = signal<{ key: number; text: string } | null>(null),
-    question = signal<AskedQuestion | null>(null),
-    survey = signal<SurveyTold | null>(null),
-    score = signal<Score | null>(null)
-  const figures = signal<FiguresTold['values'] | null>(null),
-    chart = signal<FiguresTold['chart']>(undefined),
-    recentFigures = signal<FiguresTold['recent'] | null>(null),
-    quality = signal<QualityTold | null>(null)
-  const clock = nodeClock(),
-    /** Runs from the moment at which the node's own clock stops. */
-    stopwatch = nodeClock(),
-    woke = signal<Student['woke']['value']>(null)
-  const operations = new Map<number, string>(),
-    answered = new Map<number, string>()
+  const seat = signal<Seat | null>(null)
+  const outcomes = signal<readonly Outcome[]>([])
+  const frozen = signal(false)
+  const crash = signal<Crash | null>(null)
+  const recording = signal<{ round: number; scenario: string; name: string; id: string } | null>(null)
+  const said = signal<Said | null>(null)
+  const studentId = signal<string | null>(null)
+  const told = signal<{ key: number; text: string } | null>(null)
+  const question = signal<AskedQuestion | null>(null)
+  const survey = signal<SurveyTold | null>(null)
+  const score = signal<Score | null>(null)
+  const figures = signal<FiguresTold['values'] | null>(null)
+  const chart = signal<FiguresTold['chart']>(undefined)
+  const recentFigures = signal<FiguresTold['recent'] | null>(null)
+  const quality = signal<QualityTold | null>(null)
+  const clock = nodeClock()
+  /** Runs from the moment at which the node's own clock stops. */
+  const stopwatch = nodeClock()
+  const woke = signal<Student['woke']['value']>(null)
+  const operations = new Map<number, string>()
+  const answered = new Map<number, string>()
   const flights = makeFlights()
-  let count = 0,
-    frozenAtMs = 0,
-    speed = 0
+  let count = 0
+  let frozenAtMs = 0
+  let speed = 0
 
   const shownMs = (): number => (frozen.value ? frozenAtMs : now())
   const say = (text: string, kind: Said['kind']): void => {

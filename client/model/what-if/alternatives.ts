@@ -26,10 +26,10 @@ export type SelfAt = (ms: SimMs, seat: number) => Self | null
 
 /** More than this nobody weighs against each other. */
 const ALTERNATIVES_MAX = 6
-const FAULTS_ACTIVE_MAX = 2,
-  OTHERS_MAX = 2
-export const AS_PLAYED = 'as played',
-  ALL_GOOD = 'good'
+const FAULTS_ACTIVE_MAX = 2
+const OTHERS_MAX = 2
+export const AS_PLAYED = 'as played'
+export const ALL_GOOD = 'good'
 
 /** A fault of the recording that still acts at a time, or begins later. `words`: what it does to whom. */
 export interface FaultThen {
@@ -70,9 +70,9 @@ export const withoutFault = ({ no, acts, words }: FaultThen): Alternative => ({
  * otherwise, another player. `picked`: the node that is looked at.
  */
 export function alternativesAt(round: Round, atMs: SimMs, picked: NodeId | null, selfAt: SelfAt): Alternative[] {
-  const { recording } = round.replayed,
-    { nodes } = recording.header,
-    faults = faultsFrom(round, atMs)
+  const { recording } = round.replayed
+  const { nodes } = recording.header
+  const faults = faultsFrom(round, atMs)
   const seat = picked === null ? null : nodes.indexOf(picked)
   return [
     { key: AS_PLAYED, label: texts.asPlayed, changes: [] },
@@ -128,10 +128,10 @@ export function decisionsFrom(
     )
     .slice(0, most)
   return next.map(({ input, no }): Decision => {
-    const self = selfAt(Math.max(0, input.atMs - 1), input.seat),
-      node = recording.header.nodes[input.seat] ?? ''
-    const own = self === null ? null : sameAction(round.scenario, self, withFills(round, self, input.action)),
-      did = own === null ? input.action.kind : saidOf(own, own.values)
+    const self = selfAt(Math.max(0, input.atMs - 1), input.seat)
+    const node = recording.header.nodes[input.seat] ?? ''
+    const own = self === null ? null : sameAction(round.scenario, self, withFills(round, self, input.action))
+    const did = own === null ? input.action.kind : saidOf(own, own.values)
     const others = self === null ? [] : othersOf(round, self, input.action)
     return {
       input: no,
@@ -173,8 +173,8 @@ function withFills(round: Round, self: Self, action: RecordedAction): RecordedAc
 
 /** What else could have been done about what an action answers, with what the machine fills in by itself. */
 function othersOf(round: Round, self: Self, action: RecordedAction): OpenAction[] {
-  const about = action.letter !== undefined ? 'letter' : action.request !== undefined ? 'request' : null,
-    on = about === null ? null : onOf(round, self, action)
+  const about = action.letter !== undefined ? 'letter' : action.request !== undefined ? 'request' : null
+  const on = about === null ? null : onOf(round, self, action)
   if (about === null || on === null) return []
   const specs: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = round.scenario.actions
   return Object.entries(specs).flatMap(([kind, spec]): OpenAction[] => {

@@ -18,8 +18,8 @@ export function addedFault(
   { type, fault, params, durationMs }: { type: string; fault: Fault; params: FaultParams; durationMs: number | null },
   atMs: SimMs,
 ): Alternative {
-  const { recording } = round.replayed,
-    taken = new Set(inputsOf(recording).flatMap(input => (input.kind === 'fault' ? [input.id] : [])))
+  const { recording } = round.replayed
+  const taken = new Set(inputsOf(recording).flatMap(input => (input.kind === 'fault' ? [input.id] : [])))
   const free =
     Array.from({ length: taken.size + 1 }, (_, n) => `what-if-${type}${n === 0 ? '' : `-${n}`}`).find(
       id => !taken.has(id),
@@ -34,8 +34,8 @@ export function addedFault(
 
 /** Another player at a seat from the fork on: the good rules (`belief` null), or somebody with a wrong idea. */
 export function otherPlayer(round: Round, node: NodeId, belief: string | null): Alternative {
-  const seat = round.replayed.recording.header.nodes.indexOf(node),
-    idea = belief === null ? '' : (round.scenario.misconceptions[belief]?.idea ?? belief)
+  const seat = round.replayed.recording.header.nodes.indexOf(node)
+  const idea = belief === null ? '' : (round.scenario.misconceptions[belief]?.idea ?? belief)
   return {
     key: `play ${seat} ${belief ?? ''}`,
     label: belief === null ? texts.good(node) : texts.believes(node, idea),
@@ -78,9 +78,9 @@ export function withoutFaults(
   faults: readonly FaultThen[],
   gone: ReadonlySet<InputNo>,
 ): Alternative[] {
-  const rest = parts.filter(part => goneIn([part]).size === 0),
-    taken = faults.filter(({ no }) => gone.has(no)),
-    one = joined(taken.map(withoutFault))
+  const rest = parts.filter(part => goneIn([part]).size === 0)
+  const taken = faults.filter(({ no }) => gone.has(no))
+  const one = joined(taken.map(withoutFault))
   return taken.length === 0
     ? rest
     : [...rest, taken.length > 1 && taken.length === faults.length ? { ...one, label: texts.noFaults } : one]

@@ -70,13 +70,13 @@ export function* branchSteps(
 ): Generator<void, Beside | null, void> {
   const plan = planAt(round, alternative, atMs)
   if (plan === null) return null
-  const { nodes } = round.replayed.recording.header,
-    inputs = inputsOf(round.replayed.recording),
-    origin = originOf(round.scenario, round.replayed, atMs)
+  const { nodes } = round.replayed.recording.header
+  const inputs = inputsOf(round.replayed.recording)
+  const origin = originOf(round.scenario, round.replayed, atMs)
   const forked = yield* quietly(forkSteps(origin, plan))
   const replayed = yield* quietly(replaySteps(recordingOf(origin, forked)))
-  const other = yield* roundSteps(replayed),
-    cursor = cursorOf(replayed)
+  const other = yield* roundSteps(replayed)
+  const cursor = cursorOf(replayed)
   const did = ({ atMs: doneMs, seat, action }: Extract<Input, { kind: 'act' }>): string => {
     const self = cursor.at(doneMs).selves[seat]
     return self === undefined ? action.kind : (round.scenario.actions[action.kind]?.label(self) ?? action.kind)
@@ -119,8 +119,8 @@ function* quietly<R>(steps: Generator<unknown, R, void>): Generator<void, R, voi
 
 /** The round of another cluster beside this one; a sentence where the two cannot be compared. */
 export function compared(round: Round, other: Round): { ok: true; beside: Beside } | { ok: false; error: string } {
-  const own = round.replayed.recording.header,
-    its = other.replayed.recording.header
+  const own = round.replayed.recording.header
+  const its = other.replayed.recording.header
   if (own.scenario !== its.scenario) return { ok: false, error: all.compare.otherMission(other.scenario.title) }
   if (own.nodes.length !== its.nodes.length) return { ok: false, error: all.compare.otherSize(its.nodes.length) }
   return {
@@ -143,13 +143,14 @@ function firstDecision(round: Round, other: Round): Beside['decision'] {
   const [ours, theirs] = [round, other].map(({ replayed }) =>
     inputsOf(replayed.recording).filter(input => input.kind === 'act'),
   ) as [Act[], Act[]]
-  const at = ours.findIndex((act, n) => JSON.stringify(act) !== JSON.stringify(theirs[n])),
-    place = at >= 0 ? at : theirs.length > ours.length ? ours.length : -1
+  const at = ours.findIndex((act, n) => JSON.stringify(act) !== JSON.stringify(theirs[n]))
+  const place = at >= 0 ? at : theirs.length > ours.length ? ours.length : -1
   if (place < 0) return null
   // What comes first of the two is what parted them.
-  const own = ours[place],
-    its = theirs[place],
-    [act, whose] = its !== undefined && (own === undefined || its.atMs <= own.atMs) ? [its, other] : [own as Act, round]
+  const own = ours[place]
+  const its = theirs[place]
+  const [act, whose] =
+    its !== undefined && (own === undefined || its.atMs <= own.atMs) ? [its, other] : [own as Act, round]
   const self = cursorOf(whose.replayed).at(act.atMs).selves[act.seat]
   return {
     node: whose.replayed.recording.header.nodes[act.seat] ?? '',
@@ -161,11 +162,11 @@ function firstDecision(round: Round, other: Round): Beside['decision'] {
 
 /** The first thing that happens otherwise in another history, of all from a time on; before it they have one past. */
 export function firstDifference(own: readonly Fact[], its: readonly Fact[], fromMs: SimMs): Difference | null {
-  const ours = happenings(own, fromMs),
-    theirs = happenings(its, fromMs)
+  const ours = happenings(own, fromMs)
+  const theirs = happenings(its, fromMs)
   for (;;) {
-    const one = ours.next().value,
-      other = theirs.next().value
+    const one = ours.next().value
+    const other = theirs.next().value
     if (one === undefined && other === undefined) return null
     if (one === undefined || other === undefined || told(one) !== told(other))
       return {

@@ -27,8 +27,8 @@ export interface OpenAction {
 
 /** An action with what is known of it; all else that a student would be asked for is open. */
 export function openAction(spec: Spec, self: Self, action: RecordedAction): OpenAction {
-  const asks = askedOf(spec).filter(({ name }) => action[name] === undefined),
-    now = spec.now?.(self, null) ?? {}
+  const asks = askedOf(spec).filter(({ name }) => action[name] === undefined)
+  const now = spec.now?.(self, null) ?? {}
   return {
     action,
     label: spec.label(self),

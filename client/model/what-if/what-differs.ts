@@ -33,16 +33,16 @@ export function claimsDiffer(asPlayed: Shares, other: Shares): ClaimDiffers[] {
  * When two futures with the same luck part, the one as played and the one of an alternative; null where they never do.
  */
 export function partingMs(round: Round, asPlayed: Alternative, other: Alternative, atMs: SimMs): SimMs | null {
-  const origin = { ...originOf(round.scenario, round.replayed, atMs), facts: null },
-    luck = luckOf(origin.header.seed, 1)
+  const origin = { ...originOf(round.scenario, round.replayed, atMs), facts: null }
+  const luck = luckOf(origin.header.seed, 1)
   const future = (one: Alternative): Fact[] | null => {
-    const plan = planAt(round, one, atMs),
-      facts: Fact[] = []
+    const plan = planAt(round, one, atMs)
+    const facts: Fact[] = []
     if (plan === null) return null
     runFork(origin, plan, { luck, undigested: true, sink: fact => facts.push(fact) })
     return facts
   }
-  const ours = future(asPlayed),
-    theirs = future(other)
+  const ours = future(asPlayed)
+  const theirs = future(other)
   return ours === null || theirs === null ? null : (firstDifference(ours, theirs, atMs)?.atMs ?? null)
 }

@@ -50,9 +50,9 @@ const numbers = (from: number, to: number): number[] => Array.from({ length: to 
 
 /** The fork times of a curve, coarse to fine: each next one halves the largest gap. */
 export function coarseToFine(count: number): number[] {
-  const bits = Math.ceil(Math.log2(count)),
-    reversed = (n: number): number =>
-      [...n.toString(2).padStart(bits, '0')].toReversed().reduce((sum, bit) => sum * 2 + Number(bit), 0)
+  const bits = Math.ceil(Math.log2(count))
+  const reversed = (n: number): number =>
+    [...n.toString(2).padStart(bits, '0')].toReversed().reduce((sum, bit) => sum * 2 + Number(bit), 0)
   return Array.from({ length: 2 ** bits }, (_, n) => reversed(n)).filter(n => n < count)
 }
 
@@ -154,8 +154,8 @@ export class WhatIf {
   /** Plays what is left of the curve. */
   goOn(): void {
     this.#drawing.abort()
-    const { signal: aborted } = (this.#drawing = new AbortController()),
-      all = this.#times * FUTURES
+    const { signal: aborted } = (this.#drawing = new AbortController())
+    const all = this.#times * FUTURES
     const points = new Map(this.#curve.value.map(({ atMs, shares }) => [atMs, shares]))
     let played = this.#curve.value.reduce((sum, { shares }) => sum + shares.of, 0)
     this.#stopped.value = false

@@ -21,10 +21,10 @@ function letGo({ detail }: MouseEvent): void {
 
 /** `/cards`: all cards, one of them (`#ID`), the reading list (`#reading`) or the glossary (`#terms`). */
 export function CardsPage() {
-  const fragment = asked.value,
-    card = isCardId(fragment) ? fragment : null,
-    view = card === null ? (VIEWS.find(one => one === fragment) ?? 'all') : null,
-    other = language === 'en' ? 'es' : 'en'
+  const fragment = asked.value
+  const card = isCardId(fragment) ? fragment : null
+  const view = card === null ? (VIEWS.find(one => one === fragment) ?? 'all') : null
+  const other = language === 'en' ? 'es' : 'en'
   useLayoutEffect(() => {
     document.title = card === null ? texts.pageTitle : cardOf(card).title
     scrollTo(0, 0)

@@ -18,9 +18,9 @@ const missionNames = (ids: readonly string[]): string =>
 
 /** The terms of the lesson and of all missions, to be searched. The missions are loaded when it is opened. */
 export function Glossary() {
-  const [typed, setTyped] = useState(''),
-    [ofMissions, setOfMissions] = useState<OfMissions | 'loading' | 'failed'>('loading'),
-    field = useRef<HTMLInputElement>(null)
+  const [typed, setTyped] = useState('')
+  const [ofMissions, setOfMissions] = useState<OfMissions | 'loading' | 'failed'>('loading')
+  const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
     field.current?.focus()
     loadAll().then(

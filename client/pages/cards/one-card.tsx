@@ -32,11 +32,11 @@ function Answer({ id }: { id: CardId }) {
 
 /** One card as large as the window allows, with or without the lecturer's notes. */
 export function OneCard({ id }: { id: CardId }) {
-  const place = CARD_IDS.indexOf(id),
-    { title, minutes } = cardOf(id),
-    before = CARD_IDS[place - 1],
-    next = CARD_IDS[place + 1],
-    screen = useRef<HTMLDivElement>(null)
+  const place = CARD_IDS.indexOf(id)
+  const { title, minutes } = cardOf(id)
+  const before = CARD_IDS[place - 1]
+  const next = CARD_IDS[place + 1]
+  const screen = useRef<HTMLDivElement>(null)
   const fill = (): void => {
     if (document.fullscreenElement !== null) void document.exitFullscreen()
     else if (document.fullscreenEnabled) void screen.current?.requestFullscreen()

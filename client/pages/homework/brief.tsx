@@ -14,12 +14,12 @@ import type { Homework } from './homework.ts'
 
 /** What is asked, who does it, and the tries so far. */
 export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
-  const { exercise, mission } = homework.task,
-    { name, tries: keptTries } = homework.kept.value,
-    seat = homework.seat.value,
-    tries = homework.tries.value,
-    role = mission.lesson.roles?.[exercise.role ?? ''],
-    [refused, setRefused] = useState('')
+  const { exercise, mission } = homework.task
+  const { name, tries: keptTries } = homework.kept.value
+  const seat = homework.seat.value
+  const tries = homework.tries.value
+  const role = mission.lesson.roles?.[exercise.role ?? '']
+  const [refused, setRefused] = useState('')
   const play = (event: Event): void => {
     event.preventDefault()
     const cleaned = cleanName(name)

@@ -29,13 +29,13 @@ interface Props {
 
 /** Before and after a round: the exercise, its worksheets, and below them all the key that hands it in. */
 export function Desk({ homework, atSheets, onPlay }: Props) {
-  const { exercise } = homework.task,
-    titles = sheetTitles(exercise),
-    chosen = homework.chosen.value,
-    [step, setStep] = useState(atSheets && titles.length > 0 ? 1 : 0),
-    { sheets, write } = useSheets(homework),
-    own = useOwnPieces(homework),
-    work = sheets?.[step - 1]
+  const { exercise } = homework.task
+  const titles = sheetTitles(exercise)
+  const chosen = homework.chosen.value
+  const [step, setStep] = useState(atSheets && titles.length > 0 ? 1 : 0)
+  const { sheets, write } = useSheets(homework)
+  const own = useOwnPieces(homework)
+  const work = sheets?.[step - 1]
   const steps = [texts.round, ...titles.map((_, at) => texts.sheet(at + 1))]
   return (
     <div class="homework">

@@ -29,22 +29,22 @@ interface Made {
 
 /** What is handed in so far, the key that hands in, and the code for where that fails. `sheets`: as in `useSheets`. */
 export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: SheetWork[] | null; own: OwnPieces }) {
-  const { task } = homework,
-    chosen = homework.chosen.value,
-    answers = sheets?.map(answersOf) ?? [],
-    content = JSON.stringify([chosen?.code, answers]),
-    handed = own.pieceOf(roundItemOf(task.exercise))?.handed ?? null,
-    [isSending, setSending] = useState(false),
-    [sent, setSent] = useState<string | null>(null),
-    [made, setMade] = useState<Made | null>(null)
+  const { task } = homework
+  const chosen = homework.chosen.value
+  const answers = sheets?.map(answersOf) ?? []
+  const content = JSON.stringify([chosen?.code, answers])
+  const handed = own.pieceOf(roundItemOf(task.exercise))?.handed ?? null
+  const [isSending, setSending] = useState(false)
+  const [sent, setSent] = useState<string | null>(null)
+  const [made, setMade] = useState<Made | null>(null)
   if (chosen === null && handed === null) return null
-  const typed = cleanName(homework.kept.value.name),
-    name = homework.seat.value?.name ?? (typed.ok ? typed.name : null),
-    refusal = chosen === null || sheets === null ? texts.playFirst : name === null ? texts.nameFirst : null
+  const typed = cleanName(homework.kept.value.name)
+  const name = homework.seat.value?.name ?? (typed.ok ? typed.name : null)
+  const refusal = chosen === null || sheets === null ? texts.playFirst : name === null ? texts.nameFirst : null
   const makeCode = (why: string | null): void => {
     if (chosen === null || name === null) return
-    const pass = homework.seat.peek()?.pass ?? null,
-      code = codeOf(task, { ...chosen.solution, name, pass, madeAtMs: Date.now(), sheets: answers })
+    const pass = homework.seat.peek()?.pass ?? null
+    const code = codeOf(task, { ...chosen.solution, name, pass, madeAtMs: Date.now(), sheets: answers })
     setMade({ code, name, why, hasSheets: answers.some(one => one !== '') })
   }
   const handIn = async (): Promise<void> => {
@@ -57,19 +57,19 @@ export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: 
     } else makeCode(failed)
     setSending(false)
   }
-  const result = handed && resultOf(task.exercise, handed),
-    blank = answers.filter(one => one === '').length,
-    said = [
-      handed === null || result === null
-        ? sent === null
-          ? texts.notHandedIn
-          : texts.arrived
-        : texts.handedIn(momentText(handed.atMs), result.earned),
-      result?.lateness.is === 'late' && texts.wasLate,
-      sent !== null && sent !== content && texts.changedSince,
-      result?.lateness.is === 'in-time' && Date.now() > task.exercise.dueAtMs && texts.wouldBeLate,
-      blank > 0 && texts.blankSheets(blank),
-    ]
+  const result = handed && resultOf(task.exercise, handed)
+  const blank = answers.filter(one => one === '').length
+  const said = [
+    handed === null || result === null
+      ? sent === null
+        ? texts.notHandedIn
+        : texts.arrived
+      : texts.handedIn(momentText(handed.atMs), result.earned),
+    result?.lateness.is === 'late' && texts.wasLate,
+    sent !== null && sent !== content && texts.changedSince,
+    result?.lateness.is === 'in-time' && Date.now() > task.exercise.dueAtMs && texts.wouldBeLate,
+    blank > 0 && texts.blankSheets(blank),
+  ]
   return (
     <footer class="homework-foot">
       <p role="status">{isSending ? texts.sending : said.filter(one => one !== false).join(' ')}</p>
@@ -90,8 +90,8 @@ export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: 
 }
 
 function CodeSheet({ made, mission, onClose }: { made: Made; mission: string; onClose: () => void }) {
-  const { code, name, hasSheets, why } = made,
-    words = texts.code
+  const { code, name, hasSheets, why } = made
+  const words = texts.code
   const save = (): void => saveFile(`netsplit-homework-${mission}-${name}.txt`, [`${code}\n`], 'text/plain')
   return (
     <Sheet title={words.title} closeWords={words.close} onClose={onClose}>

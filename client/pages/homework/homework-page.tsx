@@ -15,11 +15,11 @@ const KEEP_EVERY_MS = 5_000
 
 /** `/homework`: the desk with the exercise and its worksheets, and the round that is played from there. */
 export function HomeworkPage({ homework }: { homework: Homework }) {
-  const { exercise, mission } = homework.task,
-    choice: SoloChoice = { ...exercise, mission, chaos: true, hidden: false }
-  const [solo, setSolo] = useState(() => roundInText(homework.kept.peek().round ?? '', choice)),
-    [hasPlayed, setPlayed] = useState(false),
-    isOver = solo?.over.value === true
+  const { exercise, mission } = homework.task
+  const choice: SoloChoice = { ...exercise, mission, chaos: true, hidden: false }
+  const [solo, setSolo] = useState(() => roundInText(homework.kept.peek().round ?? '', choice))
+  const [hasPlayed, setPlayed] = useState(false)
+  const isOver = solo?.over.value === true
   const keep = (playing: Solo): void => homework.keep({ round: textOfRound(playing) })
   useEffect(() => {
     if (solo === null) return

@@ -39,12 +39,12 @@ export interface Homework extends Omit<Opened, 'seat'> {
 }
 
 export function makeHomework(opened: Opened): Homework {
-  const { code, task } = opened,
-    key = keyOf(code, task.exercise.id),
-    kept = signal(keptAt(key)),
-    isKept = signal(!keepsNothing()),
-    seat = signal(opened.seat),
-    codes = computed(() => kept.value.tries)
+  const { code, task } = opened
+  const key = keyOf(code, task.exercise.id)
+  const kept = signal(keptAt(key))
+  const isKept = signal(!keepsNothing())
+  const seat = signal(opened.seat)
+  const codes = computed(() => kept.value.tries)
   const tries = computed(() =>
     codes.value.flatMap(one => {
       const read = readSolution(one, [task])
@@ -62,18 +62,18 @@ export function makeHomework(opened: Opened): Homework {
   }
 
   function keepTry(solo: Solo): string {
-    const claimed = claimOf({ earned: solo.score().earned, digest: solo.link.sim.digest() }),
-      made = roundCodeOf(task, { moves: movesIn(task.mission, solo.soFar()), claimed }),
-      others = tries.peek().filter(one => one.code !== made),
-      [poorest] = others
-        .filter(one => others.length >= TRIES_MAX && one.code !== kept.peek().chosen)
-        .toSorted((a, b) => a.solution.claimed.earned - b.solution.claimed.earned)
+    const claimed = claimOf({ earned: solo.score().earned, digest: solo.link.sim.digest() })
+    const made = roundCodeOf(task, { moves: movesIn(task.mission, solo.soFar()), claimed })
+    const others = tries.peek().filter(one => one.code !== made)
+    const [poorest] = others
+      .filter(one => others.length >= TRIES_MAX && one.code !== kept.peek().chosen)
+      .toSorted((a, b) => a.solution.claimed.earned - b.solution.claimed.earned)
     keep({ tries: [...others.filter(one => one !== poorest).map(one => one.code), made] })
     return made
   }
 
-  let token: string | null = null,
-    taking: Promise<Asked<OwnSeat>> | null = null
+  let token: string | null = null
+  let taking: Promise<Asked<OwnSeat>> | null = null
   async function newSeat(): Promise<Asked<OwnSeat>> {
     if (token === null) {
       const given = await enrol(code, kept.peek().name)

@@ -21,20 +21,20 @@ export interface Opened {
 
 /** The exercise that an address names, or a sentence that says why there is none. */
 export async function open(search: string): Promise<{ ok: true; value: Opened } | { ok: false; reason: string }> {
-  const asked = new URLSearchParams(search),
-    code = readCode(asked.get('class') ?? ''),
-    id = asked.get('exercise') ?? ''
+  const asked = new URLSearchParams(search)
+  const code = readCode(asked.get('class') ?? '')
+  const id = asked.get('exercise') ?? ''
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
-  const token = keptSeat(code)?.token ?? '',
-    [told, own] = await Promise.all([
-      openExercise({ code, key: token }, id),
-      token === '' ? null : askOwnPass({ code, key: token }, id),
-    ])
+  const token = keptSeat(code)?.token ?? ''
+  const [told, own] = await Promise.all([
+    openExercise({ code, key: token }, id),
+    token === '' ? null : askOwnPass({ code, key: token }, id),
+  ])
   if (!told.ok) return told
   // Only a seat that the server has said no to is given up: whoever took a new one would stand on the list twice.
   if (own?.ok === false && own.passing === true) return own
-  const { title, exercise } = told.value,
-    seat = own?.ok === true ? { ...own.value, token } : null
+  const { title, exercise } = told.value
+  const seat = own?.ok === true ? { ...own.value, token } : null
   try {
     const mission = await loadMission(exercise.mission)
     if (mission === null) return { ok: false, reason: texts.unopened.mission }

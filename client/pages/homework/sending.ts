@@ -22,8 +22,8 @@ const among = (pieces: readonly OwnHead[], item: Item): OwnHead | undefined =>
 export function useOwnPieces({ code, seat }: Homework): OwnPieces {
   const [pieces, setPieces] = useState<readonly OwnHead[]>([])
   const refresh = async (): Promise<void> => {
-    const key = seat.peek()?.token,
-      told = key === undefined ? null : await askOwnWork({ code, key })
+    const key = seat.peek()?.token
+    const told = key === undefined ? null : await askOwnWork({ code, key })
     if (told?.ok === true) setPieces(told.value.pieces)
   }
   useEffect(() => void refresh(), [])
@@ -35,11 +35,11 @@ export function useOwnPieces({ code, seat }: Homework): OwnPieces {
  * sentence that says why not. To do it again does no harm.
  */
 export async function send(homework: Homework, chosen: KeptTry, sheets: readonly SheetWork[]): Promise<string | null> {
-  const { exercise } = homework.task,
-    seat = await homework.takeSeat()
+  const { exercise } = homework.task
+  const seat = await homework.takeSeat()
   if (!seat.ok) return seat.reason
-  const access = { code: homework.code, key: seat.value.token },
-    own = await askOwnWork(access)
+  const access = { code: homework.code, key: seat.value.token }
+  const own = await askOwnWork(access)
   if (!own.ok) return own.reason
   const pieces: [Item, Json][] = [
     [roundItemOf(exercise), chosen.code],

@@ -22,9 +22,9 @@ function* blankSteps({ task }: Homework, { solution }: KeptTry): Generator<unkno
 
 /** The worksheets about the chosen try, with what is written on them; null without a try, and while it is replayed. */
 export function useSheets(homework: Homework): { sheets: SheetWork[] | null; write: (work: SheetWork) => void } {
-  const chosen = homework.chosen.value,
-    { answers } = homework.kept.value,
-    blanks = useSteps(() => chosen && blankSteps(homework, chosen), [chosen?.code])
+  const chosen = homework.chosen.value
+  const { answers } = homework.kept.value
+  const blanks = useSteps(() => chosen && blankSteps(homework, chosen), [chosen?.code])
   return {
     sheets: blanks?.map(blank => withAnswers(blank, answers[formOf(blank)] ?? '') ?? blank) ?? null,
     write: work => homework.keep({ answers: { ...homework.kept.peek().answers, [formOf(work)]: answersOf(work) } }),

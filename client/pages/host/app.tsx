@@ -72,8 +72,8 @@ function InClass({ code, secret }: { code: string; secret: string }) {
     return () => opened.close()
   }, [])
   if (session === null) return null
-  const { link } = session,
-    lobby = link.lobby.value
+  const { link } = session
+  const lobby = link.lobby.value
   if (link.state.value === 'refused') return <Refused session={session} />
   if (lobby === null || isLoadingMission(session, lobby))
     return (
@@ -146,9 +146,9 @@ function Plans(props: InRound) {
 }
 
 function Refused({ session }: { session: Session }) {
-  const by = session.link.refusedBy.value,
-    [canComeBack, setCanComeBack] = useState(false),
-    [isGone, setIsGone] = useState(false)
+  const by = session.link.refusedBy.value
+  const [canComeBack, setCanComeBack] = useState(false)
+  const [isGone, setIsGone] = useState(false)
   useEffect(() => {
     // The key of a link was wrong, and this browser has another.
     if (

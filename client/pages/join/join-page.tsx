@@ -59,8 +59,8 @@ function useLook(code: string): Looked {
 }
 
 function LookedLine({ looked, lost }: { looked: Looked; lost: LeftOut | null }) {
-  const open = looked.state === 'found' && looked.found.phase !== 'closed',
-    held = looked.state === 'found' ? keptSeat(looked.found.code) : null
+  const open = looked.state === 'found' && looked.found.phase !== 'closed'
+  const held = looked.state === 'found' ? keptSeat(looked.found.code) : null
   return (
     <p class="join-found" id="join-found" role="status">
       {open && (
@@ -113,14 +113,14 @@ function LookedLine({ looked, lost }: { looked: Looked; lost: LeftOut | null }) 
 
 /** Code, name, in. A seat that this browser holds already comes before a new one. */
 function StudentForm({ start }: { start: string }) {
-  const [code, setCode] = useState(start),
-    [name, setName] = useState(aName),
-    [error, setError] = useState<string | null>(null)
-  const [, drawAnew] = useState({}),
-    [isSomebodyElse, setIsSomebodyElse] = useState(false),
-    [lost, setLost] = useState<LeftOut | null>(null)
-  const nameField = useRef<HTMLInputElement>(null),
-    form = useRef<HTMLFormElement>(null)
+  const [code, setCode] = useState(start)
+  const [name, setName] = useState(aName)
+  const [error, setError] = useState<string | null>(null)
+  const [, drawAnew] = useState({})
+  const [isSomebodyElse, setIsSomebodyElse] = useState(false)
+  const [lost, setLost] = useState<LeftOut | null>(null)
+  const nameField = useRef<HTMLInputElement>(null)
+  const form = useRef<HTMLFormElement>(null)
   /** Pressed Join before the server had answered. */
   const [isKeen, setIsKeen] = useState(false)
   const looked = useLook(code)

@@ -12,9 +12,9 @@ import { pathTo } from '../../link/page/paths.ts'
  * fragment, which no server and no log ever sees.
  */
 export function TeachForm() {
-  const [title, setTitle] = useState(''),
-    [error, setError] = useState<string | null>(null),
-    [busy, setBusy] = useState(false)
+  const [title, setTitle] = useState('')
+  const [error, setError] = useState<string | null>(null)
+  const [busy, setBusy] = useState(false)
   const submit = (event: Event): void => {
     event.preventDefault()
     if (busy) return

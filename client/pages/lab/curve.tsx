@@ -9,29 +9,29 @@ export interface CurveProps {
   yText: (value: number) => string
 }
 
-const width = 480,
-  height = 250,
-  left = 52,
-  right = 14,
-  top = 16,
-  bottom = 30
+const width = 480
+const height = 250
+const left = 52
+const right = 14
+const top = 16
+const bottom = 30
 /** Lines across the chart. */
 const linesMost = 5
 
 /** Round numbers from 0 on, a handful of them, the last one not below the most. */
 function ticksTo(most: number): number[] {
-  const rough = Math.max(most, 1e-6) / linesMost,
-    unit = 10 ** Math.floor(Math.log10(rough))
+  const rough = Math.max(most, 1e-6) / linesMost
+  const unit = 10 ** Math.floor(Math.log10(rough))
   const step = [1, 2, 2.5, 5, 10].map(one => one * unit).find(one => one >= rough) ?? rough
   return Array.from({ length: Math.ceil(most / step - 1e-9) + 1 }, (_, at) => at * step)
 }
 
 /** One curve with its axes. */
 export function Curve({ label, points, mark, xText, yText }: CurveProps) {
-  const from = points[0]?.x ?? 0,
-    to = points.at(-1)?.x ?? 1
-  const rows = ticksTo(Math.max(1e-6, ...points.map(({ y }) => y))),
-    most = rows.at(-1) ?? 1
+  const from = points[0]?.x ?? 0
+  const to = points.at(-1)?.x ?? 1
+  const rows = ticksTo(Math.max(1e-6, ...points.map(({ y }) => y)))
+  const most = rows.at(-1) ?? 1
   const x = (value: number): number => left + ((value - from) / Math.max(1e-9, to - from)) * (width - left - right)
   const y = (value: number): number => height - bottom - (value / most) * (height - top - bottom)
   const columns = ticksTo(to).filter(one => one >= from - 1e-9 && one <= to + 1e-9)

@@ -3,8 +3,8 @@ import type { LabPoint, LabSettings, LabStrip } from '#shared/lab/heartbeat.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 
 /** Runs that the charts are made of, and their length: few enough to be drawn anew while a dial is moved. */
-const RUNS_MOST = 200,
-  RUNS_LEAST = 30
+const RUNS_MOST = 200
+const RUNS_LEAST = 30
 export const RUN_S = 30
 /** What the strip chart shows. */
 export const STRIP_S = 20
@@ -28,12 +28,12 @@ export function labOf(settings: LabSettings, seed: Seed): Lab {
     extraS: [least, most],
     timeoutS,
   } = settings
-  const meanS = intervalS + (slowShare * (least + most)) / 2,
-    lessonS = LESSON.intervalS + (LESSON.slowShare * (LESSON.extraS[0] + LESSON.extraS[1])) / 2
+  const meanS = intervalS + (slowShare * (least + most)) / 2
+  const lessonS = LESSON.intervalS + (LESSON.slowShare * (LESSON.extraS[0] + LESSON.extraS[1])) / 2
   // Short gaps cost more: as many beats as with the lesson's numbers, or nearly.
   const runs = Math.max(RUNS_LEAST, Math.min(RUNS_MOST, Math.round((RUNS_MOST * meanS) / lessonS)))
-  const from = intervalS * 1.5,
-    to = Math.max(intervalS + most, intervalS * 2) + 0.1
+  const from = intervalS * 1.5
+  const to = Math.max(intervalS + most, intervalS * 2) + 0.1
   const timeouts = Array.from(
     { length: STEPS + 1 },
     (_, at) => Math.round((from + ((to - from) * at) / STEPS) * 1_000) / 1_000,

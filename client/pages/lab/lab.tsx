@@ -15,8 +15,8 @@ const percentWords = (share: number, decimals = 1): string => texts.percent(inPe
 
 /** The experiment: dials on the left, what comes of them on the right, drawn anew as they move. */
 export function LabPage() {
-  const [settings, setSettings] = useState<LabSettings>(LESSON),
-    [seed, setSeed] = useState(1)
+  const [settings, setSettings] = useState<LabSettings>(LESSON)
+  const [seed, setSeed] = useState(1)
   const lab = useMemo(() => labOf(settings, seed), [settings, seed])
   const { curve, here, expected, strips, runs } = lab
   const change = (next: Partial<LabSettings>): void => setSettings({ ...settings, ...next })

@@ -2,18 +2,18 @@ import type { LabStrip } from '#shared/lab/heartbeat.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { texts } from '../../texts/lab.ts'
 
-const width = 1000,
-  row = 40,
-  bar = 22,
-  foot = 22,
-  left = 30,
-  right = 24
+const width = 1000
+const row = 40
+const bar = 22
+const foot = 22
+const left = 30
+const right = 24
 const tickS = 5
 
 /** One run: a row for each node, a stroke for each beat, a bar for each suspicion. */
 export function Strips({ strips, seconds }: { strips: readonly LabStrip[]; seconds: number }) {
-  const ids = nodeIds(strips.length),
-    x = (atS: number): number => left + (atS / seconds) * (width - left - right)
+  const ids = nodeIds(strips.length)
+  const x = (atS: number): number => left + (atS / seconds) * (width - left - right)
   const ticks = Array.from({ length: Math.floor(seconds / tickS) + 1 }, (_, at) => at * tickS)
   return (
     <svg

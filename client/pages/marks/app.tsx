@@ -23,8 +23,8 @@ const tabIds = Object.keys(allTabs)
 
 /** The class of the address, with the key that this browser holds; one that keeps nothing has it behind the `#`. */
 function accessInAddress(): Access | null {
-  const code = readCode(new URLSearchParams(location.search).get('class') ?? ''),
-    key = code === null ? '' : (heldClass(code)?.secret ?? location.hash.slice(1))
+  const code = readCode(new URLSearchParams(location.search).get('class') ?? '')
+  const key = code === null ? '' : (heldClass(code)?.secret ?? location.hash.slice(1))
   return code === null || key === '' ? null : { code, key }
 }
 
@@ -45,11 +45,11 @@ export function App() {
 }
 
 function OfClass({ access }: { access: Access }) {
-  const { value: work, trouble, refresh } = usePolled(askClassWork, access, ASK_EVERY_MS),
-    [tabId, setTabId] = useState(() => {
-      const asked = new URLSearchParams(location.search).get('tab')
-      return tabIds.find(id => id === asked) ?? tabIds[0] ?? ''
-    })
+  const { value: work, trouble, refresh } = usePolled(askClassWork, access, ASK_EVERY_MS)
+  const [tabId, setTabId] = useState(() => {
+    const asked = new URLSearchParams(location.search).get('tab')
+    return tabIds.find(id => id === asked) ?? tabIds[0] ?? ''
+  })
   useEffect(() => {
     const address = new URL(location.href)
     address.searchParams.set('tab', tabId)

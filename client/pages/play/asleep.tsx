@@ -30,15 +30,15 @@ export function pressGuess(key: string): void {
  * have letters, since the node's keys keep their numbers.
  */
 export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: number }) {
-  const [guess, setGuess] = useState(keptGuess),
-    { student, hands } = game,
-    { id } = seat.self,
-    say = texts.asleep
+  const [guess, setGuess] = useState(keptGuess)
+  const { student, hands } = game
+  const { id } = seat.self
+  const say = texts.asleep
   useEffect(() => {
     const before = student.woke.peek()
     return () => {
-      const woke = student.woke.peek(),
-        guessed = keptGuess()
+      const woke = student.woke.peek()
+      const guessed = keptGuess()
       keepInTab('guess', null)
       // A pause may end in a crash too, or with the round.
       if (woke === null || woke === before || guessed === undefined) return

@@ -20,18 +20,18 @@ const LOOK_EVERY_MS = 500
 export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; seat: Seat }) {
   // A till that hears nothing is drawn anew by nothing else, and just then a bet is due.
   useTick(LOOK_EVERY_MS)
-  const { student } = game,
-    nowMs = Math.round(elapsedAt(lobby, game.now())),
-    watch = useMemo(
-      () => watchBets(seat.scenario, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
-      [game, seat.round, seat.self.id],
-    ),
-    [placed, setPlaced] = useState<{ askedMs: SimMs; answer: string } | null>(null)
+  const { student } = game
+  const nowMs = Math.round(elapsedAt(lobby, game.now()))
+  const watch = useMemo(
+    () => watchBets(seat.scenario, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
+    [game, seat.round, seat.self.id],
+  )
+  const [placed, setPlaced] = useState<{ askedMs: SimMs; answer: string } | null>(null)
   const runs = student.crash.value === null && !student.frozen.value && game.link.state.value === 'live'
   watch.see(seat.level, runs ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
-  const asked = watch.asked(),
-    shownMs = useMemo(() => game.now(), [asked?.askedMs]),
-    bet = seat.scenario.bets?.[asked?.bet ?? '']
+  const asked = watch.asked()
+  const shownMs = useMemo(() => game.now(), [asked?.askedMs])
+  const bet = seat.scenario.bets?.[asked?.bet ?? '']
   if (asked === null || bet === undefined) return null
   if (placed?.askedMs === asked.askedMs)
     return (

@@ -32,13 +32,13 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: S
 /** The mission in sixty words, its rules, and how to hold the screen. */
 export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
   usePictureEarly()
-  const place = game.place.value,
-    roles = Object.fromEntries(place?.seats.map(({ node, role = '' }) => [node, role]) ?? []),
-    own = place?.node ?? '',
-    whole = missionNow(lobby.scenario),
-    mission = whole && inRole(whole, roles[own]),
-    position = positionOf(whole, lobby.position),
-    role = mission?.lesson.roles?.[roles[own] ?? '']
+  const place = game.place.value
+  const roles = Object.fromEntries(place?.seats.map(({ node, role = '' }) => [node, role]) ?? [])
+  const own = place?.node ?? ''
+  const whole = missionNow(lobby.scenario)
+  const mission = whole && inRole(whole, roles[own])
+  const position = positionOf(whole, lobby.position)
+  const role = mission?.lesson.roles?.[roles[own] ?? '']
   return (
     <div class="play">
       <Top game={game}>

@@ -28,28 +28,28 @@ const questionsShown = 3
 
 /** After the round: the reveal. Below it the way to the replay of the own cluster, and what to talk about. */
 export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
-  const seat = game.student.seat.value,
-    recording = game.student.recording.value,
-    // The lobby names the next mission as soon as the instructor chooses one.
-    played = seat?.round === lobby.round ? seat.scenario.id : (recording?.scenario ?? lobby.scenario),
-    mission = missionNow(played) ?? undefined,
-    place = game.place.value,
-    work = useOwnWork(game)
-  const quality = game.student.quality.value,
-    score = game.student.score.value,
-    parts = revealParts(),
-    cards = useCardLinks(),
-    isAsking = game.student.question.value !== null
+  const seat = game.student.seat.value
+  const recording = game.student.recording.value
+  // The lobby names the next mission as soon as the instructor chooses one.
+  const played = seat?.round === lobby.round ? seat.scenario.id : (recording?.scenario ?? lobby.scenario)
+  const mission = missionNow(played) ?? undefined
+  const place = game.place.value
+  const work = useOwnWork(game)
+  const quality = game.student.quality.value
+  const score = game.student.score.value
+  const parts = revealParts()
+  const cards = useCardLinks()
+  const isAsking = game.student.question.value !== null
   // A page that was loaded after the round was never told its node. The class still says which one it was.
   const node = seat?.round === lobby.round ? seat.self.id : recording === null ? undefined : place?.node
-  const [rematch, setRematch] = useState<SoloChoice | null>(null),
-    [picture, setPicture] = useState<'coming' | 'shown' | 'failed'>('coming'),
-    isRevealed = parts !== null && node !== undefined && !isAsking && picture !== 'failed',
-    // Par takes a core for seconds: the picture comes first.
-    par =
-      usePars(recording === null || (isRevealed && picture === 'coming') ? [] : [recording.id]).get(
-        recording?.id ?? '',
-      ) ?? null
+  const [rematch, setRematch] = useState<SoloChoice | null>(null)
+  const [picture, setPicture] = useState<'coming' | 'shown' | 'failed'>('coming')
+  const isRevealed = parts !== null && node !== undefined && !isAsking && picture !== 'failed'
+  // Par takes a core for seconds: the picture comes first.
+  const par =
+    usePars(recording === null || (isRevealed && picture === 'coming') ? [] : [recording.id]).get(
+      recording?.id ?? '',
+    ) ?? null
   useEffect(() => setRematch(null), [isAsking])
   if (isRevealed && rematch !== null) return <parts.Rematch choice={rematch} onBack={() => setRematch(null)} />
   return (

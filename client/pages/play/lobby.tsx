@@ -42,10 +42,10 @@ function Part({ name, icon, at }: { name: keyof typeof texts.parts; icon: IconNa
   )
 }
 
-const lostWay = [{ x: 0.2, y: 0.5, radius: 1.1 }],
-  closeBy = [{ x: 0.5, y: 0.45, radius: 0.75 }],
-  open = [{ x: 0.5, y: 0.5, radius: 2.4 }],
-  wide = [{ x: 0.5, y: 0.54, radius: 0.98 }]
+const lostWay = [{ x: 0.2, y: 0.5, radius: 1.1 }]
+const closeBy = [{ x: 0.5, y: 0.45, radius: 0.75 }]
+const open = [{ x: 0.5, y: 0.5, radius: 2.4 }]
+const wide = [{ x: 0.5, y: 0.54, radius: 0.98 }]
 
 const pictures = [
   () => (
@@ -94,8 +94,8 @@ export function notePractised(): void {
 
 /** The way into the practice, first of all; its program comes when it is wanted. */
 export function Practise({ onPart }: { onPart: (part: TutorialPart) => void }) {
-  const [failed, setFailed] = useState(false),
-    again = hasPractised()
+  const [failed, setFailed] = useState(false)
+  const again = hasPractised()
   const load = (): void => {
     // Vite would put a `then` on the import inside of its own loading, whose failure nobody would catch.
     const loading = import('./tutorial.tsx')
@@ -142,8 +142,8 @@ function ThreeThings() {
  */
 export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
   usePictureEarly()
-  const [practice, setPractice] = useState<{ Part: TutorialPart } | null>(null),
-    work = useOwnWork(game)
+  const [practice, setPractice] = useState<{ Part: TutorialPart } | null>(null)
+  const work = useOwnWork(game)
   if (practice !== null)
     return (
       <practice.Part
@@ -154,8 +154,8 @@ export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
         }}
       />
     )
-  const place = game.place.value,
-    mission = missionNow(lobby.scenario)
+  const place = game.place.value
+  const mission = missionNow(lobby.scenario)
   return (
     <div class="play">
       <Top game={game}>

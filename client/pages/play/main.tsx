@@ -13,8 +13,8 @@ import { historyEntry } from '../../link/page/history-entry.ts'
 import { keptInTab } from '../../link/storage/tab.ts'
 
 const code = codeInAddress({ search: location.search, hash: '', pathname: '' })
-const carried = seatInAddress(location.hash),
-  kept = keptSeat(code)
+const carried = seatInAddress(location.hash)
+const kept = keptSeat(code)
 
 /** Who has neither seat nor name in this browser gets both on the join page. */
 function play(seat: KeptSeat | null): void {

@@ -12,8 +12,8 @@ export function Mates({ game, note, rest = texts.keepOpen }: { game: Game; note:
           <b class="mates-cluster">{place.cluster}</b>
           <ul>
             {place.seats.map(seat => {
-              const own = seat.node === place.node,
-                free = seat.student === ''
+              const own = seat.node === place.node
+              const free = seat.student === ''
               return (
                 <li>
                   <NodeGlyph

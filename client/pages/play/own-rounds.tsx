@@ -31,8 +31,8 @@ interface SeatsWork {
 
 /** The student's work, kept up to date; null until the server has told it. A page calls this once. */
 export function useOwnWork({ code }: Game): SeatsWork | null {
-  const token = tokenIn(code) ?? '',
-    own = usePolled(askOwnWork, { code, key: token }, ASK_EVERY_MS).value
+  const token = tokenIn(code) ?? ''
+  const own = usePolled(askOwnWork, { code, key: token }, ASK_EVERY_MS).value
   return own === null ? null : { code, token, own }
 }
 

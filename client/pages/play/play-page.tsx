@@ -81,10 +81,10 @@ function Waiting({ game, text }: { game: Game; text: string }) {
 
 /** `/play`: the phase of the class, and between rounds the questions before or after the course over it. */
 export function PlayPage({ game }: { game: Game }) {
-  const told = game.student.survey.value,
-    part = useLoaded(() => (told === null ? undefined : import('./survey/survey.tsx')), [told === null])
-  const phase = game.link.lobby.value?.phase,
-    isFree = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
+  const told = game.student.survey.value
+  const part = useLoaded(() => (told === null ? undefined : import('./survey/survey.tsx')), [told === null])
+  const phase = game.link.lobby.value?.phase
+  const isFree = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
   return (
     <>
       {told !== null && part !== null && isFree && <part.Survey game={game} told={told} />}
@@ -95,11 +95,11 @@ export function PlayPage({ game }: { game: Game }) {
 
 /** What the student sees in every phase of the class. */
 function InPhase({ game }: { game: Game }) {
-  const lobby = game.link.lobby.value,
-    seat = game.student.seat.value
+  const lobby = game.link.lobby.value
+  const seat = game.student.seat.value
   // Who comes in the middle of a round has seen no briefing.
-  const briefed = useRef(false),
-    plays = lobby?.phase === 'round' && seat?.round === lobby.round
+  const briefed = useRef(false)
+  const plays = lobby?.phase === 'round' && seat?.round === lobby.round
   if (lobby?.phase === 'briefing') briefed.current = true
   useEffect(() => {
     if (plays && !briefed.current) game.student.say(texts.cameLate, 'info')

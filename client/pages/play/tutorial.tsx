@@ -15,12 +15,12 @@ import './tutorial.css'
 
 const words = texts.tutorial
 const mission = tutorialMission as unknown as Scenario
-const SEED = 7,
-  NODES = 3,
-  DURATION_MS = 20 * 60_000
+const SEED = 7
+const NODES = 3
+const DURATION_MS = 20 * 60_000
 /** A pause lasts at most 45 s; the slow one is paused anew before it wakes up by itself. */
-const PAUSE_MS = 45_000,
-  PAUSE_AGAIN_MS = 40_000
+const PAUSE_MS = 45_000
+const PAUSE_AGAIN_MS = 40_000
 
 function begin(name: string): LocalGame {
   const settings: Settings = {
@@ -41,8 +41,8 @@ function begin(name: string): LocalGame {
 export function Tutorial({ name, onClose }: { name: string; onClose: (done: boolean) => void }) {
   const { game, link } = useMemo(() => begin(name), [])
   const [progress, setProgress] = useState<Progress>(BEGIN)
-  const at = useRef(BEGIN),
-    paused = useRef<{ node: string; atMs: number; n: number } | null>(null)
+  const at = useRef(BEGIN)
+  const paused = useRef<{ node: string; atMs: number; n: number } | null>(null)
   useEffect(() => () => game.close(), [])
 
   const stop = (node: string): void => {
@@ -77,9 +77,9 @@ export function Tutorial({ name, onClose }: { name: string; onClose: (done: bool
   }, [])
 
   if (seat === null) return null
-  const [title = '', note = ''] = words.steps[progress.step],
-    n = STEPS.indexOf(progress.step) + 1,
-    done = progress.step === 'done'
+  const [title = '', note = ''] = words.steps[progress.step]
+  const n = STEPS.indexOf(progress.step) + 1
+  const done = progress.step === 'done'
   return (
     <Round
       game={game}

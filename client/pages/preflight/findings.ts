@@ -76,9 +76,9 @@ const slowMs = 400
 const framesPerSecondMin = 15
 /** Networks cut a line after a set time, give or take this. */
 const cutMarginMs = 3_000
-const heldUpMsMax = 1_500,
-  jumpMsMax = 1_000,
-  wrongMsMax = 60_000
+const heldUpMsMax = 1_500
+const jumpMsMax = 1_000
+const wrongMsMax = 60_000
 
 const finding = (
   verdict: Finding['verdict'],
@@ -93,10 +93,10 @@ export function lineFinding(
   host: string,
   done: boolean,
 ): Finding {
-  const words = texts.line,
-    sorted = [...roundTripsMs].sort((a, b) => a - b),
-    median = sorted[sorted.length >> 1],
-    worstMs = Math.max(waitsMs, sorted.at(-1) ?? 0)
+  const words = texts.line
+  const sorted = [...roundTripsMs].sort((a, b) => a - b)
+  const median = sorted[sorted.length >> 1]
+  const worstMs = Math.max(waitsMs, sorted.at(-1) ?? 0)
   const figures = median === undefined ? null : words.figures(String(Math.round(median)), String(Math.round(worstMs)))
   const cut = finding('bad', words.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), words.askCut(host), figures)
   switch (state) {
@@ -141,8 +141,8 @@ export const lineNeedsMs = ({ state, openMs, cutAfterMs }: LineSeen): number =>
 
 /** `line`: what was found of the connection. Where that fails, it says why, and joining has nothing to add. */
 function joinFinding({ state, why, lacks, keepsNothing }: JoinSeen, line: Finding, done: boolean): Finding {
-  const words = texts.join,
-    another = boot.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari)
+  const words = texts.join
+  const another = boot.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari)
   if (lacks.length > 0) return finding('bad', boot.lacks(lacks.join(', ')), another)
   if (state === 'failed') return finding('bad', words.failed, another, why)
   if (state === 'proxy') return finding('bad', words.proxy, why)
@@ -161,16 +161,16 @@ export function pictureFinding({ renderer, framesPerSecond, failed }: PictureSee
   if (done && renderer === null) return finding('untested', words.late, words.askLate)
   if (renderer === null || framesPerSecond === null)
     return finding(done ? 'fair' : 'measuring', done ? words.slow : words.loading, done ? words.askSlow : null)
-  const figures = words.figures(String(Math.round(framesPerSecond)), words.how[renderer]),
-    isSlow = framesPerSecond < framesPerSecondMin
+  const figures = words.figures(String(Math.round(framesPerSecond)), words.how[renderer])
+  const isSlow = framesPerSecond < framesPerSecondMin
   return done
     ? finding(isSlow ? 'fair' : 'good', isSlow ? words.slow : words.good, isSlow ? words.askSlow : null, figures)
     : finding('measuring', words.counting, null, figures)
 }
 
 export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen, done: boolean): Finding {
-  const words = texts.clock,
-    figures = aheadMs === null ? words.unknown : words.figures(inSeconds(Math.abs(aheadMs), 'whole'))
+  const words = texts.clock
+  const figures = aheadMs === null ? words.unknown : words.figures(inSeconds(Math.abs(aheadMs), 'whole'))
   if (!done) return finding('measuring', words.watching, null, aheadMs === null ? null : figures)
   if (wasAway) return finding('fair', words.away, words.askAway, figures)
   // A laptop that slept held its page up too: the jump says more.

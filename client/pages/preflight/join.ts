@@ -48,8 +48,8 @@ async function join(givenUp: AbortSignal): Promise<void> {
 
 /** Joins by the game's own way in. Gives what was seen so far, and a way to stop. */
 export function tryJoin(): { seen(): JoinSeen; stop(): void } {
-  const mine = new AbortController(),
-    late = setTimeout(() => mine.abort(), joinMsMax)
+  const mine = new AbortController()
+  const late = setTimeout(() => mine.abort(), joinMsMax)
   let seen: JoinSeen = { state: 'joining', why: '', lacks: lacking(), keepsNothing: keepsNothing() }
   join(mine.signal).then(
     () => (seen = { ...seen, state: 'joined' }),

@@ -40,16 +40,16 @@ function Part({ title, finding: { verdict, says, figures, ask } }: { title: stri
 
 /** One test, from its first question to its result. */
 function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void }) {
-  const stage = useRef<HTMLDivElement>(null),
-    [seen, setSeen] = useState<Seen>(NOTHING_SEEN),
-    [leftMs, setLeftMs] = useState(lengthMs)
+  const stage = useRef<HTMLDivElement>(null)
+  const [seen, setSeen] = useState<Seen>(NOTHING_SEEN)
+  const [leftMs, setLeftMs] = useState(lengthMs)
   useEffect(() => {
     if (stage.current === null) return
-    const line = tryLine(),
-      join = tryJoin(),
-      clock = watchClock(),
-      picture = watchPicture(stage.current, keptTheme()),
-      startMs = performance.now()
+    const line = tryLine()
+    const join = tryJoin()
+    const clock = watchClock()
+    const picture = watchPicture(stage.current, keptTheme())
+    const startMs = performance.now()
     const stop = (): void => {
       clearInterval(timer)
       line.stop()
@@ -58,8 +58,8 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
       picture.stop()
     }
     const timer = setInterval(() => {
-      const now = { line: line.seen(), join: join.seen(), clock: clock.seen(), picture: picture.seen() },
-        isOpen = now.line.state === 'open' || now.line.state === 'opening'
+      const now = { line: line.seen(), join: join.seen(), clock: clock.seen(), picture: picture.seen() }
+      const isOpen = now.line.state === 'open' || now.line.state === 'opening'
       const left = Math.max(
         0,
         lineNeedsMs(now.line),
@@ -71,9 +71,9 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
     }, lookMs)
     return stop
   }, [])
-  const done = leftMs === 0,
-    findings = findingsOf(seen, location.host, done),
-    overall = overallOf(findings)
+  const done = leftMs === 0
+  const findings = findingsOf(seen, location.host, done)
+  const overall = overallOf(findings)
   return (
     <main class="preflight-main">
       <div class="preflight-head">

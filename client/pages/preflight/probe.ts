@@ -5,8 +5,8 @@ import { pathTo } from '../../link/page/paths.ts'
 
 /** The server answers a request for this to every page, and notes it nowhere. */
 const anyAnswer = pathTo('/api/addresses')
-const answerMsMax = 8_000,
-  openMsMax = 6_000
+const answerMsMax = 8_000
+const openMsMax = 6_000
 /** Between two questions, in ms; the game itself asks less often. */
 const everyMs = 200
 /**
@@ -15,8 +15,8 @@ const everyMs = 200
  */
 const unansweredMax = 10
 /** After a cut the server is asked so often, and for so long: one that restarts is back sooner. */
-const backEveryMs = 1_500,
-  backMsMax = 20_000
+const backEveryMs = 1_500
+const backMsMax = 20_000
 
 /**
  * Asks the server something by HTTP, and gives its clock, in ms since 1970 and right to half a second; null when nobody
@@ -25,8 +25,8 @@ const backEveryMs = 1_500,
 export async function serverClock(): Promise<{ atMs: number; aheadMs: number | null } | null> {
   const askedMs = Date.now()
   try {
-    const answer = await fetch(anyAnswer, { cache: 'no-store', signal: AbortSignal.timeout(answerMsMax) }),
-      said = Date.parse(answer.headers.get('date') ?? '')
+    const answer = await fetch(anyAnswer, { cache: 'no-store', signal: AbortSignal.timeout(answerMsMax) })
+    const said = Date.parse(answer.headers.get('date') ?? '')
     // Whatever answers in the server's place, such as a page to log into the network, is not the server.
     if (!answer.ok || answer.headers.get('content-type')?.includes('json') !== true) return null
     const atMs = (askedMs + Date.now()) / 2
@@ -41,18 +41,18 @@ export async function serverClock(): Promise<{ atMs: number; aheadMs: number | n
  * network cuts it again. Gives what was seen so far, and a way to stop.
  */
 export function tryLine(): { seen(): LineSeen; stop(): void } {
-  const roundTripsMs: number[] = [],
-    asked = new Map<number, number>()
-  let state: LineSeen['state'] = 'opening',
-    openedMs = 0,
-    endedMs = 0,
-    n = 0,
-    line: WebSocket | null = null,
-    cutAfterMs: number | null = null,
-    stopped = false
-  let asking: ReturnType<typeof setInterval> | undefined,
-    late: ReturnType<typeof setTimeout> | undefined,
-    back: ReturnType<typeof setTimeout> | undefined
+  const roundTripsMs: number[] = []
+  const asked = new Map<number, number>()
+  let state: LineSeen['state'] = 'opening'
+  let openedMs = 0
+  let endedMs = 0
+  let n = 0
+  let line: WebSocket | null = null
+  let cutAfterMs: number | null = null
+  let stopped = false
+  let asking: ReturnType<typeof setInterval> | undefined
+  let late: ReturnType<typeof setTimeout> | undefined
+  let back: ReturnType<typeof setTimeout> | undefined
   const end = (next: LineSeen['state']): void => {
     clearInterval(asking)
     clearTimeout(late)
@@ -78,8 +78,8 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
       asking = setInterval(ask, everyMs)
     }
     line.onmessage = ({ data }) => {
-      const number = data instanceof ArrayBuffer ? numberOf(data) : 0,
-        sentMs = asked.get(number)
+      const number = data instanceof ArrayBuffer ? numberOf(data) : 0
+      const sentMs = asked.get(number)
       if (sentMs !== undefined) roundTripsMs.push(performance.now() - sentMs)
       asked.delete(number)
     }
@@ -115,8 +115,8 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
   })
   return {
     seen: () => {
-      const nowMs = endedMs === 0 ? performance.now() : endedMs,
-        [oldestMs = nowMs] = asked.values()
+      const nowMs = endedMs === 0 ? performance.now() : endedMs
+      const [oldestMs = nowMs] = asked.values()
       return {
         state,
         roundTripsMs,

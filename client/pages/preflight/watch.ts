@@ -9,13 +9,13 @@ const settleMs = 4_000
 
 /** Watches the clock and the page's timers until it is stopped. */
 export function watchClock(): { seen(): ClockSeen; stop(): void } {
-  const difference = (): number => Date.now() - performance.now(),
-    first = difference()
-  let aheadMs: number | null = null,
-    jumpedMs = 0,
-    heldUpMs = 0,
-    wasAway = document.hidden,
-    lastMs = performance.now()
+  const difference = (): number => Date.now() - performance.now()
+  const first = difference()
+  let aheadMs: number | null = null
+  let jumpedMs = 0
+  let heldUpMs = 0
+  let wasAway = document.hidden
+  let lastMs = performance.now()
   void serverClock().then(answer => {
     aheadMs = answer?.aheadMs ?? null
   })
@@ -50,14 +50,14 @@ function calmScene(): StageScene {
 
 /** Draws the game's own picture into `host` and counts its frames, as long as somebody may look. */
 export function watchPicture(host: HTMLElement, theme: 'dark' | 'light'): { seen(): PictureSeen; stop(): void } {
-  let stage: StageHandle | null = null,
-    failed = false,
-    stopped = false,
-    frames = 0,
-    countedMs = 0,
-    lastMs: number | null = null,
-    startMs = 0,
-    asked = 0
+  let stage: StageHandle | null = null
+  let failed = false
+  let stopped = false
+  let frames = 0
+  let countedMs = 0
+  let lastMs: number | null = null
+  let startMs = 0
+  let asked = 0
   const frame = (nowMs: number): void => {
     // Time in which the page was hidden had no frames to count.
     if (lastMs !== null && nowMs - startMs > settleMs) {

@@ -95,9 +95,9 @@ export function PrivacyPage() {
 
 /** The classes whose keys this browser holds, the one that the address names opened. */
 function Classes() {
-  const [classes, setClasses] = useState(heldClasses),
-    [open, setOpen] = useState(() => (isCode(location.hash.slice(1)) ? location.hash.slice(1) : '')),
-    [said, setSaid] = useState('')
+  const [classes, setClasses] = useState(heldClasses)
+  const [open, setOpen] = useState(() => (isCode(location.hash.slice(1)) ? location.hash.slice(1) : ''))
+  const [said, setSaid] = useState('')
   // Who comes from a report is led to its class, which is there only now.
   useEffect(() => {
     if (open !== '') document.getElementById(open)?.scrollIntoView()

@@ -126,8 +126,8 @@ async function textOf(response: Response, progress: (share: number | null, bytes
   // A compressed body is longer than its Content-Length says: then there is no share to tell.
   const length = response.headers.has('content-encoding') ? NaN : Number(response.headers.get('content-length') ?? NaN)
   const decoder = new TextDecoder()
-  let text = '',
-    bytes = 0
+  let text = ''
+  let bytes = 0
   for (;;) {
     const part = await reader.read().catch(() => {
       throw new Failed(texts.failed.network, true)

@@ -10,9 +10,9 @@ import { ownPath } from '../../link/page/paths.ts'
 
 /** The report page: on a recording of the server's by its address, or on a file of this computer. */
 export function App() {
-  const id = idOf(ownPath()),
-    [making, setMaking] = useState<Making | null>(null),
-    running = useRef<AbortController | null>(null)
+  const id = idOf(ownPath())
+  const [making, setMaking] = useState<Making | null>(null)
+  const running = useRef<AbortController | null>(null)
   const begin = (source: string | File): void => {
     running.current?.abort()
     const mine = new AbortController()
@@ -32,8 +32,8 @@ export function App() {
   }, [])
   useFileDrop(begin)
   if (making?.state === 'ready') return <Document key={making.loaded.stem} loaded={making.loaded} />
-  const failed = making?.state === 'failed' ? making : null,
-    waiting = (id !== null && failed === null) || making?.state === 'waiting'
+  const failed = making?.state === 'failed' ? making : null
+  const waiting = (id !== null && failed === null) || making?.state === 'waiting'
   return (
     <div class="report">
       <TopBar left={<b>{texts.title}</b>} />

@@ -16,10 +16,10 @@ export interface WholeClass {
 /** Loads the other clusters of a round once they are `wanted`. What came stays. */
 export function useClass(first: Loaded, wanted: boolean): WholeClass {
   const [reports, setReports] = useState<ReadonlyMap<string, Loaded>>(
-      new Map(first.id === null ? [] : [[first.id, first]]),
-    ),
-    [failed, setFailed] = useState<ReadonlyMap<string, string>>(new Map()),
-    [progress, setProgress] = useState<string | null>(null)
+    new Map(first.id === null ? [] : [[first.id, first]]),
+  )
+  const [failed, setFailed] = useState<ReadonlyMap<string, string>>(new Map())
+  const [progress, setProgress] = useState<string | null>(null)
   const clusters = first.about?.clusters ?? []
   useEffect(() => {
     if (!wanted) return

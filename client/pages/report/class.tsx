@@ -67,10 +67,10 @@ export function ClassView({
   progress: string | null
   failed: readonly string[]
 }) {
-  const reports = loaded.map(({ report }) => report),
-    [first] = loaded,
-    sums = rowOf(reports),
-    kept = columns.map((_, at) => sums[at] !== null)
+  const reports = loaded.map(({ report }) => report)
+  const [first] = loaded
+  const sums = rowOf(reports)
+  const kept = columns.map((_, at) => sums[at] !== null)
   const row = (values: readonly (string | null)[]) =>
     values.map(
       (value, at) => kept[at] && <td key={columns[at]}>{value ?? <span class="quiet">{all.nothing}</span>}</td>,

@@ -23,9 +23,9 @@ const breachesMost = 60
 
 /** The report on a cluster. */
 export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node: NodeId) => void }) {
-  const { report, id, scenario, par } = loaded,
-    { nodes, level, seed, endMs } = report,
-    seats = namedSeats(loaded)
+  const { report, id, scenario, par } = loaded
+  const { nodes, level, seed, endMs } = report
+  const seats = namedSeats(loaded)
   return (
     <>
       <Heading
@@ -115,9 +115,10 @@ export function Warnings({ report }: { report: Report }) {
 
 /** What the first of them is made of. */
 function HowEarned({ report, scenario, withPar }: { report: Report; scenario: Scenario; withPar: boolean }) {
-  const { right, wrong, wrongCosts, degraded = 0, forfeited } = report.figures.earned,
-    { figure } = scenario.pay,
-    paid = figure === undefined ? texts.paid.customers(right) : texts.paid.figure(scenario.figures[figure]?.title ?? '')
+  const { right, wrong, wrongCosts, degraded = 0, forfeited } = report.figures.earned
+  const { figure } = scenario.pay
+  const paid =
+    figure === undefined ? texts.paid.customers(right) : texts.paid.figure(scenario.figures[figure]?.title ?? '')
   return (
     <p class="quiet">
       {texts.paid.how(paid, wrong, wrongCosts)} {degraded > 0 && common.degraded(degraded)}{' '}
@@ -129,21 +130,21 @@ function HowEarned({ report, scenario, withPar }: { report: Report; scenario: Sc
 /** The few figures that one looks for first. */
 export function Glance({ reports, par = null }: { reports: readonly Report[]; par?: Par | null }) {
   const lines = new Map(
-      figureGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
-    ),
-    quality = qualityTogether(reports),
-    [only] = reports
+    figureGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
+  )
+  const quality = qualityTogether(reports)
+  const [only] = reports
   const item = (
     label: string,
     key: string,
     note: string | null = null,
   ): { label: string; value: string; note: string | null } | null => {
-    const line = lines.get(key),
-      value = line === undefined ? null : valueText(line)
+    const line = lines.get(key)
+    const value = line === undefined ? null : valueText(line)
     return value === null ? null : { label, value, note }
   }
-  const count = (key: string): number => lines.get(key)?.value ?? 0,
-    breaches = reports.reduce((sum, one) => sum + one.breaches.length, 0)
+  const count = (key: string): number => lines.get(key)?.value ?? 0
+  const breaches = reports.reduce((sum, one) => sum + one.breaches.length, 0)
   const items = [
     item(texts.earned, 'earned', par === null ? null : texts.par(par.total, par.low, par.high)),
     item(texts.inTime, 'inTime', texts.of(count('answered'), count('asked') - count('open') - count('excused'))),

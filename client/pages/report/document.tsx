@@ -27,17 +27,17 @@ export function firstView(hash: string, seats: readonly NamedSeat[]): View {
 
 /** A report with all that one can do with it. */
 export function Document({ loaded }: { loaded: Loaded }) {
-  const { about, id } = loaded,
-    seats = namedSeats(loaded),
-    [view, setView] = useState<View>(() => firstView(location.hash, seats)),
-    [each, setEach] = useState(false),
-    [saving, setSaving] = useState(false)
+  const { about, id } = loaded
+  const seats = namedSeats(loaded)
+  const [view, setView] = useState<View>(() => firstView(location.hash, seats))
+  const [each, setEach] = useState(false)
+  const [saving, setSaving] = useState(false)
   // Whoever may read everybody's name teaches the class, and may look at all of it.
-  const clusters = about?.clusters ?? [],
-    teaches = about?.viewer === 'instructor',
-    whole = useClass(loaded, teaches && view === 'class')
-  const shown = view === 'class' ? whole.loaded : [loaded],
-    stem = view === 'class' ? `${loaded.stem}-class` : loaded.stem
+  const clusters = about?.clusters ?? []
+  const teaches = about?.viewer === 'instructor'
+  const whole = useClass(loaded, teaches && view === 'class')
+  const shown = view === 'class' ? whole.loaded : [loaded]
+  const stem = view === 'class' ? `${loaded.stem}-class` : loaded.stem
   const students = shown.flatMap(one =>
     namedSeats(one)
       .filter(({ seat }) => seat.playedBy !== 'bot')
@@ -53,8 +53,8 @@ export function Document({ loaded }: { loaded: Loaded }) {
     show({ node })
     paper.current?.focus({ preventScroll: true })
   }
-  const at = typeof view === 'object' ? view.node : view,
-    own = seats.find(({ seat }) => seat.node === at)
+  const at = typeof view === 'object' ? view.node : view
+  const own = seats.find(({ seat }) => seat.node === at)
   return (
     <div class="report">
       <TopBar

@@ -27,8 +27,8 @@ export function FigureCards({ reports }: { reports: readonly Report[] }) {
     <div class="report-cards">
       {figureGroups(reports, reportWords).map(({ key, title, lines }) => {
         // One reason for all of them is said once.
-        const [why] = lines.map(line => line.why),
-          same = why !== null && why !== undefined && lines.every(line => line.why === why)
+        const [why] = lines.map(line => line.why)
+        const same = why !== null && why !== undefined && lines.every(line => line.why === why)
         return (
           <section key={key} class="report-card">
             <h3>{title}</h3>

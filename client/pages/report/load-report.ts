@@ -44,8 +44,8 @@ export async function loadReport(
   signal: AbortSignal,
   withPar = false,
 ): Promise<void> {
-  const id = typeof source === 'string' ? source : null,
-    about = id === null ? Promise.resolve(null) : askAbout(id)
+  const id = typeof source === 'string' ? source : null
+  const about = id === null ? Promise.resolve(null) : askAbout(id)
   const come: { ready: Extract<Loading, { state: 'ready' }> | null } = { ready: null }
   const hear = (now: Loading): void => {
     if (now.state === 'ready') come.ready = now
@@ -57,13 +57,17 @@ export async function loadReport(
   if (ready === null) return
   try {
     tell({ state: 'waiting', words: texts.reckoning })
-    const { round, name } = ready,
-      report = await inSlices(reportSteps(round.replayed, round.scenario, { breachSentence }), signal, () => undefined)
-    const { replayed, scenario } = round,
-      par =
-        withPar && !replayed.fromCache
-          ? await inSlices(parSteps(originOf(scenario, replayed, 0)), signal, () => undefined)
-          : null
+    const { round, name } = ready
+    const report = await inSlices(
+      reportSteps(round.replayed, round.scenario, { breachSentence }),
+      signal,
+      () => undefined,
+    )
+    const { replayed, scenario } = round
+    const par =
+      withPar && !replayed.fromCache
+        ? await inSlices(parSteps(originOf(scenario, replayed, 0)), signal, () => undefined)
+        : null
     const selfAt = selvesOf(
       round,
       report.seats.flatMap(({ seat, node, quality }) =>

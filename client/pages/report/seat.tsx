@@ -14,11 +14,11 @@ const breachesMost = 8
 
 /** The report on one seat, to be handed to whoever played it. */
 export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own: NamedSeat }) {
-  const { report, id, scenario, selfAt, par } = loaded,
-    { node, quality, spans } = seat,
-    earned = report.figures.earned.seats[seat.seat],
-    parHere = par?.seats[seat.seat],
-    breaches = report.breaches.filter(({ fact }) => seat.breaches.some(one => one.fact === fact))
+  const { report, id, scenario, selfAt, par } = loaded
+  const { node, quality, spans } = seat
+  const earned = report.figures.earned.seats[seat.seat]
+  const parHere = par?.seats[seat.seat]
+  const breaches = report.breaches.filter(({ fact }) => seat.breaches.some(one => one.fact === fact))
   const who = (playedBy: 'student' | 'bot'): string => reportWords.playedBy[playedBy]
   return (
     <article class="report-seat">

@@ -18,8 +18,8 @@ export function SeatTable({
   clusters?: boolean
   onSeat?: (node: NodeId) => void
 }) {
-  const names = rows.some(({ name }) => name !== null),
-    asked = rows.some(({ report }) => report.figures.customers !== null)
+  const names = rows.some(({ name }) => name !== null)
+  const asked = rows.some(({ report }) => report.figures.customers !== null)
   const heads = [
     ...(clusters ? [texts.wholeClass.cluster] : []),
     columns.node,

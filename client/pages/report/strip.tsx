@@ -12,9 +12,9 @@ export function LatencyStrip({ customers: { tookMs, latencyMs } }: { customers: 
   if (mostMs === 0) return null
   const marks: { at: number; labels: string[]; ms: number }[] = []
   for (const percent of PERCENTILES) {
-    const ms = latencyMs[`${percent}`] ?? 0,
-      at = ms / mostMs,
-      last = marks.at(-1)
+    const ms = latencyMs[`${percent}`] ?? 0
+    const at = ms / mostMs
+    const last = marks.at(-1)
     if (last !== undefined && at - last.at < ROOM) last.labels.push(`p${percent}`)
     else marks.push({ at, labels: [`p${percent}`], ms })
   }

@@ -8,11 +8,11 @@ export type ReadAddress = SheetAddress & { unknown?: string }
 
 /** Reads what `sheetPath` wrote. A part that makes no sense is left out. */
 export function addressIn(search: string): ReadAddress {
-  const asked = new URLSearchParams(search),
-    whole = (name: string): number | undefined =>
-      /^\d{1,15}$/.test(asked.get(name) ?? '') ? Number(asked.get(name)) : undefined,
-    [code, sheet, homework] = [cleanCode(asked.get('class') ?? ''), asked.get('sheet'), asked.get('homework')],
-    word = occasionOf(homework === null ? { round: whole('round') ?? -1 } : { homework })
+  const asked = new URLSearchParams(search)
+  const whole = (name: string): number | undefined =>
+    /^\d{1,15}$/.test(asked.get(name) ?? '') ? Number(asked.get(name)) : undefined
+  const [code, sheet, homework] = [cleanCode(asked.get('class') ?? ''), asked.get('sheet'), asked.get('homework')]
+  const word = occasionOf(homework === null ? { round: whole('round') ?? -1 } : { homework })
   return {
     code: code === '' ? undefined : code,
     ...(isSheetId(sheet) ? { sheet } : sheet === null ? {} : { unknown: sheet.slice(0, 40) }),

@@ -42,9 +42,9 @@ function WhyAlone({ sitter, code = '' }: { sitter: Sitter; code: string | undefi
 
 /** One worksheet, or the list of all. */
 export function App({ address }: { address: ReadAddress }) {
-  const [tries, setTries] = useState(0),
-    opened = useLoaded(() => open(address), [tries]),
-    again = <Button onClick={() => setTries(tries + 1)}>{texts.again}</Button>
+  const [tries, setTries] = useState(0)
+  const opened = useLoaded(() => open(address), [tries])
+  const again = <Button onClick={() => setTries(tries + 1)}>{texts.again}</Button>
   useEffect(() => {
     const timer = opened?.is === 'unanswered' ? setTimeout(() => setTries(tries + 1), ASK_AGAIN_MS) : undefined
     return () => clearTimeout(timer)
@@ -60,8 +60,8 @@ export function App({ address }: { address: ReadAddress }) {
         </div>
       </Frame>
     )
-  const { sitter, sheet } = opened,
-    why = <WhyAlone sitter={sitter} code={address.code} />
+  const { sitter, sheet } = opened
+  const why = <WhyAlone sitter={sitter} code={address.code} />
   return sheet === null ? (
     <SheetList sitter={sitter} address={address}>
       {address.unknown !== undefined && <Notice kind="error">{texts.unknown(address.unknown)}</Notice>}

@@ -21,9 +21,9 @@ export interface ClassNow {
 }
 
 export function useClassNow({ code, sheet, untilMs }: SheetAddress): ClassNow {
-  const [news, setNews] = useState<ClassNews | null>(null),
-    [wasShown, setWasShown] = useState(untilMs !== undefined),
-    isShown = news?.sheets.some(one => one === sheet) === true
+  const [news, setNews] = useState<ClassNews | null>(null)
+  const [wasShown, setWasShown] = useState(untilMs !== undefined)
+  const isShown = news?.sheets.some(one => one === sheet) === true
   useEffect(() => (code === undefined ? undefined : hearClass(code, setNews)), [code])
   useEffect(() => {
     if (isShown) setWasShown(true)
@@ -40,9 +40,9 @@ interface BackProps {
 
 /** Says when the class wants the student back, or the sheet is handed in during a class, with the way there. */
 export function BackToClass({ code, now: { news, hasGoneOn, untilMs }, keeper }: BackProps) {
-  const head = keeper.head.value,
-    isHanded = head !== null && head.handed !== null && !head.hasDraft && !keeper.isAhead.value,
-    why = news?.calls ?? (hasGoneOn ? 'goneOn' : isHanded && (news !== null || untilMs !== null) ? 'handed' : null)
+  const head = keeper.head.value
+  const isHanded = head !== null && head.handed !== null && !head.hasDraft && !keeper.isAhead.value
+  const why = news?.calls ?? (hasGoneOn ? 'goneOn' : isHanded && (news !== null || untilMs !== null) ? 'handed' : null)
   const goBack = async (): Promise<void> => {
     // A draft that the browser holds need not wait for a slow server.
     const saved = keeper.save()

@@ -67,15 +67,15 @@ export async function openSheet(
     const begun = freshOf(sheet, handed === null ? beginWork(sheet) : await beginAlone(sheet, handed), address.question)
     return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, draftSlot('', sheet), null), occasion: null }
   }
-  const { access, own } = sitter,
-    rounds = await askRounds(access.code, access.key),
-    played = typeof rounds === 'string' ? null : rounds,
-    occasion = address.occasion ?? { round: roundMeant(sheet, own, played ?? []) },
-    item: Item = { kind: 'sheet', name: sheet, occasion: occasionOf(occasion) },
-    work = handed === null ? played && (await beginInClass(sheet, access, played)) : await beginAlone(sheet, handed),
-    begun = freshOf(sheet, work, address.question),
-    remote: Remote = { ask: () => askOwnPiece(access, item), writerFrom: base => pieceWriter(access, item, base) },
-    told = await remote.ask()
+  const { access, own } = sitter
+  const rounds = await askRounds(access.code, access.key)
+  const played = typeof rounds === 'string' ? null : rounds
+  const occasion = address.occasion ?? { round: roundMeant(sheet, own, played ?? []) }
+  const item: Item = { kind: 'sheet', name: sheet, occasion: occasionOf(occasion) }
+  const work = handed === null ? played && (await beginInClass(sheet, access, played)) : await beginAlone(sheet, handed)
+  const begun = freshOf(sheet, work, address.question)
+  const remote: Remote = { ask: () => askOwnPiece(access, item), writerFrom: base => pieceWriter(access, item, base) }
+  const told = await remote.ask()
   if (!told.ok) return { is: 'unanswered', reason: told.reason }
   const slot = draftSlot(access.code, `${own.student.id}-${itemKey(item)}`)
   return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, slot, { remote, piece: told.value }), occasion }

@@ -18,9 +18,9 @@ type Replayed = Omit<OwnRound, 'node'>
 
 /** Plays a recording again; null where that fails. Missions and simulation are loaded only now. */
 async function replayOf(source: { id: string } | { text: string }): Promise<Replayed | null> {
-  const loading = import('../replay/load.ts'),
-    loader = await loading.catch(() => null),
-    { signal } = new AbortController()
+  const loading = import('../replay/load.ts')
+  const loader = await loading.catch(() => null)
+  const { signal } = new AbortController()
   let replayed: Replayed | null = null
   const hear = (now: Loading): void => {
     if (now.state !== 'ready') return
@@ -63,7 +63,7 @@ export async function beginInClass(
 export async function beginAlone(sheet: SheetId, text: string): Promise<SheetWork | null> {
   const replayed = await replayOf({ text })
   if (replayed === null) return null
-  const { header } = replayed,
-    node = header.nodes[header.settings.playedBy.indexOf('student')]
+  const { header } = replayed
+  const node = header.nodes[header.settings.playedBy.indexOf('student')]
   return beginWork(sheet, node === undefined ? null : { ...replayed, node })
 }

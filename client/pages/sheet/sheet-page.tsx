@@ -18,15 +18,15 @@ const TIME_SHOWN_MS_MAX = 3_600_000
 
 /** How far the server's clock is ahead of this browser's, in ms: to a second, by the date on an answer. */
 async function serverAheadMs(): Promise<number> {
-  const answer = await fetch(pathTo('/sheet'), { method: 'HEAD', cache: 'no-store' }).catch(() => null),
-    serverMs = Date.parse(answer?.headers.get('date') ?? '')
+  const answer = await fetch(pathTo('/sheet'), { method: 'HEAD', cache: 'no-store' }).catch(() => null)
+  const serverMs = Date.parse(answer?.headers.get('date') ?? '')
   return Number.isNaN(serverMs) ? 0 : serverMs - Date.now()
 }
 
 function TimeLeft({ untilMs }: { untilMs: number }) {
   useTick(1_000)
-  const aheadMs = useLoaded(serverAheadMs, []),
-    leftMs = untilMs - Date.now() - (aheadMs ?? 0)
+  const aheadMs = useLoaded(serverAheadMs, [])
+  const leftMs = untilMs - Date.now() - (aheadMs ?? 0)
   if (aheadMs === null || Math.abs(leftMs) > TIME_SHOWN_MS_MAX) return null
   return leftMs <= 0 ? (
     <span role="status">{texts.timeOver}</span>
@@ -47,10 +47,10 @@ export interface SheetPageProps {
 
 /** One worksheet: on the screen to write in, and the same for the printer. */
 export function SheetPage({ sheet: { keeper, fresh }, address, name, children }: SheetPageProps) {
-  const work = keeper.work.value,
-    { from } = work,
-    { code, isHanded = false } = address,
-    now = useClassNow(address)
+  const work = keeper.work.value
+  const { from } = work
+  const { code, isHanded = false } = address
+  const now = useClassNow(address)
   return (
     <>
       <Frame

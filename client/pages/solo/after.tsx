@@ -37,26 +37,26 @@ export interface AfterProps {
 
 /** After the round: who believed what, what broke, and where to look. */
 export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) {
-  const { mission, nodes } = solo.choice,
-    { hidden } = solo
-  const recording = useMemo(() => solo.soFar(), [solo]),
-    text = (): string => encodeRecording(solo.recording())
-  const quality = useMemo(() => solo.quality(), [solo]),
-    seat = solo.game.student.seat.value
-  const [hasFailed, setFailed] = useState(false),
-    reveal = useReveal(mission, recording, solo.seat, () => setFailed(true)),
-    figures = solo.game.student.figures.value,
-    // In the page itself: a worker's script would have to come from the server.
-    par = useSteps(() => (reveal === null ? null : parStepsOf(mission, recording)), [reveal]),
-    [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
+  const { mission, nodes } = solo.choice
+  const { hidden } = solo
+  const recording = useMemo(() => solo.soFar(), [solo])
+  const text = (): string => encodeRecording(solo.recording())
+  const quality = useMemo(() => solo.quality(), [solo])
+  const seat = solo.game.student.seat.value
+  const [hasFailed, setFailed] = useState(false)
+  const reveal = useReveal(mission, recording, solo.seat, () => setFailed(true))
+  const figures = solo.game.student.figures.value
+  // In the page itself: a worker's script would have to come from the server.
+  const par = useSteps(() => (reveal === null ? null : parStepsOf(mission, recording)), [reveal])
+  const [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
   const [said, setSaid] = useState<string | null>(null)
   const watch = async (hash: string): Promise<void> => {
     const failed = await openReplay(text(), hash)
     if (failed !== null) setSaid(texts[failed])
   }
   const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text()], 'application/jsonl')
-  const broke = worstFirst(solo.breaches),
-    claims = [...new Set(broke.map(({ claim }) => claim))]
+  const broke = worstFirst(solo.breaches)
+  const claims = [...new Set(broke.map(({ claim }) => claim))]
   return (
     <div class="play solo-over">
       <header class="topbar">
@@ -96,8 +96,8 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                 {claims.length === 0 && <p>{solo.score().safety === null ? texts.untried : texts.nothingBroke}</p>}
                 <ul class="solo-broke">
                   {claims.map(claim => {
-                    const all = broke.filter(one => one.claim === claim),
-                      one = all[0]
+                    const all = broke.filter(one => one.claim === claim)
+                    const one = all[0]
                     return one === undefined ? null : (
                       <li key={claim}>
                         <b>{mission.claims[claim]?.words}</b> <span class="quiet">{texts.times(all.length)}</span>

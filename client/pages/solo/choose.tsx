@@ -49,13 +49,13 @@ export function Choose({
         ...choiceIn(location.search, { [offered.id]: offered }),
       },
   )
-  const [seedText, setSeedText] = useState(String(choice.seed)),
-    seed = Number(seedText)
+  const [seedText, setSeedText] = useState(String(choice.seed))
+  const seed = Number(seedText)
   const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
-  const { mission } = choice,
-    stop = stopOf(mission.id),
-    position = positionOf(mission, choice.position),
-    sizes = Array.from({ length: mission.nodes.max - mission.nodes.min + 1 }, (_, at) => mission.nodes.min + at)
+  const { mission } = choice
+  const stop = stopOf(mission.id)
+  const position = positionOf(mission, choice.position)
+  const sizes = Array.from({ length: mission.nodes.max - mission.nodes.min + 1 }, (_, at) => mission.nodes.min + at)
   const wanted = useRef(mission.id)
   const pick = async (id: string): Promise<void> => {
     wanted.current = id

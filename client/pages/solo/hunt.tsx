@@ -53,11 +53,11 @@ interface HuntProps {
 
 /** Who, and what? Answered once; then the truth is told. */
 function Guess({ solo, hidden, onDone }: HuntProps) {
-  const { mission } = solo.choice,
-    peers = solo.link.lobby.value.clusters[0]?.seats.filter(({ here }) => !here).map(({ node }) => node) ?? []
-  const [node, setNode] = useState(''),
-    [belief, setBelief] = useState(''),
-    [done, setDone] = useState(false)
+  const { mission } = solo.choice
+  const peers = solo.link.lobby.value.clusters[0]?.seats.filter(({ here }) => !here).map(({ node }) => node) ?? []
+  const [node, setNode] = useState('')
+  const [belief, setBelief] = useState('')
+  const [done, setDone] = useState(false)
   const idea = (id: string): string => mission.misconceptions[id]?.idea ?? id
   if (done) {
     const clues = solo.diaries.filter(({ isClue }) => isClue).slice(0, CLUES_LEAST)

@@ -27,8 +27,8 @@ export const progressHere = (): Progress => ({ course: followed.value, played: k
  * next of the course. Rejects when the network fails.
  */
 export async function loadOpening(): Promise<Scenario> {
-  const asked = stopOf(new URLSearchParams(location.search).get('mission') ?? ''),
-    stop = asked ?? nextStop(stops, progressHere()) ?? stops[0]
+  const asked = stopOf(new URLSearchParams(location.search).get('mission') ?? '')
+  const stop = asked ?? nextStop(stops, progressHere()) ?? stops[0]
   // A round that this tab has kept is taken up at once.
   const [mission] = await Promise.all([loadMission(stop?.id ?? ''), keptInTab('practice') !== null && loadRounds()])
   assert(mission !== null, 'the course has a mission')

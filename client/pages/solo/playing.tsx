@@ -18,9 +18,9 @@ interface PlayingProps extends AfterProps {
 
 /** The round itself, and what comes after. */
 export function Playing({ solo, keep = keepRound, isWhole = false, ...after }: PlayingProps) {
-  const { game, link } = solo,
-    lobby = link.lobby.value,
-    seat = game.student.seat.value
+  const { game, link } = solo
+  const lobby = link.lobby.value
+  const seat = game.student.seat.value
   useEffect(() => () => game.close(), [game])
   // Nobody plays in a tab that is not seen, and no bot takes over here. The browser may drop such a tab.
   useEffect(() => {

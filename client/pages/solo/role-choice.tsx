@@ -12,8 +12,8 @@ export function roleIn({ mission, role }: Chosen): string | undefined {
 
 /** Which role is practised, and what it does. */
 export function RoleChoice({ choice, onChange }: { choice: Chosen; onChange: (role: string) => void }) {
-  const { roles = {} } = choice.mission.lesson,
-    role = roleIn(choice)
+  const { roles = {} } = choice.mission.lesson
+  const role = roleIn(choice)
   if (role === undefined) return null
   return (
     <div class="solo-short">

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals'
 import { Button, ClockDigits, CodeBoxes, KeyButton, QrCode, Segmented, Slider } from '../../components/index.ts'
 
-const code = signal('K7M'),
-  speed = signal(1),
-  loss = signal(10)
+const code = signal('K7M')
+const speed = signal(1)
+const loss = signal(10)
 const nothing = () => undefined
 
 /** Keys, buttons and inputs. */

@@ -2,8 +2,8 @@ import { signal } from '@preact/signals'
 import { Button, Stage } from '../../components/index.ts'
 import { aboveScene, studentScene } from '../../stage/sample.ts'
 
-const cutting = signal(false),
-  lastCut = signal('none drawn')
+const cutting = signal(false)
+const lastCut = signal('none drawn')
 
 /** The same moment as a student knows it and from above, where a cut can be drawn. */
 export function Stages({ theme }: { theme: 'dark' | 'light' }) {

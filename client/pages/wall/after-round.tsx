@@ -35,19 +35,19 @@ export function AfterRound({
   part: ResultPart | null
   clusters: (pars: ReadonlyMap<string, Par>, next: ComponentChildren) => JSX.Element
 }) {
-  const ids = view.clusters.flatMap(({ recording }) => recording ?? []),
-    mission = scenarios[view.scenario],
-    position = positionOf(mission, view.position),
-    recordings = useRecordings(ids),
-    highlight = useSteps(
-      () =>
-        mission === undefined || recordings === null || position !== undefined
-          ? null
-          : highlightSteps(mission, recordings),
-      [recordings],
-    ),
-    pars = usePars(ids),
-    [step, setStep] = useState(0)
+  const ids = view.clusters.flatMap(({ recording }) => recording ?? [])
+  const mission = scenarios[view.scenario]
+  const position = positionOf(mission, view.position)
+  const recordings = useRecordings(ids)
+  const highlight = useSteps(
+    () =>
+      mission === undefined || recordings === null || position !== undefined
+        ? null
+        : highlightSteps(mission, recordings),
+    [recordings],
+  )
+  const pars = usePars(ids)
+  const [step, setStep] = useState(0)
   useLayoutEffect(() => {
     if (part !== null) setStep(RESULT_PARTS.indexOf(part))
   }, [part])
@@ -59,12 +59,12 @@ export function AfterRound({
     event.preventDefault()
     go(by)
   })
-  const name = NEXT[step] ?? 'toAnswer',
-    next = (
-      <button type="button" class="wall-next" onClick={() => go(1)}>
-        {texts.wall[name]} <small>{texts.wall.space}</small>
-      </button>
-    )
+  const name = NEXT[step] ?? 'toAnswer'
+  const next = (
+    <button type="button" class="wall-next" onClick={() => go(1)}>
+      {texts.wall[name]} <small>{texts.wall.space}</small>
+    </button>
+  )
   if (mission === undefined || recordings?.length === 0) return clusters(pars, null)
   if (name === 'toMoment') return clusters(pars, next)
   if (position !== undefined)

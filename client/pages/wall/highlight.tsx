@@ -45,15 +45,15 @@ export function highlightWords(
 
 /** Two rows, in which nodes that reach each other stand together: a partition is then one tear. */
 function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Spot> {
-  const ids = map.nodes.map(({ id }) => id),
-    r = Math.min(height / 7.6, width / ids.length / 3),
-    sideOf = (id: NodeId): number => ids.findIndex(other => !isParted(map, id, other))
+  const ids = map.nodes.map(({ id }) => id)
+  const r = Math.min(height / 7.6, width / ids.length / 3)
+  const sideOf = (id: NodeId): number => ids.findIndex(other => !isParted(map, id, other))
   return Object.fromEntries(
     ids
       .toSorted((a, b) => sideOf(a) - sideOf(b))
       .map((id, at) => {
-        const across = (at + 0.7) / (ids.length + 0.4),
-          bow = r * 4 * (across - 0.5) ** 2
+        const across = (at + 0.7) / (ids.length + 0.4)
+        const bow = r * 4 * (across - 0.5) ** 2
         // The rows are bowed, so that no link runs through a third node.
         return [id, { x: width * across, y: at % 2 === 0 ? r * 1.8 + bow * 2.2 : height - r * 2.7 - bow / 2, r }]
       }),
@@ -62,25 +62,25 @@ function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Sp
 
 /** The moment, drawn large: what each node was, the tears, and the messages that led to it. */
 export function HighlightPicture({ highlight, mission }: { highlight: Highlight; mission: Scenario }) {
-  const place = useRef<HTMLDivElement>(null),
-    { width, height } = useSize(place),
-    { map } = highlight,
-    spots = spotsOf(map, width, height),
-    breach = highlight.why === 'breach' ? highlight.breach : undefined,
-    witness = highlight.why === 'breach' ? highlight.witness : [],
-    marked = highlight.why === 'blind' ? [highlight.node] : witness.flatMap(({ node }) => node ?? [])
+  const place = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(place)
+  const { map } = highlight
+  const spots = spotsOf(map, width, height)
+  const breach = highlight.why === 'breach' ? highlight.breach : undefined
+  const witness = highlight.why === 'breach' ? highlight.witness : []
+  const marked = highlight.why === 'blind' ? [highlight.node] : witness.flatMap(({ node }) => node ?? [])
   return (
     <div class="highlight" ref={place}>
       <TrueMapPicture map={map} spots={spots} width={width} height={height} marked={marked}>
         {highlight.why === 'breach' &&
           highlight.arrows.map(({ from, to, body, atMs }) => {
-            const a = spots[from],
-              b = spots[to],
-              spec = mission.messages[body.kind]
+            const a = spots[from]
+            const b = spots[to]
+            const spec = mission.messages[body.kind]
             if (a === undefined || b === undefined || spec === undefined) return null
-            const tail = between(a, b, 0.04),
-              tip = between(a, b, 0.94),
-              { x, y } = between(a, b, 0.4)
+            const tail = between(a, b, 0.04)
+            const tip = between(a, b, 0.94)
+            const { x, y } = between(a, b, 0.4)
             return (
               <g class="highlight-arrow">
                 <line x1={tail.x} y1={tail.y} x2={tip.x} y2={tip.y} />
@@ -104,11 +104,11 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
           })}
       </TrueMapPicture>
       {map.nodes.map(({ id, words, state }) => {
-        const { x = 0, y = 0, r = 0 } = spots[id] ?? {},
-          own = witness.filter(({ node }) => node === id),
-          deed =
-            own.findLast(({ kind }) => kind === 'acted' || kind === 'replied') ??
-            own.findLast(fact => fact.kind === 'stored' && (mission.tellFact?.(fact, breach) ?? null) !== null)
+        const { x = 0, y = 0, r = 0 } = spots[id] ?? {}
+        const own = witness.filter(({ node }) => node === id)
+        const deed =
+          own.findLast(({ kind }) => kind === 'acted' || kind === 'replied') ??
+          own.findLast(fact => fact.kind === 'stored' && (mission.tellFact?.(fact, breach) ?? null) !== null)
         return (
           <b key={id} style={{ left: `${x}px`, top: `${y + r * 1.62}px` }}>
             {deed !== undefined ? (

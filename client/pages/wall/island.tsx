@@ -40,21 +40,21 @@ export function wrongIn(
   mission: Scenario | undefined,
 ): Said[] {
   const breaches = broken.map((breach, at) => ({
-      kind: 'is-breach' as const,
-      text: mission === undefined ? breach.claim : breachSentence(breach, mission),
-      again: broken.findIndex(({ claim }) => claim === breach.claim) < at,
-    })),
-    missed = Object.entries(mission?.figures ?? {}).flatMap(([id, figure]): Said[] => {
-      const value = figures?.[id] ?? null
-      return meets(figure, value) === false
-        ? [
-            {
-              kind: 'is-missed',
-              text: `${figure.title}: ${figureText({ unit: figure.unit, value }, '')}, ${objectiveText(figure)}`,
-            },
-          ]
-        : []
-    })
+    kind: 'is-breach' as const,
+    text: mission === undefined ? breach.claim : breachSentence(breach, mission),
+    again: broken.findIndex(({ claim }) => claim === breach.claim) < at,
+  }))
+  const missed = Object.entries(mission?.figures ?? {}).flatMap(([id, figure]): Said[] => {
+    const value = figures?.[id] ?? null
+    return meets(figure, value) === false
+      ? [
+          {
+            kind: 'is-missed',
+            text: `${figure.title}: ${figureText({ unit: figure.unit, value }, '')}, ${objectiveText(figure)}`,
+          },
+        ]
+      : []
+  })
   return [...breaches.filter(({ again }) => !again), ...missed, ...breaches.filter(({ again }) => again)]
 }
 
@@ -68,11 +68,11 @@ export function Wrong({
   place: Place
   mission: Scenario | undefined
 }) {
-  const said = wrongIn(cluster, mission),
-    told = howManyFit(
-      said.map(({ text }) => text),
-      place,
-    )
+  const said = wrongIn(cluster, mission)
+  const told = howManyFit(
+    said.map(({ text }) => text),
+    place,
+  )
   return (
     <div class="island-broken">
       {cluster.broken.length === 0 && <p>{cluster.score?.safety === null ? texts.untried : texts.nothingBroke}</p>}
@@ -103,9 +103,9 @@ export function Island({
   par?: number | undefined
   mission: Scenario | undefined
 }) {
-  const { play, score, broken } = cluster,
-    rim = rimOf(cluster.seats.length, place),
-    tellsMore = over && hasRoom(place)
+  const { play, score, broken } = cluster
+  const rim = rimOf(cluster.seats.length, place)
+  const tellsMore = over && hasRoom(place)
   return (
     <section
       class={over ? 'island is-over' : 'island'}

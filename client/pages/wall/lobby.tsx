@@ -8,8 +8,8 @@ import { Sea } from './sea.tsx'
 
 /** Before the first round: the code as large as it goes, and who has come, as letters without names. */
 export function WallLobby({ view }: { view: WallView }) {
-  const [open, host, type] = texts.open(bare(ownAddress())),
-    seats = view.clusters.reduce((sum, { seats: all }) => sum + all.length, 0)
+  const [open, host, type] = texts.open(bare(ownAddress()))
+  const seats = view.clusters.reduce((sum, { seats: all }) => sum + all.length, 0)
   const [here, ofAll] = texts.here(view.here, seats)
   return (
     <main class="wall wall-lobby">

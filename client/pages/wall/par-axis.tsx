@@ -6,16 +6,16 @@ const APART_PERCENT = 4
 
 /** All clusters on one axis against their par, without names or ranks. Dots cover what luck alone does to good bots. */
 export function ParAxis({ count, results }: { count: number; results: readonly { earned: number; par: Par }[] }) {
-  const over = results.map(({ earned, par }) => earned - par.total).toSorted((a, b) => a - b),
-    meanOf = (edge: 'low' | 'high'): number =>
-      results.reduce((sum, { par }) => sum + (par[edge] - par.total) / results.length, 0),
-    luck = { low: Math.floor(meanOf('low')) - 0.5, high: Math.ceil(meanOf('high')) + 0.5 },
-    unit = Math.max(5, luck.high - luck.low)
+  const over = results.map(({ earned, par }) => earned - par.total).toSorted((a, b) => a - b)
+  const meanOf = (edge: 'low' | 'high'): number =>
+    results.reduce((sum, { par }) => sum + (par[edge] - par.total) / results.length, 0)
+  const luck = { low: Math.floor(meanOf('low')) - 0.5, high: Math.ceil(meanOf('high')) + 0.5 }
+  const unit = Math.max(5, luck.high - luck.low)
   // One wrong answer may cost more than a round earns: far from par the axis shrinks.
-  const scaled = (points: number): number => Math.asinh(points / unit),
-    least = scaled(Math.min(-unit, ...over)),
-    most = scaled(Math.max(unit, ...over)),
-    xOf = (points: number): number => 4 + (92 * (scaled(points) - least)) / (most - least)
+  const scaled = (points: number): number => Math.asinh(points / unit)
+  const least = scaled(Math.min(-unit, ...over))
+  const most = scaled(Math.max(unit, ...over))
+  const xOf = (points: number): number => 4 + (92 * (scaled(points) - least)) / (most - least)
   const columns: number[][] = []
   for (const points of over) {
     const last = columns.at(-1)

@@ -26,17 +26,17 @@ const ROW_GAIN = 1.1
  * than high a cluster is drawn.
  */
 export function islandPlaces(count: number, sea: Size, shape = ISLAND.width / ISLAND.height): Place[] {
-  const columnsIn = (rows: number): number => Math.ceil(count / rows),
-    room = (rows: number): number => Math.min(sea.width / columnsIn(rows) / shape, sea.height / rows)
+  const columnsIn = (rows: number): number => Math.ceil(count / rows)
+  const room = (rows: number): number => Math.min(sea.width / columnsIn(rows) / shape, sea.height / rows)
   let rows = 1
   for (let more = 2; more <= count; more++) if (room(more) > ROW_GAIN * room(rows)) rows = more
-  const columns = columnsIn(rows),
-    width = sea.width / columns,
-    height = sea.height / rows
+  const columns = columnsIn(rows)
+  const width = sea.width / columns
+  const height = sea.height / rows
   return Array.from({ length: count }, (_, at) => {
-    const row = Math.floor(at / columns),
-      // The last row may have fewer: it stands in the middle.
-      spare = columns - Math.min(columns, count - row * columns)
+    const row = Math.floor(at / columns)
+    // The last row may have fewer: it stands in the middle.
+    const spare = columns - Math.min(columns, count - row * columns)
     return { x: ((at % columns) + 0.5 + spare / 2) * width, y: (row + 0.5) * height, width, height }
   })
 }
@@ -50,9 +50,9 @@ export const sizeIn = ({ width, height }: Size): number =>
  * the outermost hang down beside it.
  */
 export function rimOf(nodes: number, place: Size): { radiusPx: number; spots: Spot[]; height: number } {
-  const size = sizeIn(place),
-    radiusPx = RIM.radiusPx * size,
-    reach = Math.min(place.width / 2 - radiusPx - EDGE_PX, (RIM.widthPxMost / 2) * size)
+  const size = sizeIn(place)
+  const radiusPx = RIM.radiusPx * size
+  const reach = Math.min(place.width / 2 - radiusPx - EDGE_PX, (RIM.widthPxMost / 2) * size)
   return {
     radiusPx,
     height: 2 * radiusPx + 0.3 * RIM.dropPx * size,
@@ -65,14 +65,14 @@ export function rimOf(nodes: number, place: Size): { radiusPx: number; spots: Sp
 
 /** Nodes in a ring, the first on top, and the height at which their cluster's name finds room between them. */
 export function ringOf(nodes: number, place: Size): { radiusPx: number; spots: Spot[]; nameY: number } {
-  const side = Math.min(place.width, place.height),
-    radiusPx = Math.min(34, 0.105 * side),
-    ring = Math.min(4.4 * radiusPx, side / 2 - radiusPx - EDGE_PX),
-    spots = Array.from({ length: nodes }, (_, at) => {
-      const angle = Math.PI * ((2 * at) / nodes - 0.5)
-      return { x: ring * Math.cos(angle), y: ring * Math.sin(angle) }
-    }),
-    heights = spots.map(({ y }) => y)
+  const side = Math.min(place.width, place.height)
+  const radiusPx = Math.min(34, 0.105 * side)
+  const ring = Math.min(4.4 * radiusPx, side / 2 - radiusPx - EDGE_PX)
+  const spots = Array.from({ length: nodes }, (_, at) => {
+    const angle = Math.PI * ((2 * at) / nodes - 0.5)
+    return { x: ring * Math.cos(angle), y: ring * Math.sin(angle) }
+  })
+  const heights = spots.map(({ y }) => y)
   return {
     radiusPx,
     spots,
@@ -84,11 +84,11 @@ export function ringOf(nodes: number, place: Size): { radiusPx: number; spots: S
 /** Letters on the wall, by what they say: at their own size, and the smallest that a class can read. */
 export const LETTERS = { name: [28, 18], figure: [64, 32], text: [18, 15] } as const
 /** As in `wall.css`: how high lines are beside their letters, and what stands between them, in px. */
-const LINE = { name: 1.2, figure: 1.1, text: 1.35, sentence: 1.25 },
-  SENTENCE_GAP_PX = 4,
-  ABOVE_PX = 8,
-  /** A letter is so wide beside its height, in the mean. */
-  WIDE = 0.5
+const LINE = { name: 1.2, figure: 1.1, text: 1.35, sentence: 1.25 }
+const SENTENCE_GAP_PX = 4
+const ABOVE_PX = 8
+/** A letter is so wide beside its height, in the mean. */
+const WIDE = 0.5
 
 /** The height of letters in a place. */
 export const lettersPx = (what: keyof typeof LETTERS, place: Size): number =>
@@ -104,16 +104,17 @@ export const hasRoom = (place: Size): boolean => place.height >= WHOLE_PX
  * How many sentences have room below the figures, the first in any case; a line is kept for how many more there are.
  */
 export function howManyFit(sentences: readonly string[], place: Size): number {
-  const text = lettersPx('text', place),
-    size = sizeIn(place),
-    // The first line of text has a figure in it that is larger.
-    figures = LINE.name * lettersPx('name', place) + LINE.figure * lettersPx('figure', place) + 1.2 * LINE.text * text,
-    others = hasRoom(place) ? LINE.text * text : 0,
-    room = place.height - ABOVE_PX - figures - others - 8 * size,
-    inLine = (0.9 * place.width - 14) / (WIDE * text),
-    highPx = (lines: number): number => lines * LINE.sentence * text + SENTENCE_GAP_PX,
-    upTo = (count: number): number =>
-      sentences.slice(0, count).reduce((sum, { length }) => sum + highPx(Math.ceil(length / inLine)), 0)
+  const text = lettersPx('text', place)
+  const size = sizeIn(place)
+  // The first line of text has a figure in it that is larger.
+  const figures =
+    LINE.name * lettersPx('name', place) + LINE.figure * lettersPx('figure', place) + 1.2 * LINE.text * text
+  const others = hasRoom(place) ? LINE.text * text : 0
+  const room = place.height - ABOVE_PX - figures - others - 8 * size
+  const inLine = (0.9 * place.width - 14) / (WIDE * text)
+  const highPx = (lines: number): number => lines * LINE.sentence * text + SENTENCE_GAP_PX
+  const upTo = (count: number): number =>
+    sentences.slice(0, count).reduce((sum, { length }) => sum + highPx(Math.ceil(length / inLine)), 0)
   let count = sentences.length
   while (count > 1 && upTo(count) + (count < sentences.length ? highPx(1) : 0) > room) count--
   return count

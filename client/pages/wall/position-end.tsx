@@ -15,8 +15,8 @@ export function PositionEnd({
   recordings: readonly Recording[] | null
   isAnswered: boolean
 }) {
-  const endings = useEndings(mission, closing, recordings),
-    only = isAnswered && endings?.length === 1 ? endings[0] : undefined
+  const endings = useEndings(mission, closing, recordings)
+  const only = isAnswered && endings?.length === 1 ? endings[0] : undefined
   return (
     <section class="closing wall-closing">
       <PositionPicture picture={closing.picture} lostFrom={only?.lostFrom} />

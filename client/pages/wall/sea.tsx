@@ -6,8 +6,8 @@ import { islandPlaces } from './places.ts'
 import type { Place } from './places.ts'
 
 /** How far the light of an island reaches, as a share of its place's height, and how much of that is fully lit. */
-const REACH = 0.58,
-  LIT = 0.5
+const REACH = 0.58
+const LIT = 0.5
 
 /** The clusters of a class side by side, each in an island of light, with fog between them as long as there is any. */
 export function Sea({
@@ -22,26 +22,26 @@ export function Sea({
   shape?: number
   children: (places: readonly Place[]) => ComponentChildren
 }) {
-  const element = useRef<HTMLDivElement>(null),
-    { width, height } = useSize(element)
+  const element = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(element)
   const places = useMemo(
-      () => (width === 0 ? [] : islandPlaces(count, { width, height }, shape)),
-      [count, width, height, shape],
-    ),
-    clearings = useMemo(
-      () =>
-        places.map(place => {
-          const low = Math.min(place.width, place.height)
-          return {
-            x: place.x / width,
-            y: place.y / height,
-            radius: (REACH * low) / Math.min(width, height),
-            lit: LIT,
-            stretch: Math.min(place.width / low, shape ?? Infinity),
-          }
-        }),
-      [places],
-    )
+    () => (width === 0 ? [] : islandPlaces(count, { width, height }, shape)),
+    [count, width, height, shape],
+  )
+  const clearings = useMemo(
+    () =>
+      places.map(place => {
+        const low = Math.min(place.width, place.height)
+        return {
+          x: place.x / width,
+          y: place.y / height,
+          radius: (REACH * low) / Math.min(width, height),
+          lit: LIT,
+          stretch: Math.min(place.width / low, shape ?? Infinity),
+        }
+      }),
+    [places],
+  )
   return (
     <div class="wall-sea" ref={element}>
       {fog ? <FogPanel clearings={clearings}>{children(places)}</FogPanel> : children(places)}

@@ -36,8 +36,8 @@ export function WallNotice({ title, note = null }: { title: string; note?: strin
 
 /** What everybody in the room may see, large, without names. It follows the class by itself. */
 export function Wall({ link }: { link: WallLink }) {
-  const view = link.view.value,
-    state = link.state.value
+  const view = link.view.value
+  const state = link.state.value
   if (state === 'wrong') return <WallNotice title={texts.wrongKey} note={texts.noKeyNote} />
   if (view === null)
     return (
@@ -120,8 +120,8 @@ function Head({ view, isOfMission = true, children }: HeadProps) {
 
 /** The mission and its rules, for a class that listens. */
 function Briefing({ view }: { view: WallView }) {
-  const mission = scenarios[view.scenario],
-    position = positionOf(mission, view.position)
+  const mission = scenarios[view.scenario]
+  const position = positionOf(mission, view.position)
   return (
     <main class={position === undefined ? 'wall wall-briefing' : 'wall wall-briefing has-position'}>
       <Head view={view} />
@@ -178,9 +178,9 @@ function Islands({
   next?: preact.ComponentChildren
 }) {
   const elapsedMs = useElapsed(view, link)
-  const over = view.phase === 'debrief',
-    open = view.live || over,
-    mission = scenarios[view.scenario]
+  const over = view.phase === 'debrief'
+  const open = view.live || over
+  const mission = scenarios[view.scenario]
   const asked = mission === undefined || view.clusters.some(({ seats }) => isAsked(mission, seats.length))
   return (
     <main class="wall wall-islands">

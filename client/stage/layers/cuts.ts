@@ -16,12 +16,12 @@ const sheetOf = (cut: StageCut): string => `tear ${cut.key}`
 
 /** The tears of all cuts. Those of a cut that has healed go. */
 export function drawCuts(surface: Surface, { cuts }: StageScene, { spots }: Placed, isCalm: boolean): OpenTear[] {
-  const { size, palette } = surface,
-    here = new Set(cuts.map(sheetOf))
+  const { size, palette } = surface
+  const here = new Set(cuts.map(sheetOf))
   for (const key of surface.sheets.keys()) if (key.startsWith('tear ') && !here.has(key)) hideSheet(surface, key)
   return cuts.flatMap(cut => {
-    const tears = tearsOf(cut, spots, size.width, size.height),
-      progress = isCalm ? Math.round(cut.progress) : cut.progress
+    const tears = tearsOf(cut, spots, size.width, size.height)
+    const progress = isCalm ? Math.round(cut.progress) : cut.progress
     const look = JSON.stringify([size, tears.map(({ line }) => line), cut.oneWay, tearStep(progress)])
     showSheet(surface, { key: sheetOf(cut), look, depth: 3 }, context => {
       for (const { line } of tears) paintTear(context, ...line, progress, cut.oneWay, palette)

@@ -22,8 +22,8 @@ export function drawFog(surface: Surface, scene: StageScene, placed: Placed): vo
 }
 
 function roundDrawing({ width, height }: Surface['size']): Clearing {
-  const { drawing } = frameOf(width, height),
-    innerPx = Math.max(1, drawing.height * 0.55)
+  const { drawing } = frameOf(width, height)
+  const innerPx = Math.max(1, drawing.height * 0.55)
   return {
     x: width / 2,
     y: drawing.top + drawing.height / 2,
@@ -34,8 +34,8 @@ function roundDrawing({ width, height }: Surface['size']): Clearing {
 }
 
 function clearingOf(node: StageNode, { spots }: Placed, size: Surface['size']): Clearing | null {
-  const spot = spots[node.id],
-    open = fogStep(node.freshness)
+  const spot = spots[node.id]
+  const open = fogStep(node.freshness)
   if (!spot) return null
   const { x, y, r } = spot
   if (node.own) return { x, y, innerPx: r * 1.3, outerPx: Math.min(size.width, size.height) * 0.56 }

@@ -5,8 +5,8 @@ import type { StageScene } from '../scene.ts'
 import type { Placed } from './placed.ts'
 
 /** The dots of a link: how far apart, and how far they keep from the nodes. */
-const pitchPx = 9,
-  offPx = 12
+const pitchPx = 9
+const offPx = 12
 
 /** A dotted line between any two nodes. A student sees those of the own node only, and none across a drawing. */
 export function drawLinks(
@@ -19,12 +19,12 @@ export function drawLinks(
   if (framed === true) return
   for (const [at, a] of nodes.entries())
     for (const b of nodes.slice(at + 1)) {
-      const from = spots[a.id],
-        to = spots[b.id]
+      const from = spots[a.id]
+      const to = spots[b.id]
       if (!from || !to || (viewport === 'student' && !a.own && !b.own)) continue
-      const dx = to.x - from.x,
-        dy = to.y - from.y,
-        length = Math.hypot(dx, dy)
+      const dx = to.x - from.x
+      const dy = to.y - from.y
+      const length = Math.hypot(dx, dy)
       for (let along = from.r + offPx; along < length - to.r - offPx; along += pitchPx)
         dots.fillCircle(from.x + (dx * along) / length, from.y + (dy * along) / length, 1.1)
     }

@@ -29,13 +29,13 @@ export function drawPackets(
   tears: readonly OpenTear[],
   isCalm: boolean,
 ): number {
-  const { palette } = surface,
-    waiting = new Map<string, number>()
+  const { palette } = surface
+  const waiting = new Map<string, number>()
   let shown = 0
   tails.clear()
   for (const packet of scene.dark === true ? [] : scene.packets) {
-    const from = spots[packet.from],
-      to = spots[packet.to]
+    const from = spots[packet.from]
+    const to = spots[packet.to]
     if (!from || !to) continue
     const endShare = packet.fate === 'lost' ? endAtTear(packet, from, to, tears, packetPx) : undefined
     if (!flightAt(packet, scene.nowMs, from, to, isCalm, flight, endShare)) continue
@@ -62,8 +62,8 @@ export function drawPackets(
 
 /** The next place in the line of packets that wait at the same end of the same link. */
 function takePlace(waiting: Map<string, number>, { from, to, waits }: StagePacket): number {
-  const line = `${from}>${to} ${waits}`,
-    place = waiting.get(line) ?? 0
+  const line = `${from}>${to} ${waits}`
+  const place = waiting.get(line) ?? 0
   waiting.set(line, place + 1)
   return place
 }

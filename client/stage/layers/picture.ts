@@ -41,8 +41,8 @@ export function createPicture(
   pixelScale: number,
   palette: Palette,
 ): Picture {
-  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)'),
-    graphics = (depth: number) => world.add.graphics().setDepth(depth)
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+  const graphics = (depth: number) => world.add.graphics().setDepth(depth)
   world.cameras.main.setOrigin(0).setZoom(pixelScale)
   return {
     surface: { world, size, pixelScale, palette, sheets: new Map() },
@@ -78,9 +78,9 @@ function lookOf({ viewport, dark, framed, nodes, aim, cuts }: StageScene, size: 
 
 /** Draws what does not move by itself, where it looks different from before. Returns whether it did. */
 export function drawStill(picture: Picture, scene: StageScene, placed: Placed): boolean {
-  const { surface, links, nodes, rings } = picture,
-    look = lookOf(scene, surface.size),
-    differs = look !== picture.look
+  const { surface, links, nodes, rings } = picture
+  const look = lookOf(scene, surface.size)
+  const differs = look !== picture.look
   if (differs) {
     drawNodes(surface, nodes, scene, placed)
     drawLinks(links, surface.palette, scene, placed)

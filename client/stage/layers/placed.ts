@@ -4,9 +4,9 @@ import type { Spot, StageScene } from '../scene.ts'
 /**
  * Between small nodes large packets would hide them: a packet is so many radii of the smallest, within these bounds.
  */
-const packetPerRadius = 0.9,
-  packetPxLeast = 13,
-  packetPxMost = 24
+const packetPerRadius = 0.9
+const packetPxLeast = 13
+const packetPxMost = 24
 
 /** Where the nodes of a scene stand, and how large packets are between them. */
 export interface Placed {
@@ -15,8 +15,8 @@ export interface Placed {
 }
 
 export function placeScene(scene: StageScene, size: { readonly width: number; readonly height: number }): Placed {
-  const spots = layoutNodes(scene, size.width, size.height),
-    smallestPx = Math.min(...Object.values(spots).map(spot => spot.r))
+  const spots = layoutNodes(scene, size.width, size.height)
+  const smallestPx = Math.min(...Object.values(spots).map(spot => spot.r))
   return {
     spots,
     packetPx: Math.round(Math.min(packetPxMost, Math.max(packetPxLeast, packetPerRadius * smallestPx))),

@@ -27,9 +27,9 @@ export function drawRings(
     for (const [at, fraction] of (node.alarms ?? []).entries())
       drawArc(x, y, spot.r * (0.84 - at * 0.14), fraction, 2, palette['ink-3'])
     if (!node.ring) continue
-    const r = spot.r + Math.max(7, spot.r * 0.24),
-      widthPx = node.own ? 5 : 4,
-      fraction = Math.min(1, node.ring.fraction)
+    const r = spot.r + Math.max(7, spot.r * 0.24)
+    const widthPx = node.own ? 5 : 4
+    const fraction = Math.min(1, node.ring.fraction)
     rings.lineStyle(1, colourNumber(palette.line), 1).strokeCircle(x, y, r)
     if (fraction <= 0) continue
     // Not every theme has an edge round what is lit.

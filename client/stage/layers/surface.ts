@@ -57,8 +57,8 @@ export function showSheet(
   { key, look, depth }: { key: string; look: string; depth: number },
   paint: Paint,
 ): Phaser.GameObjects.Image {
-  const { world, size, pixelScale, sheets } = surface,
-    shown = sheets.get(key)
+  const { world, size, pixelScale, sheets } = surface
+  const shown = sheets.get(key)
   if (shown?.look === look) return shown.image
   hideSheet(surface, key)
   makeTexture(surface, key, size.width, size.height, paint)

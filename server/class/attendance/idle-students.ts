@@ -57,15 +57,15 @@ export class IdleStudents {
 
   /** Looks at all seats. Called now and then while a round is played. */
   look(wallMs: number): void {
-    const passedMs = Math.min(wallMs - this.#lookedMs, LOOK_MS_MAX),
-      { record, round, connections } = this.#context
+    const passedMs = Math.min(wallMs - this.#lookedMs, LOOK_MS_MAX)
+    const { record, round, connections } = this.#context
     this.#lookedMs = wallMs
     if (record.phase !== 'round' || round === null) this.#idle.clear()
     else if (round.running) {
       for (const id of this.#idle.keys()) if (!connections.students.has(id)) this.#idle.delete(id)
       for (const id of connections.students.keys()) {
-        const at = seatOf(record, id),
-          cluster = at === null ? undefined : round.clusters[at.cluster]
+        const at = seatOf(record, id)
+        const cluster = at === null ? undefined : round.clusters[at.cluster]
         if (at !== null && cluster !== undefined) this.#lookAt(id, cluster, at.seat, passedMs)
       }
     }
@@ -73,13 +73,13 @@ export class IdleStudents {
   }
 
   #lookAt(student: string, cluster: Cluster, seat: number, passedMs: number): void {
-    const { seats, record } = this.#context,
-      node = cluster.sim.world.nodes[seat],
-      before = this.#idle.get(student),
-      standIn = seats.standIns.get(student),
-      afterS = record.standInAfterS ?? STAND_IN_S_USUAL,
-      // A student who was given the node back begins anew.
-      isBack = standIn === undefined && before?.isStoodIn === true
+    const { seats, record } = this.#context
+    const node = cluster.sim.world.nodes[seat]
+    const before = this.#idle.get(student)
+    const standIn = seats.standIns.get(student)
+    const afterS = record.standInAfterS ?? STAND_IN_S_USUAL
+    // A student who was given the node back begins anew.
+    const isBack = standIn === undefined && before?.isStoodIn === true
     if (node === undefined || cluster.ended || standIn === 'wished' || isBack) {
       this.#idle.delete(student)
       return
@@ -92,10 +92,10 @@ export class IdleStudents {
     }
     // Nobody can act at a node that stands still.
     if (node.pausedAtMs !== null) return
-    const waits = node.up ? waitsFor(cluster.scenario, node.level, cluster.sim.self(seat)) : NOTHING,
-      forMs = (before?.forMs ?? 0) + (waits.rule === null ? 0 : passedMs),
-      isAwaited = awaitedMilestone(cluster.plans, cluster.nowMs, name => cluster.sim.hasReached(name)) !== null,
-      isStoodIn = afterS > 0 && forMs >= Math.min(afterS * 1_000, isAwaited ? AWAITED_MS_MAX : Infinity)
+    const waits = node.up ? waitsFor(cluster.scenario, node.level, cluster.sim.self(seat)) : NOTHING
+    const forMs = (before?.forMs ?? 0) + (waits.rule === null ? 0 : passedMs)
+    const isAwaited = awaitedMilestone(cluster.plans, cluster.nowMs, name => cluster.sim.hasReached(name)) !== null
+    const isStoodIn = afterS > 0 && forMs >= Math.min(afterS * 1_000, isAwaited ? AWAITED_MS_MAX : Infinity)
     this.#idle.set(student, {
       forMs,
       waits,
@@ -128,8 +128,8 @@ export class IdleStudents {
   }
 
   #tellIfNew(): void {
-    const { told } = this,
-      text = JSON.stringify(told)
+    const { told } = this
+    const text = JSON.stringify(told)
     if (text === this.#told) return
     this.#told = text
     this.#context.connections.toHosts('idle', told)

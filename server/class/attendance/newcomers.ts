@@ -56,8 +56,8 @@ export class Newcomers {
 
   /** Who makes room on the list for somebody new; null for nobody. `wants`: a seat too, or the list alone. */
   givesWay(record: ClassRecord, wants: Wants = 'seat'): string | null {
-    const isFull = record.students.length >= STUDENTS_MAX,
-      needsSeat = wants === 'seat' && !hasSeat(record, this.#context.absent)
+    const isFull = record.students.length >= STUDENTS_MAX
+    const needsSeat = wants === 'seat' && !hasSeat(record, this.#context.absent)
     if (!isFull && !needsSeat) return null
     const all = record.students.flatMap(({ id }) => {
       const stay = this.#stays.get(id)
@@ -73,8 +73,8 @@ export class Newcomers {
 
   /** A student with all who came after them from the same network and have not played: what one hand typed in. */
   alike(record: ClassRecord, student: string): string[] {
-    const first = record.students.findIndex(({ id }) => id === student),
-      network = this.#stays.get(student)?.network
+    const first = record.students.findIndex(({ id }) => id === student)
+    const network = this.#stays.get(student)?.network
     return record.students
       .slice(Math.max(0, first))
       .map(({ id }) => id)
@@ -86,8 +86,8 @@ export class Newcomers {
 
   /** How many names `alike` gives now, and behind how many of them somebody is here: to be asked before they go. */
   countAlike(student: string): ToClient['alike'] {
-    const { record, here } = this.#context,
-      all = this.alike(record, student)
+    const { record, here } = this.#context
+    const all = this.alike(record, student)
     return { student, names: all.length, here: all.filter(id => here.has(id)).length }
   }
 
@@ -102,8 +102,8 @@ export class Newcomers {
   }
 
   async #list(name: string, network: string, wants: Wants): Promise<Listed> {
-    const { id, token } = newSeatToken(),
-      { recordStore } = this.#context
+    const { id, token } = newSeatToken()
+    const { recordStore } = this.#context
     let gaveWay: string | null = null
     const kept = await recordStore.change((record): Change => {
       gaveWay = this.givesWay(record, wants)

@@ -35,8 +35,8 @@ export class Seats {
 
   /** Students who are gone for so long that a bot plays their node. A page that reloads is still waited for. */
   get absent(): ReadonlySet<string> {
-    const { record, round, connections } = this.#context,
-      absent = new Set<string>()
+    const { record, round, connections } = this.#context
+    const absent = new Set<string>()
     if (record.phase !== 'round' || round === null) return absent
     for (const [cluster, { seats }] of record.clusters.entries())
       for (const [seat, who] of seats.entries())
@@ -60,11 +60,11 @@ export class Seats {
 
   /** The instructor learns that a seat has another student. */
   #tellOfLatecomer(student: string): void {
-    const { record, connections } = this.#context,
-      at = seatOf(record, student)
+    const { record, connections } = this.#context
+    const at = seatOf(record, student)
     if (at === null) return
-    const node = NODE_IDS[at.seat],
-      cluster = record.clusters[at.cluster]?.name
+    const node = NODE_IDS[at.seat]
+    const cluster = record.clusters[at.cluster]?.name
     connections.toHosts('notice', { text: `A latecomer now plays node ${node} of ${cluster}.`, kind: 'info' })
   }
 
@@ -128,8 +128,8 @@ export class Seats {
    * If a busy disk refuses it, their next key tries again.
    */
   takeBack(student: string): void {
-    const wasStoodIn = this.standIns.delete(student),
-      playedBy = this.#playedBy(student)
+    const wasStoodIn = this.standIns.delete(student)
+    const playedBy = this.#playedBy(student)
     if (playedBy === 'bot' || (wasStoodIn && playedBy !== null)) this.#hand(student, 'student')
   }
 

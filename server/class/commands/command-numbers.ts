@@ -39,8 +39,8 @@ export class CommandNumbers {
     const before = this.#context.log.sent(author, seq)
     if (before !== undefined) return before.then(() => null)
     if (this.#context.record.applied.includes(appliedMark(commanded))) return null
-    const mark = `${author} ${seq}`,
-      same = this.#underWay.get(mark)
+    const mark = `${author} ${seq}`
+    const same = this.#underWay.get(mark)
     if (same !== undefined) return same
     const doing = run().finally(() => this.#underWay.delete(mark))
     this.#underWay.set(mark, doing)

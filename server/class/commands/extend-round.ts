@@ -11,12 +11,12 @@ import type { Asked } from '../../round/round-log.ts'
  * not. The input names the new end, so two instructors who ask at the same moment add one minute together.
  */
 export async function extend(round: Round, asked: Asked): Promise<string | null> {
-  const { clusters } = round,
-    [first] = clusters
+  const { clusters } = round
+  const [first] = clusters
   // One timer holds for the class: no cluster plays on when another has reached its end.
   if (first === undefined || clusters.some(({ isEnding }) => isEnding)) return 'The round is over.'
-  const { level } = first.header.settings,
-    toMs = round.durationMs + Math.round(60_000 * round.speed)
+  const { level } = first.header.settings
+  const toMs = round.durationMs + Math.round(60_000 * round.speed)
   if (toMs > simulatedMs(first.scenario, level, minutesMost(first.scenario, level)))
     return `At ${level} a round of this mission cannot last longer.`
   if (!clusters.every(({ facts, nowMs }) => hasRoomFor({ facts: facts.length, leftMs: toMs - nowMs })))

@@ -117,8 +117,8 @@ async function inThisRound(round: Round, command: RoundCommand, asked: Commanded
       await round.enter(targets, atMs => ({ kind: 'heal', atMs, id: command.id }), asked)
       return null
     case 'catch': {
-      const { message, copy, how } = command,
-        found = targets.map(({ sim }) => inTheAir(sim.world, message, copy))[0]
+      const { message, copy, how } = command
+      const found = targets.map(({ sim }) => inTheAir(sim.world, message, copy))[0]
       if (found === undefined) return 'That message has arrived, or was lost.'
       if (how === 'double' && !canDouble(found.event)) return 'There are two of that message already.'
       await round.enter(targets, atMs => ({ kind: 'catch', atMs, message, copy, how }), asked)

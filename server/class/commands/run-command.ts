@@ -127,8 +127,8 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
   if (context.quota.refusal !== null) return context.quota.refusal
   const unfit = chaos && context.record.phase === 'briefing' ? unfitPlan(context.record) : null
   if (unfit !== null) return unfit
-  const sameSeed = context.newSeed(),
-    wasAsked = context.record.question !== undefined
+  const sameSeed = context.newSeed()
+  const wasAsked = context.record.question !== undefined
   const refusal = await change(
     context,
     by,

@@ -15,8 +15,8 @@ const HOUR_MS = 3_600_000
 /** What a record takes besides its body: its columns, and its place in three indexes. */
 const ROW_BYTES = 100
 /** What a finished cluster keeps beside the log: its header, and each fact, packed. */
-const HEADER_BYTES = 1_000,
-  KEPT_FACT_BYTES = 16
+const HEADER_BYTES = 1_000
+const KEPT_FACT_BYTES = 16
 
 /** What all classes of a server are held to. */
 export interface DiskLimits {
@@ -69,8 +69,8 @@ export class DiskQuota {
   /** Counts records that are in the log. */
   count(records: readonly NewRecord[]): void {
     for (const record of records) {
-      const entry = entryOf(record),
-        bytes = bytesOf(record)
+      const entry = entryOf(record)
+      const bytes = bytesOf(record)
       this.#bytes += bytes + (entry.t === 'closed' ? HEADER_BYTES + entry.facts * KEPT_FACT_BYTES : 0)
       if (isPlan(entry)) this.#plansBytes += bytes
     }
@@ -78,8 +78,8 @@ export class DiskQuota {
 
   /** Counts records that are about to be written, and gives null; or says why they may not be. `nowMs`: wall time. */
   admit(records: readonly NewRecord[], network: string, nowMs: number): string | null {
-    const { plansMb, classBytesMax } = this.#limits,
-      beforeMb = Math.floor(this.#plansBytes / MB)
+    const { plansMb, classBytesMax } = this.#limits
+    const beforeMb = Math.floor(this.#plansBytes / MB)
     if (records.map(entryOf).some(isPlan)) {
       if (this.#plansBytes >= PLANS_BYTES_MAX)
         return `This class has used its ${PLANS_BYTES_MAX / MB} MB for plans. Set faults off by hand, or open a new class.`

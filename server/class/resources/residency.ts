@@ -135,8 +135,8 @@ export class Residency implements Tenant {
   }
 
   look(): void {
-    const state = this.#state,
-      nowMs = this.#now()
+    const state = this.#state
+    const nowMs = this.#now()
     if (this.isInUse || this.#rounds.isClosing) this.#wantedMs = nowMs
     const unwantedMs = nowMs - this.#wantedMs
     if (state.is !== 'held' && this.#shown === null) this.#become({ is: 'stored' })
@@ -164,8 +164,8 @@ export class Residency implements Tenant {
 
   /** Ends the round that is being played and has no room; else says why not. Rejects with `NotStored`. */
   async end(): Promise<string | null> {
-    const before = this.#state,
-      playing = this.#shown
+    const before = this.#state
+    const playing = this.#shown
     if (before.is !== 'no-room' || playing === null) return this.refusal
     this.#become({ is: 'ending' })
     try {
@@ -186,8 +186,8 @@ export class Residency implements Tenant {
   }
 
   #become(next: State): void {
-    const before = this.#state,
-      { isServed } = this.#class
+    const before = this.#state
+    const { isServed } = this.#class
     if (before.is === 'reading') before.abort.abort()
     this.#state = next
     if (!isServed || next.is === 'stored' || next.is === 'ending' || next.is === 'unreadable') this.#budget.delete(this)
@@ -222,8 +222,8 @@ export class Residency implements Tenant {
   }
 
   async #replay(playing: Playing, reading: Reading): Promise<void> {
-    const context = this.#class,
-      { signal } = reading.abort
+    const context = this.#class
+    const { signal } = reading.abort
     await context.recallLog()
     await context.log.settled()
     const headers = await storedHeaders(context, playing)

@@ -75,8 +75,8 @@ export function runLab(args: readonly string[]): { lines: string[]; status: 0 } 
   }
   const wrong = wrongLab(settings)
   if (wrong !== null) throw new UsageError(wrong)
-  const lasts = whole('seconds', values.seconds ?? '10000000', 1, SECONDS_MAX),
-    seed = whole('seed', values.seed ?? '1', 0, Number.MAX_SAFE_INTEGER - 1)
+  const lasts = whole('seconds', values.seconds ?? '10000000', 1, SECONDS_MAX)
+  const seed = whole('seed', values.seed ?? '1', 0, Number.MAX_SAFE_INTEGER - 1)
   const [point] = labCurve(settings, [settings.timeoutS], 1, lasts, seed) as [LabPoint]
   const curve = labCurve(settings, timeoutsAround(settings), 1, Math.min(lasts, CURVE_SECONDS), seed)
   const expected = expectedShare(settings)

@@ -53,25 +53,25 @@ export function runReport(
     1,
   )
   if (values.help === true) return { lines: [reportHelp], status: 0 }
-  const [file] = positionals,
-    to = values.output ?? values.out
+  const [file] = positionals
+  const to = values.output ?? values.out
   if (file === undefined) throw new UsageError('Which recording? netsplit report FILE')
   if (values.output !== undefined && values.out !== undefined)
     throw new UsageError('--output and --out are the same: give one.')
-  const form = oneOf('format', values.format ?? 'text', forms),
-    which = oneOf('table', values.table ?? 'seats', REPORT_TABLES)
+  const form = oneOf('format', values.format ?? 'text', forms)
+  const which = oneOf('table', values.table ?? 'seats', REPORT_TABLES)
   if (values.table !== undefined && form !== 'csv') throw new UsageError('--table goes with --format csv.')
   if (to !== undefined && fromWhereTheUserIs(to) === fromWhereTheUserIs(file))
     throw new UsageError('--output names the recording itself, which would be lost.')
   const locale = localeOf(values.locale)
   const read = readRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
-  const done = replay(read.recording, read.damage),
-    scenario = missionOf(read.recording.header),
-    report = reportOf(done, scenario)
-  const status = report.trusted ? 0 : 1,
-    notes = notesOf(done),
-    named = { report, about: null }
+  const done = replay(read.recording, read.damage)
+  const scenario = missionOf(read.recording.header)
+  const report = reportOf(done, scenario)
+  const status = report.trusted ? 0 : 1
+  const notes = notesOf(done)
+  const named = { report, about: null }
   const parts =
     form === 'csv'
       ? reportCsv(which, [named], scenario.title, words, dialectOf(locale))
@@ -101,8 +101,8 @@ const figureRow = (one: MissionFigure): string[] => [
 
 /** A report as tables for people. */
 function textLines(report: Report, scenario: Scenario): string[] {
-  const [first] = report.seats,
-    columns = first === undefined ? [] : seatLines(first, report, words)
+  const [first] = report.seats
+  const columns = first === undefined ? [] : seatLines(first, report, words)
   const seats = report.seats.map(seat => seatLines(seat, report, words))
   return [
     `${scenario.title} (${scenario.id}), cluster ${report.cluster}, round ${report.round}: ${count(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${clockText(report.endMs)}`,

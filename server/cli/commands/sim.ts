@@ -27,8 +27,8 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
   const out = request.out === 'nowhere' ? null : request.out.file
   const facts: Fact[] = []
   const folds = figureFolds(scenario, startOf(plan))
-  const score = newScore(nodeIds(plan.nodes)),
-    trials = watchTrials(scenario, startOf(plan))
+  const score = newScore(nodeIds(plan.nodes))
+  const trials = watchTrials(scenario, startOf(plan))
   const { sim, settings, inputs } = playRound(scenario, plan, fact => {
     facts.push(fact)
     foldScore(score, fact, scenario)

@@ -31,12 +31,12 @@ export function runStrip(
     )
   const read = readRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
-  const { header, entries } = read.recording,
-    strip = withoutTypedWords(),
-    stripped = entries.map(strip)
-  const text = encodeRecording({ header, entries: stripped }),
-    status = read.damage === null ? 0 : 1,
-    notes = read.damage === null ? [] : [read.damage]
+  const { header, entries } = read.recording
+  const strip = withoutTypedWords()
+  const stripped = entries.map(strip)
+  const text = encodeRecording({ header, entries: stripped })
+  const status = read.damage === null ? 0 : 1
+  const notes = read.damage === null ? [] : [read.damage]
   if (values.out === undefined) return { parts: [text], notes, status }
   writeText(values.out, text)
   return {

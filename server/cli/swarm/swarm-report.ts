@@ -47,8 +47,8 @@ const stopText = ({ seeds }: SimRequest, totals: Totals): string =>
 
 /** `10,000 seeds in 61.2 s on 2 threads: 163 seeds a second, ...`. */
 function speedText({ minutes, jobs }: SimRequest, swarmed: readonly Swarmed[]): string {
-  const seeds = swarmed.reduce((sum, { totals }) => sum + totals.seeds, 0),
-    facts = swarmed.reduce((sum, { totals }) => sum + totals.facts, 0)
+  const seeds = swarmed.reduce((sum, { totals }) => sum + totals.seeds, 0)
+  const facts = swarmed.reduce((sum, { totals }) => sum + totals.facts, 0)
   const seconds = Math.max(0.001, swarmed.reduce((sum, { elapsedMs }) => sum + elapsedMs, 0) / 1_000)
   const rate = (value: number): string => grouped(Math.round(value / seconds))
   return `${count(seeds, 'seed')} in ${secondsText(seconds * 1_000, 'tenths')} on ${count(jobs, 'thread')}: ${rate(seeds)} seeds a second, ${rate(facts)} facts a second, ${rate(seeds * minutes * 60)} times real time.`

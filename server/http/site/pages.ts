@@ -22,8 +22,8 @@ export const isTaken = (path: string): boolean => FOR_PROGRAMS.test(path) || PAG
 
 /** Names the built pages in `dist` by what they are made of. Servers of the same version give the same name. */
 export function buildOf(dist: string): string {
-  const folder = join(dist, 'assets'),
-    assets = existsSync(folder) ? readdirSync(folder) : []
+  const folder = join(dist, 'assets')
+  const assets = existsSync(folder) ? readdirSync(folder) : []
   return createHash('sha256').update(assets.toSorted().join()).digest('hex').slice(0, 16)
 }
 

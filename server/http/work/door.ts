@@ -59,10 +59,10 @@ export function workDoor(ports: RecordingPorts): Door {
     request: Request,
     response: Response,
   ): Promise<{ visit: Visit; asker: Asker } | null> {
-    const code = readCode(String(request.params['code'])),
-      row = code === null ? null : await ports.store.readClass(code),
-      network = networkOf(request.ip),
-      nowMs = performance.now()
+    const code = readCode(String(request.params['code']))
+    const row = code === null ? null : await ports.store.readClass(code)
+    const network = networkOf(request.ip)
+    const nowMs = performance.now()
     if (row === null) return turnAway(ports, row, request, response, '')
     const asker = askerOf(ports, row, request, response)
     if (asker === null) return null
@@ -70,8 +70,8 @@ export function workDoor(ports: RecordingPorts): Door {
     // Without a key, that a request is let in tells that its code has a class.
     if (asker.role === 'anyone' && ports.failures.isOver(network, nowMs))
       throw new WorkRefused(REFUSED.tooMany, TOO_MANY)
-    const record = recordOf(row),
-      key = `${row.classId} ${asker.role === 'student' ? asker.id : asker.role === 'instructor' ? asker.rank : network}`
+    const record = recordOf(row)
+    const key = `${row.classId} ${asker.role === 'student' ? asker.id : asker.role === 'instructor' ? asker.rank : network}`
     if (record === null)
       throw new WorkRefused(REFUSED.ended, 'The names of this class were removed, and all its work with them.')
     if (asked[asker.role].isOver(key, nowMs)) throw tooMuch()

@@ -60,8 +60,8 @@ export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: Reco
   web.post(
     HOMEWORK,
     only('instructor', async ({ visit, body }) => {
-      const wanted = await body(parseExercise),
-        id = newExerciseId()
+      const wanted = await body(parseExercise)
+      const id = newExerciseId()
       return exerciseIn(await change(visit, record => withExercise(record, id, wanted)), id)
     }),
   )
@@ -77,8 +77,8 @@ export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: Reco
   web.delete(
     `${HOMEWORK}/:exercise`,
     only('instructor', async ({ visit, exercise: id }) => {
-      const exercise = exerciseIn(visit.record, id),
-        handed = (await store.listWork(visit.code, null)).flatMap(row => listedForInstructor(row) ?? [])
+      const exercise = exerciseIn(visit.record, id)
+      const handed = (await store.listWork(visit.code, null)).flatMap(row => listedForInstructor(row) ?? [])
       if (handed.some(({ item }) => isPieceOf(exercise, item)))
         throw new WorkRefused(UNFIT, 'Somebody has handed in this homework, so it stays.')
       await roll.change(visit, record => withChanged(record, id, null))

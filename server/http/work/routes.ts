@@ -17,9 +17,9 @@ const WORK = '/api/classes/:code/work'
  * work it is, their token says.
  */
 export function workRoutes(web: Express, ports: RecordingPorts): void {
-  const { classes, store } = ports,
-    desk = new Desk(classes, store),
-    only = workDoor(ports)
+  const { classes, store } = ports
+  const desk = new Desk(classes, store)
+  const only = workDoor(ports)
   homeworkRoutes(web, only, desk.roll, ports)
 
   web.post(
@@ -43,8 +43,8 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
   web.get(
     `${WORK}/own`,
     only('student', async ({ visit: { code, open, record }, asker: { id } }): Promise<OwnWork> => {
-      const student = { id, name: record.students.find(one => one.id === id)?.name ?? '' },
-        pieces = (await store.listWork(code, id)).map(listedForOwner)
+      const student = { id, name: record.students.find(one => one.id === id)?.name ?? '' }
+      const pieces = (await store.listWork(code, id)).map(listedForOwner)
       return { title: record.title, open, student, round: record.round, exercises: record.exercises ?? [], pieces }
     }),
   )
@@ -64,9 +64,9 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
   web.get(
     WORK,
     only('instructor', async ({ visit: { code, open, record } }): Promise<ClassWork> => {
-      const students = record.students.map(({ id, name }) => ({ id, name })),
-        listed = new Set(students.map(({ id }) => id)),
-        rows = (await store.listWork(code, null)).filter(({ student }) => listed.has(student))
+      const students = record.students.map(({ id, name }) => ({ id, name }))
+      const listed = new Set(students.map(({ id }) => id))
+      const rows = (await store.listWork(code, null)).filter(({ student }) => listed.has(student))
       const pieces = rows.flatMap(row => listedForInstructor(row) ?? [])
       return { title: record.title, open, students, pieces, exercises: record.exercises ?? [] }
     }),

@@ -263,12 +263,12 @@ export class Cluster {
     this.#forgiveStall(wallMs)
     const target = this.#delays.limit(Math.floor(this.pace.at(wallMs)), wallMs, this.pace)
     while (!this.ended) {
-      const first = this.#waiting[0],
-        isFirstDue = first !== undefined && first.durable && first.input.atMs <= target,
-        owes = this.#planned.owes(this.nowMs),
-        limit = isFirstDue
-          ? first.input.atMs
-          : Math.min(target, this.durableMs, first?.input.atMs ?? Infinity, owes ? this.nowMs : Infinity)
+      const first = this.#waiting[0]
+      const isFirstDue = first !== undefined && first.durable && first.input.atMs <= target
+      const owes = this.#planned.owes(this.nowMs)
+      const limit = isFirstDue
+        ? first.input.atMs
+        : Math.min(target, this.durableMs, first?.input.atMs ?? Infinity, owes ? this.nowMs : Infinity)
       if (this.#planned.nextLookMs() <= limit && (isFirstDue || !owes)) this.#look()
       else if (isFirstDue) {
         this.#waiting.shift()

@@ -17,8 +17,8 @@ export class Footprint {
   take(fact: Fact): void {
     this.bytes += FACT_BYTES
     if (fact.kind !== 'stored') return
-    const disk = fact.disk as Disk,
-      before = this.#disks.get(fact.node)
+    const disk = fact.disk as Disk
+    const before = this.#disks.get(fact.node)
     // A list that changed is a new list of the same entries: for a log that grows, that soon outweighs all else.
     for (const [part, value] of Object.entries(disk))
       if (Array.isArray(value) && value !== before?.[part]) this.bytes += value.length * POINTER_BYTES

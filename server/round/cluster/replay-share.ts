@@ -19,9 +19,9 @@ export interface ReplayUse {
 
 /** Whether a seat has had its share of the replay, for now: time that passes calmly makes room again. */
 export function hasUsedShare({ facts, moves, leftMs }: ReplayUse, seat: number): boolean {
-  const own = moves[seat] ?? 0,
-    mean = moves.reduce((sum, one) => sum + one, 0) / moves.length,
-    spare = REPLAY_FACTS_MAX - facts - leftMs * FACTS_PER_MS
+  const own = moves[seat] ?? 0
+  const mean = moves.reduce((sum, one) => sum + one, 0) / moves.length
+  const spare = REPLAY_FACTS_MAX - facts - leftMs * FACTS_PER_MS
   return own >= MOVES_FREE && spare < SPARE_FACTS_MIN[own > mean ? 'busiest' : 'all']
 }
 

@@ -8,8 +8,8 @@ const HEAD = 'student, item, version, bytes, handed_in AS "handedIn", head'
 
 /** Deletes the work of one student who is not among `kept`; false when there is none. */
 export function* dropOneStudent(classId: string, kept: readonly string[]): Steps<boolean> {
-  const writers = yield* all<{ student: string }>('SELECT DISTINCT student FROM work WHERE class_id = ?', classId),
-    gone = writers.find(({ student }) => !kept.includes(student))
+  const writers = yield* all<{ student: string }>('SELECT DISTINCT student FROM work WHERE class_id = ?', classId)
+  const gone = writers.find(({ student }) => !kept.includes(student))
   if (gone !== undefined) yield* all('DELETE FROM work WHERE class_id = ? AND student = ?', classId, gone.student)
   return gone !== undefined
 }

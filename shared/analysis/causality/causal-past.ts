@@ -37,8 +37,8 @@ export class Knowledge {
   /** Whether `early` is `late` itself or in its past. */
   isInPast(early: FactNo, late: FactNo): boolean {
     if (early >= late) return early === late
-    const node = this.#facts[early]?.node ?? null,
-      seat = node === null ? undefined : this.#seats.get(node)
+    const node = this.#facts[early]?.node ?? null
+    const seat = node === null ? undefined : this.#seats.get(node)
     if (seat !== undefined) return (this.#clocks.of(late)[seat] ?? 0) >= (this.#clocks.of(early)[seat] ?? Infinity)
     return this.#next.get(early)?.some(one => this.isInPast(one, late)) ?? false
   }
@@ -97,11 +97,11 @@ export class Knowledge {
    * none.
    */
   horizon(node: NodeId, until: FactNo): { node: NodeId; fact: FactNo | null; atMs: SimMs | null }[] {
-    const last = this.lastOf(node, until),
-      clock = last === null ? null : this.#clocks.of(last)
+    const last = this.lastOf(node, until)
+    const clock = last === null ? null : this.#clocks.of(last)
     return [...this.#seats].map(([other, seat]) => {
-      const known = clock?.[seat] ?? 0,
-        fact = known === 0 ? null : (this.#lives[seat]?.[known - 1] ?? null)
+      const known = clock?.[seat] ?? 0
+      const fact = known === 0 ? null : (this.#lives[seat]?.[known - 1] ?? null)
       return { node: other, fact, atMs: fact === null ? null : (this.#facts[fact]?.atMs ?? null) }
     })
   }
@@ -109,8 +109,8 @@ export class Knowledge {
 
 /** How many of an ascending list satisfy what holds of its beginning only. Binary search. */
 function countUpTo(list: readonly FactNo[], holds: (n: FactNo) => boolean): number {
-  let low = 0,
-    high = list.length
+  let low = 0
+  let high = list.length
   while (low < high) {
     const middle = (low + high) >> 1
     if (holds(list[middle] as FactNo)) low = middle + 1

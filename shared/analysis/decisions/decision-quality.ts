@@ -100,8 +100,8 @@ function passTime(scenario: Scenario, seat: Seat, node: NodeWorld, nowMs: SimMs,
   const due = seat.open.filter(one => lateMs(one) >= 0)
   seat.open = seat.open.filter(one => lateMs(one) < 0)
   for (const offer of due) {
-    const self = { ...node.self, clockMs: clockMs() - lateMs(offer) },
-      decision = judgePassed(scenario, node, self, offer, nowMs - lateMs(offer))
+    const self = { ...node.self, clockMs: clockMs() - lateMs(offer) }
+    const decision = judgePassed(scenario, node, self, offer, nowMs - lateMs(offer))
     if (decision !== null) seat.decisions.push(decision)
   }
 }
@@ -122,8 +122,8 @@ function decide(scenario: Scenario, seat: Seat, node: NodeWorld, fact: FactOf<'a
   const { request } = fact.action
   if (request !== undefined)
     seat.open = seat.open.filter(({ acts }) => acts.length === 0 || acts.some(one => one.request !== request))
-  const isPartOfLast = asked === undefined && seat.answered !== null && isAbout(fact.action, seat.answered),
-    decision = judgeAction(scenario, node, fact, asked)
+  const isPartOfLast = asked === undefined && seat.answered !== null && isAbout(fact.action, seat.answered)
+  const decision = judgeAction(scenario, node, fact, asked)
   seat.answered = asked ?? seat.answered
   if (decision === null || (isPartOfLast && decision.agreed)) return
   const { about, choice, agreed, atMs } = decision
@@ -181,8 +181,8 @@ export function* qualitySteps(
   endMs: SimMs,
 ): Generator<void, SeatQuality[], void> {
   const { header, entries } = recording
-  const watch = watchQuality(scenario, () => sim),
-    sim: Simulation = start({ scenario, faults, sink: fact => watch.take(fact) }, header.seed, header.settings)
+  const watch = watchQuality(scenario, () => sim)
+  const sim: Simulation = start({ scenario, faults, sink: fact => watch.take(fact) }, header.seed, header.settings)
   function* runTo(atMs: SimMs): Generator<void, void, void> {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
       sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))

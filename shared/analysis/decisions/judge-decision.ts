@@ -34,11 +34,11 @@ export function judgePassed(
 ): Decision | null {
   const agreed = scenario.allows(self, event, 'nothing')
   // The next step of the same request is a new question, and an alarm that was put off asks nothing any more.
-  const isPutOff = event.on === 'alarm' && (scenario.alarms(self)[event.name] ?? Infinity) > self.clockMs,
-    isStillAsked = waitingActs(scenario, level, self, event).some(
-      ({ kind, request }) =>
-        (request !== undefined || !isPutOff) && acts.some(one => one.kind === kind && one.request === request),
-    )
+  const isPutOff = event.on === 'alarm' && (scenario.alarms(self)[event.name] ?? Infinity) > self.clockMs
+  const isStillAsked = waitingActs(scenario, level, self, event).some(
+    ({ kind, request }) =>
+      (request !== undefined || !isPutOff) && acts.some(one => one.kind === kind && one.request === request),
+  )
   if ((!isDecision && agreed) || !isStillAsked) return null
   return { atMs, fact, about: trigger, choice: 'nothing', agreed, would }
 }
@@ -66,13 +66,13 @@ export function judgeAction(
     would,
   })
   if (asked !== undefined) {
-    const { event, trigger, would, isDecision } = asked,
-      agreed = isAllowed(event.on === 'message' ? { ...event, letter: unanswered(event.letter) } : event)
+    const { event, trigger, would, isDecision } = asked
+    const agreed = isAllowed(event.on === 'message' ? { ...event, letter: unanswered(event.letter) } : event)
     return isDecision || !agreed ? decided(trigger, agreed, would) : null
   }
-  const events = eventsFor(scenario, self, action),
-    allowed = events.find(isAllowed),
-    event = allowed ?? events[0]
+  const events = eventsFor(scenario, self, action)
+  const allowed = events.find(isAllowed)
+  const event = allowed ?? events[0]
   if (event !== undefined) {
     const would = waitingRules(scenario, node.level, self, event).map(([id]) => id)
     return decided(triggerOf(event), allowed !== undefined, would)

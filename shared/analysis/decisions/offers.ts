@@ -92,8 +92,8 @@ function couldGoWrong(scenario: Scenario, self: Self, event: NodeEvent, acts: re
 
 /** What an event asks of the student at a node; null where no rule waits for one. `ranMs`: the node's running time. */
 export function offerOf(scenario: Scenario, node: NodeWorld, { event, fact }: Asked, ranMs: number): Offer | null {
-  const { self, level } = node,
-    waiting = waitingRules(scenario, level, self, event)
+  const { self, level } = node
+  const waiting = waitingRules(scenario, level, self, event)
   if (waiting.length === 0) return null
   // Rules draw for waits alone; which kind of action comes of them does not depend on it.
   const acts = waiting.flatMap(([, rule]) => rule.act(self, event, LEAST))
@@ -134,8 +134,8 @@ export function answeredBy(
   if (direct !== undefined) return direct
   const letter = inbox.find(({ n }) => n === action.letter)
   if (letter === undefined) return undefined
-  const question = questionOf(scenario, letter),
-    copy = open.find(({ key }) => key === question)
+  const question = questionOf(scenario, letter)
+  const copy = open.find(({ key }) => key === question)
   return copy === undefined ? undefined : { ...copy, event: { on: 'message', letter } }
 }
 
@@ -144,8 +144,8 @@ export function answeredBy(
  * which its rule acts.
  */
 export function eventsFor(scenario: Scenario, self: Self, action: Action): NodeEvent[] {
-  const letter = self.inbox.find(({ n }) => n === action.letter),
-    request = self.requests.find(({ n }) => n === action.request)
+  const letter = self.inbox.find(({ n }) => n === action.letter)
+  const request = self.requests.find(({ n }) => n === action.request)
   if (letter !== undefined) return [{ on: 'message', letter }]
   if (request !== undefined) return [{ on: 'request', request }]
   const alarms = scenario.alarms(self)

@@ -34,8 +34,8 @@ export function openQuestions(scenario: Scenario, level: Level, self: Self): Ope
   for (const event of events)
     for (const [, rule] of waitingRules(scenario, level, self, event))
       for (const action of rule.act(self, event, LEAST)) {
-        const letter = self.inbox.find(({ n }) => n === action.letter),
-          request = self.requests.find(({ n }) => n === action.request)
+        const letter = self.inbox.find(({ n }) => n === action.letter)
+        const request = self.requests.find(({ n }) => n === action.request)
         if (scenario.actions[action.kind]?.offered(self, letter ?? request ?? null) !== true) continue
         const key =
           letter !== undefined

@@ -13,8 +13,8 @@ export function waitingRules(
   self: Self,
   event: NodeEvent,
 ): [id: string, rule: Rule<Shape>][] {
-  const trigger = triggerOf(event),
-    own = scenario.levels[level]
+  const trigger = triggerOf(event)
+  const own = scenario.levels[level]
   return Object.entries(scenario.rules).filter(
     ([id, rule]) => !own.includes(id) && rule.on.includes(trigger) && rule.when(self, event),
   )

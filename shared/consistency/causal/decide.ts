@@ -87,8 +87,8 @@ export function reasonsOf({ operations }: Registers, found: CausalBreak): Edge[]
     to: operations[to]!.id,
     why: REASONS[why],
   }))
-  const last = edges.at(-1),
-    first = edges[0]
+  const last = edges.at(-1)
+  const first = edges[0]
   if (last === undefined || first === undefined || last.to === first.from) return edges
   // From the write that was read through the newer one to the read: only the newer one is on the circle.
   const from = found.kind === 'write-co-read' ? edges.findIndex(edge => edge.from === operations[found.newer]!.id) : 0

@@ -20,8 +20,8 @@ export interface Layout {
 
 export function layoutOf(registers: Registers): Layout {
   const { operations, keys, lanes, after } = registers
-  const laneOf = new Int32Array(operations.length),
-    placeOf = new Int32Array(operations.length)
+  const laneOf = new Int32Array(operations.length)
+  const placeOf = new Int32Array(operations.length)
   const writesTo: { lane: number; places: number[] }[][] = []
   const branches = new Map<number, number[]>()
   for (const [lane, accesses] of lanes.entries()) {
@@ -53,8 +53,8 @@ export const stepsFor = ({ registers: { lanes } }: Layout): number => 1 + (lanes
 
 /** Of rising places the last one before `end`, or -1. */
 function lastBefore(places: readonly number[], end: number): number {
-  let low = 0,
-    high = places.length
+  let low = 0
+  let high = places.length
   while (low < high) {
     const middle = (low + high) >> 1
     if (places[middle]! < end) low = middle + 1

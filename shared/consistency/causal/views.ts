@@ -14,8 +14,8 @@ import type { BadPattern, Inferred } from './bad-pattern.ts'
 export function clientViews(order: Order, meter: Meter): BadPattern | null {
   const { operations, lanes } = order.layout.registers
   for (const lane of lanes) {
-    const reads = lane.filter(at => isRead(operations[at]!) && order.readsFrom[at] !== OPEN),
-      last = lane.at(-1)!
+    const reads = lane.filter(at => isRead(operations[at]!) && order.readsFrom[at] !== OPEN)
+    const last = lane.at(-1)!
     if (reads.length === 0 || !meter.take(reads.length)) continue
     const view = new View(order, meter, at => at === last || comesBefore(order, at, last))
     const bad = view.grow(reads, read => view.seenBefore(read))
@@ -99,8 +99,8 @@ class View implements Pick<Order, 'layout' | 'past' | 'readers'> {
 
   /** Writes known to who read another write of the object come before that one. */
   seenBefore(reader: number): BadPattern | null {
-    const { order } = this,
-      to = order.readsFrom[reader]!
+    const { order } = this
+    const to = order.readsFrom[reader]!
     for (const from of writesKnown(this, reader)) {
       if (to === INITIAL)
         return { kind: 'write-hb-init-read', order, inferred: this.inferred, newer: from, read: reader }

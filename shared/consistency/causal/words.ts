@@ -19,8 +19,8 @@ function tellWay(registers: Registers, way: readonly Step[]): string {
     if (inferred === null) row.push(...(row.length === 0 ? [from] : []), to)
     else {
       close()
-      const reader = operations[inferred.reader]!,
-        read = tell(reader)
+      const reader = operations[inferred.reader]!
+      const read = tell(reader)
       const write = (at: number): string =>
         `${operations[at]!.client === reader.client ? `its own ${tellValue(operations[at]!)}` : tellWrite(operations[at]!)}${objectOf(operations[at]!, 'in')}`
       parts.push(

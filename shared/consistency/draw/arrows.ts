@@ -10,9 +10,9 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz'
  * Between the middles of two letters, between a letter and a bar, and between a letter and the arrow of another, so
  * that all can be read.
  */
-const LETTER_ROOM = 21,
-  BAR_ROOM = 10,
-  LINE_ROOM = 13
+const LETTER_ROOM = 21
+const BAR_ROOM = 10
+const LINE_ROOM = 13
 
 /** `lines` go under the bars and `letters` above them. */
 export interface Arrows {
@@ -38,8 +38,8 @@ export function arrows(
   const pairOf = ({ from, to }: Edge): string => `${Math.min(from, to)} ${Math.max(from, to)}`
   const seen = new Map<string, number>()
   const all = edges.slice(0, LETTERS.length).flatMap((edge, n) => {
-    const a = byId.get(edge.from),
-      b = byId.get(edge.to)
+    const a = byId.get(edge.from)
+    const b = byId.get(edge.to)
     if (a === undefined || b === undefined) return []
     const nth = seen.get(pairOf(edge)) ?? 0
     seen.set(pairOf(edge), nth + 1)

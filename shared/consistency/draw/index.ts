@@ -20,21 +20,21 @@ export interface DrawingWords {
   client?(client: number): string
 }
 
-const WIDTH = 1200,
-  MARGIN = 32
-const PLOT_FROM = 150,
-  PLOT_TO = 1096
-const SENTENCE_SIZE = 20,
-  SENTENCE_LINES_MAX = 6
+const WIDTH = 1200
+const MARGIN = 32
+const PLOT_FROM = 150
+const PLOT_TO = 1096
+const SENTENCE_SIZE = 20
+const SENTENCE_LINES_MAX = 6
 /** A bar of one line, or of two where keys are said. */
-const BAR_HEIGHT = 32,
-  BAR_HEIGHT_KEYED = 46
+const BAR_HEIGHT = 32
+const BAR_HEIGHT_KEYED = 46
 /** Between two bars one below the other; wider where arrows pass. And how much more between those of two clients. */
-const LANE_GAP = 10,
-  LANE_GAP_ARROWS = 36,
-  ROW_GAP = 10
-const STATES_MAX = 6,
-  TEETH = 6
+const LANE_GAP = 10
+const LANE_GAP_ARROWS = 36
+const ROW_GAP = 10
+const STATES_MAX = 6
+const TEETH = 6
 /** More reasons than these take two columns, if they are short. */
 const REASONS_IN_ONE_COLUMN = 3
 
@@ -65,13 +65,13 @@ export function drawWitness(witness: Witness, history: History, words: DrawingWo
   y += 28
 
   const top = y
-  const barHeight = layout.bars.some(({ key }) => key !== null) ? BAR_HEIGHT_KEYED : BAR_HEIGHT,
-    laneHeight = barHeight + (witness.edges.length === 0 ? LANE_GAP : LANE_GAP_ARROWS)
+  const barHeight = layout.bars.some(({ key }) => key !== null) ? BAR_HEIGHT_KEYED : BAR_HEIGHT
+  const laneHeight = barHeight + (witness.edges.length === 0 ? LANE_GAP : LANE_GAP_ARROWS)
   const heights = layout.rows.map(row => row.lanes * laneHeight + ROW_GAP)
   const bottom = top + heights.reduce((sum, height) => sum + height, 0)
   parts.push(...guides(layout, top, bottom))
-  const middles = new Map<Bar, number>(),
-    barMarks: string[] = []
+  const middles = new Map<Bar, number>()
+  const barMarks: string[] = []
   layout.rows.forEach((row, n) => {
     const height = heights[n] ?? 0
     parts.push(
@@ -100,8 +100,8 @@ export function drawWitness(witness: Witness, history: History, words: DrawingWo
     reasons.length > REASONS_IN_ONE_COLUMN && reasons.every(({ words: why }) => widthOf(why, 14) < half - 40) ? 2 : 1
   const inColumn = Math.ceil(reasons.length / columns)
   reasons.forEach(({ letter, words: why }, n) => {
-    const x = MARGIN + Math.floor(n / inColumn) * half,
-      lineY = y + 24 * ((n % inColumn) + 1)
+    const x = MARGIN + Math.floor(n / inColumn) * half
+    const lineY = y + 24 * ((n % inColumn) + 1)
     parts.push(letterMark(letter, x + 9, lineY - 5))
     text(x + 28, lineY, 14, colour.ink, cut(why, WIDTH - 2 * MARGIN - 28, 14))
   })
@@ -144,10 +144,10 @@ export const isStart = (from: readonly Json[], init: Json): boolean =>
 
 function barMarkup(bar: Bar, middle: number, height: number, client: string, spacing: Layout['spacing']): string {
   const { fromX, toX, number, relaxed } = bar
-  const open = bar.ret === null,
-    own = number !== null
-  const y = middle - height / 2,
-    width = Math.max(4, toX - fromX)
+  const open = bar.ret === null
+  const own = number !== null
+  const y = middle - height / 2
+  const width = Math.max(4, toX - fromX)
   const edge = own
     ? `stroke="${colour.fault}" stroke-width="2.5"${relaxed ? ' stroke-dasharray="6 4"' : ''}`
     : `stroke="${colour.line}" stroke-width="1.5"`

@@ -6,13 +6,13 @@ import type { Witness } from '../verdict.ts'
 import { widthOf } from './text.ts'
 
 /** Operations that are drawn at most: a picture with more explains nothing. */
-const WITNESS_BARS_MAX = 30,
-  NEIGHBOURS_MAX = 12
+const WITNESS_BARS_MAX = 30
+const NEIGHBOURS_MAX = 12
 /** Rows up to which others than the clients of the witness get one: so many fit a wall without scrolling. */
 const ROWS_MAX = 9
 /** Room for an operation's number before its label, and at both ends of a label. */
-export const NUMBER_ROOM = 26,
-  LABEL_ROOM = 14
+export const NUMBER_ROOM = 26
+export const LABEL_ROOM = 14
 
 /**
  * Sizes of letters, px between two events that follow each other, and px for a label of an operation that is no part of
@@ -69,8 +69,8 @@ export interface Layout {
 export function layoutOf(witness: Witness, history: History, model: Model, fromX: number, toX: number): Layout {
   const originals = new Map(history.operations.map(operation => [operation.id, operation]))
   const retOf = (operation: Operation): number | null => (originals.get(operation.id) ?? operation).ret
-  const numbered = foremost(witness.operations, WITNESS_BARS_MAX),
-    shown = numbered.map(({ operation }) => operation)
+  const numbered = foremost(witness.operations, WITNESS_BARS_MAX)
+  const shown = numbered.map(({ operation }) => operation)
   const said = (operation: Operation): Pick<Bar, 'key' | 'label'> => ({
     key: keyToSay(operation, witness, model),
     label: `${operation.status === 'fail' ? 'failed: ' : ''}${model.describe(operation)}`,
@@ -126,8 +126,8 @@ function neighboursOf(
 ): { chosen: Operation[]; more: number } {
   const ids = new Set(witness.operations.map(({ id }) => id))
   const spans = shown.map(operation => ({ from: operation.call, to: retOf(operation) ?? operation.call }))
-  const from = Math.min(...spans.map(span => span.from)),
-    to = Math.max(...spans.map(span => span.to))
+  const from = Math.min(...spans.map(span => span.from))
+  const to = Math.max(...spans.map(span => span.to))
   const distance = (operation: Operation): number =>
     Math.min(...spans.map(span => Math.max(0, operation.call - span.to, span.from - (operation.ret ?? operation.call))))
   const all = history.operations
@@ -141,8 +141,8 @@ function neighboursOf(
     )
     .map(operation => ({ operation, far: distance(operation) }))
     .sort((a, b) => a.far - b.far || a.operation.call - b.operation.call)
-  const clients = new Set(shown.map(({ client }) => client)),
-    chosen: Operation[] = []
+  const clients = new Set(shown.map(({ client }) => client))
+  const chosen: Operation[] = []
   for (const { operation } of all) {
     if (chosen.length === NEIGHBOURS_MAX) break
     if (!clients.has(operation.client) && clients.size >= ROWS_MAX) continue

@@ -11,22 +11,22 @@ export interface Route {
 }
 
 /** How far a line keeps from bars that it passes, and from the corners of those that it joins. */
-const CLEAR = 11,
-  INSET = 8
+const CLEAR = 11
+const INSET = 8
 /** Room for what is said behind a bar that has no end. */
 const OPEN_ROOM = 84
 /** Between two lines on one side of a bar, and between two that pass bars at the same place. */
-const APART = 16,
-  SLOTS_APART = 9
+const APART = 16
+const SLOTS_APART = 9
 /** Between two lines that join the same bars: the flatter they are, the further apart. */
-const SIDE_LEAST = 24,
-  SIDE_MOST = 80
+const SIDE_LEAST = 24
+const SIDE_MOST = 80
 /**
  * How deep a line between two bars at the same height hangs, how much deeper each further one, and how deep at most.
  */
-const DIP = 26,
-  DIP_MORE = 8,
-  DIP_MOST = 42
+const DIP = 26
+const DIP_MORE = 8
+const DIP_MOST = 42
 /** A line goes a long way round rather than where another passes. */
 const DETOUR = 300
 const STEPS = 24
@@ -56,18 +56,18 @@ export class Router {
 
   /** The `nth` of `all` lines between these two bars, from 0. */
   route(a: Bar, b: Bar, nth: number, all: number): Route {
-    const ya = this.middleOf(a),
-      yb = this.middleOf(b)
+    const ya = this.middleOf(a)
+    const yb = this.middleOf(b)
     const down = Math.sign(yb - ya)
     const between = this.bars.filter(bar => (this.middleOf(bar) - ya) * (this.middleOf(bar) - yb) < 0)
     const [sideA, sideB] = down === 0 ? [1, 1] : [down, -down]
     const slot = between.length === 0 ? null : this.slotBy(between, a, b)
-    const xa = this.touch(a, sideA, slot ?? aim(a, b, nth, all, down === 0)),
-      xb = this.touch(b, sideB, slot ?? aim(b, a, nth, all, down === 0))
-    const y1 = ya + sideA * this.halfBar,
-      y2 = yb + sideB * this.halfBar
-    const dip = Math.min(DIP_MOST, DIP + nth * DIP_MORE),
-      bend = down * Math.max(16, Math.abs(y2 - y1) / 2)
+    const xa = this.touch(a, sideA, slot ?? aim(a, b, nth, all, down === 0))
+    const xb = this.touch(b, sideB, slot ?? aim(b, a, nth, all, down === 0))
+    const y1 = ya + sideA * this.halfBar
+    const y2 = yb + sideB * this.halfBar
+    const dip = Math.min(DIP_MOST, DIP + nth * DIP_MORE)
+    const bend = down * Math.max(16, Math.abs(y2 - y1) / 2)
     if (slot === null)
       return curves(
         [
@@ -113,9 +113,9 @@ export class Router {
       to: (bar.ret === null ? bar.toX + OPEN_ROOM : bar.toX) + CLEAR,
     }))
     const near = (bar: Bar, x: number): number => Math.min(bar.toX - INSET, Math.max(bar.fromX + INSET, x))
-    const heights = [this.middleOf(a), this.middleOf(b)],
-      from = Math.min(...heights),
-      to = Math.max(...heights)
+    const heights = [this.middleOf(a), this.middleOf(b)]
+    const from = Math.min(...heights)
+    const to = Math.max(...heights)
     const free = [
       this.leftX,
       aim(a, b, 0, 1),
@@ -133,8 +133,8 @@ export class Router {
 
   /** A place on one side of a bar, as near as can be to the one wanted, where no other line begins or ends. */
   private touch(bar: Bar, side: number, wanted: number): number {
-    const least = bar.fromX + INSET,
-      most = Math.max(least, bar.toX - INSET)
+    const least = bar.fromX + INSET
+    const most = Math.max(least, bar.toX - INSET)
     const clamped = Math.min(most, Math.max(least, wanted))
     const isFree = (x: number): boolean =>
       this.touched.every(one => one.bar !== bar || one.side !== side || Math.abs(one.x - x) >= APART)
@@ -155,8 +155,8 @@ export class Router {
  * the other one. Lines run side by side; those that `hang` between two bars of one height, within one another.
  */
 function aim(bar: Bar, other: Bar, nth: number, all: number, hang = false): number {
-  const from = Math.max(bar.fromX, other.fromX),
-    to = Math.min(bar.toX, other.toX)
+  const from = Math.max(bar.fromX, other.fromX)
+  const to = Math.min(bar.toX, other.toX)
   const narrow = Math.min(bar.toX - bar.fromX, other.toX - other.fromX) - 2 * INSET
   const side = Math.min(
     Math.max(SIDE_LEAST, Math.min(SIDE_MOST, hang ? 0 : (from - to) / 3)),
@@ -173,8 +173,8 @@ const num = (value: number): number => Math.round(value * 10) / 10
  * lie.
  */
 function curves([a, b]: readonly [Point, Point], leave: number, reach: number): Route {
-  const c1 = a.y + leave,
-    c2 = b.y + reach
+  const c1 = a.y + leave
+  const c2 = b.y + reach
   const points = Array.from({ length: STEPS + 1 }, (_, n): Point => ({
     x: bezier(n / STEPS, a.x, a.x, b.x, b.x),
     y: bezier(n / STEPS, a.y, c1, c2, b.y),

@@ -2,8 +2,8 @@
  * Share of the font's size that a character is wide at most, on average: a label that fits by this fits in every usual
  * font.
  */
-const WIDE = 0.6,
-  WIDE_MONO = 0.61
+const WIDE = 0.6
+const WIDE_MONO = 0.61
 
 export const widthOf = (text: string, size: number, mono = false): number =>
   text.length * size * (mono ? WIDE_MONO : WIDE)

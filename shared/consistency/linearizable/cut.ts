@@ -100,41 +100,41 @@ export function cutOff(
 ): Cut | null {
   const statesAt = Object.hasOwn(possible, type) ? possible[type]! : null
   if (statesAt === null) return null
-  const all = operations.filter(({ status }) => status !== 'fail'),
-    calls = all.map(({ call }) => call).sort((a, b) => a - b)
+  const all = operations.filter(({ status }) => status !== 'fail')
+  const calls = all.map(({ call }) => call).sort((a, b) => a - b)
   let best: Cut | null = null
   const breaksAt = (place: number): boolean | 'stopped' => {
-    const cut = calls[place]! - 0.5,
-      states = statesAt(all, from, cut),
-      wider = states === null ? null : distinct([...from, ...states])
+    const cut = calls[place]! - 0.5
+    const states = statesAt(all, from, cut)
+    const wider = states === null ? null : distinct([...from, ...states])
     if (wider === null || wider.length > STATES_MAX) return false
     const end: Cut = {
-        operations: relaxed(
-          all.filter(one => !isOver(one, cut)),
-          ({ call }) => call < cut,
-          rules,
-        ),
-        from: wider,
-      },
-      broken = breaks(end.operations, end.from)
+      operations: relaxed(
+        all.filter(one => !isOver(one, cut)),
+        ({ call }) => call < cut,
+        rules,
+      ),
+      from: wider,
+    }
+    const broken = breaks(end.operations, end.from)
     if (broken === true) best = end
     return broken === 'stopped' ? 'stopped' : broken === true
   }
   // Short ends first, for long ones take long: twice as long each time until one breaks, then between it and the one
   // before.
-  let most = calls.length - 1,
-    least = most + 1
+  let most = calls.length - 1
+  let least = most + 1
   for (let length = LENGTH_FIRST; best === null; length *= 2) {
     if (least <= 1) return null
-    const place = Math.max(1, calls.length - length),
-      broken = breaksAt(place)
+    const place = Math.max(1, calls.length - length)
+    const broken = breaksAt(place)
     if (broken === 'stopped') return null
     least = broken ? place + 1 : place
     if (!broken) most = place - 1
   }
   while (least <= most) {
-    const middle = (least + most) >> 1,
-      broken = breaksAt(middle)
+    const middle = (least + most) >> 1
+    const broken = breaksAt(middle)
     if (broken === 'stopped') break
     if (broken) least = middle + 1
     else most = middle - 1

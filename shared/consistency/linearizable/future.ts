@@ -75,8 +75,8 @@ export class Future {
     this.readers = new Int32Array(setters.length)
     for (let read = 0; read + 1 < settersStart.length; read++) {
       for (let i = settersStart[read] as number; i < (settersStart[read + 1] as number); i++) {
-        const setter = setters[i] as number,
-          place = this.readersStart[setter + 1] as number
+        const setter = setters[i] as number
+        const place = this.readersStart[setter + 1] as number
         this.readers[place] = read
         this.readersStart[setter + 1] = place + 1
       }
@@ -95,9 +95,9 @@ export class Future {
     const nextRead = new Int32Array(answered.length + 1).fill(answered.length)
     for (let i = answered.length - 1; i >= 0; i--) nextRead[i] = isRead(i) ? i : (nextRead[i + 1] as number)
 
-    const reach = new Reach(model, problem, states),
-      start = new Int32Array(answered.length + 1),
-      setters: number[] = []
+    const reach = new Reach(model, problem, states)
+    const start = new Int32Array(answered.length + 1)
+    const setters: number[] = []
     for (let i = 0; i < answered.length; i++) {
       if (isRead(i)) reach.settersOf(i, setters)
       if (setters.length > SETTERS_MAX) return null
@@ -119,8 +119,8 @@ export class Future {
 
   /** Whether any answer is out of reach while nothing is done, such as a value that nobody wrote. */
   isLostFromStart(state: number, isDone: Uint8Array, usedOf: Int32Array): boolean {
-    const { nextRead } = this,
-      count = this.problem.answered.length
+    const { nextRead } = this
+    const count = this.problem.answered.length
     for (let read = nextRead[0] as number; read < count; read = nextRead[read + 1] as number)
       if (this.isOut(state, read, isDone, usedOf)) return true
     return false
@@ -140,8 +140,8 @@ export class Future {
     isDone: Uint8Array,
     usedOf: Int32Array,
   ): boolean {
-    const { problem, nextRead } = this,
-      count = problem.answered.length
+    const { problem, nextRead } = this
+    const count = problem.answered.length
     for (let i = start; i < end; i++) {
       const operation = choices[i] as number
       if (nextRead[operation] === operation && this.isOut(state, operation, isDone, usedOf)) return true

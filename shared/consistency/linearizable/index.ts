@@ -13,15 +13,15 @@ import { linearizableWords, witnessOf } from './explain/witness.ts'
  * Steps that each partition gets at first, and how many times more in each round after: one that is hard does not keep
  * the judge from the others.
  */
-const STEPS_FIRST = 20_000,
-  STEPS_FACTOR = 8
+const STEPS_FIRST = 20_000
+const STEPS_FACTOR = 8
 
 /**
  * Steps for one question of those that make a witness smaller, besides two for each operation in it, and for all of
  * them; to put a question takes one for each operation. Beyond, the witness stays as small as it is by then.
  */
-const STEPS_QUESTION = 10_000,
-  STEPS_QUESTIONS = 500_000
+const STEPS_QUESTION = 10_000
+const STEPS_QUESTIONS = 500_000
 /** So many steps more for each operation: enough to halve all of them some ten times, which leaves few. */
 const STEPS_AN_OPERATION = 40
 
@@ -54,16 +54,16 @@ function witnessFor(
 function run({ model: { type, init }, operations }: History, budget: Budget): Verdict {
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined) return { verdict: 'unknown', why: `There is no model called "${type}".` }
-  const model = kind.make(init),
-    partitions = grouped(operations, one => model.partition(one))
-  let open = [...partitions],
-    stepsLeft = budget.steps,
-    tooLarge = 0
+  const model = kind.make(init)
+  const partitions = grouped(operations, one => model.partition(one))
+  let open = [...partitions]
+  let stepsLeft = budget.steps
+  let tooLarge = 0
   for (let steps = STEPS_FIRST; open.length > 0; steps *= STEPS_FACTOR) {
     const again: typeof open = []
     for (const partition of open) {
-      const given = Math.min(steps, stepsLeft),
-        meter = new Meter({ ...budget, steps: given })
+      const given = Math.min(steps, stepsLeft)
+      const meter = new Meter({ ...budget, steps: given })
       const { outcome, broken } = decide(type, model, partition[1], meter)
       if (outcome === 'violated')
         return { verdict: 'violated', witness: witnessFor(type, model, partition[0], broken, budget) }

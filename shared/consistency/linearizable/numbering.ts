@@ -18,8 +18,8 @@ export class Numbering {
       this.plain.set(value, this.count++)
       return true
     }
-    const hash = hashOf(value),
-      alike = this.built.get(hash)
+    const hash = hashOf(value)
+    const alike = this.built.get(hash)
     if (alike === undefined) this.built.set(hash, [{ value, number: this.count++ }])
     else if (alike.some(one => sameJson(one.value, value))) return false
     else alike.push({ value, number: this.count++ })

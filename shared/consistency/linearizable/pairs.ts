@@ -21,8 +21,8 @@ export class Pairs {
 
   /** `value`: 0 or more, or -1. */
   set(a: number, b: number, value: number): void {
-    const place = this.place(a, b),
-      { words } = this
+    const place = this.place(a, b)
+    const { words } = this
     if (words[place + 2] === UNSET && ++this.count * 2 > this.mask) {
       if (words.length < 3 * SLOTS_MAX) this.grow()
       else this.forget()

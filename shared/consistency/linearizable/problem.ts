@@ -86,8 +86,8 @@ class Kinds {
 
   private valueOf(value: Json | undefined): number {
     if (typeof value === 'object' && value !== null) {
-      const text = JSON.stringify(value),
-        known = this.texts.get(text)
+      const text = JSON.stringify(value)
+      const known = this.texts.get(text)
       if (known === undefined) this.texts.set(text, this.valueCount)
       return known ?? this.valueCount++
     }
@@ -101,8 +101,8 @@ function unansweredOf(
   groups: ReadonlyMap<number, readonly number[]>,
   isDependent: (kind: number) => boolean,
 ): Unanswered {
-  const start = [0],
-    kinds = [...groups.keys()]
+  const start = [0]
+  const kinds = [...groups.keys()]
   for (const calls of groups.values()) start.push((start.at(-1) ?? 0) + calls.length)
   return {
     count: start.at(-1) ?? 0,
@@ -122,16 +122,16 @@ export function problemOf(model: Model, operations: readonly Operation[], from: 
   for (let i = 1; i < operations.length && inOrder; i++)
     inOrder = (operations[i - 1] as Operation).call < (operations[i] as Operation).call
   const sorted = inOrder ? operations : [...operations].sort((a, b) => a.call - b.call)
-  const answered = sorted.filter(({ status }) => status === 'ok'),
-    count = answered.length
+  const answered = sorted.filter(({ status }) => status === 'ok')
+  const count = answered.length
   const open = sorted.filter(operation => operation.status === 'info' && !model.pure(operation))
 
   const kinds = new Kinds(answered.length + open.length)
-  const call = new Float64Array(count),
-    ret = new Float64Array(count),
-    kind = new Int32Array(count),
-    still = new Uint8Array(count),
-    word = new Int32Array(count)
+  const call = new Float64Array(count)
+  const ret = new Float64Array(count)
+  const kind = new Int32Array(count)
+  const still = new Uint8Array(count)
+  const word = new Int32Array(count)
   for (let i = 0; i < count; i++) {
     const operation = answered[i] as Operation
     call[i] = operation.call
@@ -142,8 +142,8 @@ export function problemOf(model: Model, operations: readonly Operation[], from: 
   }
   const groups = new Map<number, number[]>()
   for (const operation of open) {
-    const of = kinds.numberOf(operation),
-      calls = groups.get(of)
+    const of = kinds.numberOf(operation)
+    const calls = groups.get(of)
     if (calls === undefined) groups.set(of, [operation.call])
     else calls.push(operation.call)
   }

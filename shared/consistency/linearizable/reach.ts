@@ -59,8 +59,8 @@ export class Reach {
    */
   settersOf(read: number, found: number[]): void {
     const { call, ret } = this.problem
-    const over = firstAbove(this.byRet, ret, call[read] as number),
-      cutoff = over === 0 ? -1 : (this.lastCall[over - 1] as number)
+    const over = firstAbove(this.byRet, ret, call[read] as number)
+    const cutoff = over === 0 ? -1 : (this.lastCall[over - 1] as number)
     this.collect(1, 0, this.leaves, firstAbove(this.byCall, call, ret[read] as number), cutoff, read, found)
   }
 
@@ -80,16 +80,16 @@ export class Reach {
       this.collect(2 * node + 1, first + width / 2, width / 2, limit, cutoff, read, found)
       return
     }
-    const setter = this.byCall[first] as number,
-      { kind } = this.problem
+    const setter = this.byCall[first] as number
+    const { kind } = this.problem
     if (this.mayHelp(kind[setter] as number, kind[read] as number)) found.push(setter)
   }
 }
 
 /** The first place in `order`, by which `of` rises, where it is above `bound`. */
 function firstAbove(order: readonly number[], of: Float64Array, bound: number): number {
-  let low = 0,
-    high = order.length
+  let low = 0
+  let high = order.length
   while (low < high) {
     const middle = (low + high) >>> 1
     if ((of[order[middle] as number] as number) > bound) high = middle

@@ -44,8 +44,8 @@ export class Ring {
   }
 
   take(operation: number): void {
-    const before = this.last[operation] as number,
-      after = this.next[operation] as number
+    const before = this.last[operation] as number
+    const after = this.next[operation] as number
     this.next[before] = after
     this.last[after] = before
     this.trail[this.taken++] = operation

@@ -129,8 +129,8 @@ class Search {
     this.states = states
     this.future = future
     this.meter = meter
-    const count = problem.answered.length,
-      depths = count + problem.unanswered.count + 1
+    const count = problem.answered.length
+    const depths = count + problem.unanswered.count + 1
     this.visited = new Visited(problem.unanswered.count)
     this.toCome = new Ring(problem.word)
     this.usedOf = new Int32Array(problem.unanswered.kind.length)
@@ -177,9 +177,9 @@ class Search {
       toCome,
       depth,
     } = this
-    const ofCall = new Map(operations.map(one => [one.call, one])),
-      usedOf = new Int32Array(unanswered.kind.length),
-      order: Operation[] = []
+    const ofCall = new Map(operations.map(one => [one.call, one]))
+    const usedOf = new Int32Array(unanswered.kind.length)
+    const order: Operation[] = []
     for (let at = 0; at <= depth; at++) {
       const group = this.group[at] as number
       if (group !== NONE) {
@@ -197,8 +197,8 @@ class Search {
   /** Goes one step on, and returns the state after it, `IMPOSSIBLE` when all choices have been tried, or `STOPPED`. */
   private choose(): number {
     const { problem, depth } = this
-    const start = this.choicesStart[depth] as number,
-      answeredCount = (this.choicesEnd[depth] as number) - start
+    const start = this.choicesStart[depth] as number
+    const answeredCount = (this.choicesEnd[depth] as number) - start
     const groupCount = problem.unanswered.kind.length
     for (;;) {
       const choice = this.cursor[depth] as number
@@ -206,8 +206,8 @@ class Search {
       this.cursor[depth] = choice + 1
       const group = choice - answeredCount
       if (group < 0) {
-        const operation = this.choices[start + choice] as number,
-          kind = problem.kind[operation] as number
+        const operation = this.choices[start + choice] as number
+        const kind = problem.kind[operation] as number
         if ((problem.answeredOfKind[kind] as number) > 1 && this.waits(kind, problem.ret[operation] as number)) continue
         if (problem.spans !== null && this.isOvertaking(problem.spans, operation)) continue
         const state = this.tryKind(kind)
@@ -284,8 +284,8 @@ class Search {
     const start = depth === 0 ? 0 : (this.choicesEnd[depth - 1] as number)
     this.choicesStart[depth] = start
     this.took[depth] = 0
-    let state = reached,
-      spent = false
+    let state = reached
+    let spent = false
     for (;;) {
       const ahead = this.scan(state)
       if (ahead === STOPPED) return 'stopped'
@@ -320,9 +320,9 @@ class Search {
    */
   private scan(state: number): number {
     const { problem, depth, toCome } = this
-    let end = this.choicesStart[depth] as number,
-      bound = Infinity,
-      operation = toCome.first()
+    let end = this.choicesStart[depth] as number
+    let bound = Infinity
+    let operation = toCome.first()
     // What ends first among those kept bounds who else may come: all met before then began before that, too.
     for (
       ;
@@ -373,8 +373,8 @@ class Search {
     this.toCome.putBackTo(this.takenBefore[depth] as number)
     const group = this.group[depth] as number
     if (group === NONE) return
-    const used = (this.usedOf[group] as number) - 1,
-      member = (this.problem.unanswered.start[group] as number) + used
+    const used = (this.usedOf[group] as number) - 1
+    const member = (this.problem.unanswered.start[group] as number) + used
     this.usedOf[group] = used
     this.used[member >>> 5] = (this.used[member >>> 5] as number) & ~(1 << (member & 31))
   }

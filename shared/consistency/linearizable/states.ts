@@ -9,8 +9,8 @@ export const IMPOSSIBLE = -1
 /** What the states that are kept may take, about: 256 MB. Beyond it the search says unknown. */
 const BYTES_MAX = 1 << 28
 /** What a state takes about: so much to be found, and more for each item of a list and each letter of a text. */
-const BYTES_LEAST = 100,
-  BYTES_AN_ITEM = 8
+const BYTES_LEAST = 100
+const BYTES_AN_ITEM = 8
 
 /**
  * The states that a search has met, by number, and which operation leads from which to which: each step of the model is

@@ -54,8 +54,8 @@ export function found({ f, arg, result }: Operation): Json | undefined {
 const register: Use = {
   idle: ({ f, result }) => f === 'cas' && result === false,
   help(unanswered, answered, before) {
-    const values = new Numbering(),
-      meeting: Operation[][] = []
+    const values = new Numbering()
+    const meeting: Operation[][] = []
     /** Those that may meet many values. */
     const choosy: Operation[] = []
     const meets = (operation: Operation): void => {
@@ -161,11 +161,11 @@ export function reach(
   before: Before,
   from: readonly Json[],
 ): { least: number; most: number } {
-  let least = from.reduce<number>((low, state) => Math.min(low, Number(state)), Infinity),
-    most = from.reduce<number>((high, state) => Math.max(high, Number(state)), -Infinity)
+  let least = from.reduce<number>((low, state) => Math.min(low, Number(state)), Infinity)
+  let most = from.reduce<number>((high, state) => Math.max(high, Number(state)), -Infinity)
   for (const one of operations) {
-    const by = rise(one),
-      must = one.status === 'ok' && before(one, read)
+    const by = rise(one)
+    const must = one.status === 'ok' && before(one, read)
     if (!must && before(read, one)) continue
     least += must ? by : Math.min(0, by)
     most += must ? by : Math.max(0, by)

@@ -84,15 +84,15 @@ export class Visited {
   }
 
   private meetMember(group: number, used: Int32Array, spend: () => boolean): Met {
-    let link = group + 3,
-      looked = 0
+    let link = group + 3
+    let looked = 0
     for (let member = this.words[link] as number; member !== 0; member = this.words[link] as number) {
       if ((++looked & 7) === 0 && !spend()) return 'stopped'
-      let fewer = true,
-        more = true
+      let fewer = true
+      let more = true
       for (let i = 0; i < this.usedWords && (fewer || more); i++) {
-        const theirs = this.words[member + 1 + i] as number,
-          ours = used[i] as number
+        const theirs = this.words[member + 1 + i] as number
+        const ours = used[i] as number
         if ((theirs & ~ours) !== 0) fewer = false
         if ((ours & ~theirs) !== 0) more = false
       }

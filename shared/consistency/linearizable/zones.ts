@@ -85,8 +85,8 @@ class Clusters {
 
   /** Puts the read at that place into the cluster. */
   add(cluster: number, at: number): void {
-    const read = this.operations[at]!,
-      end = endOf(read)
+    const read = this.operations[at]!
+    const end = endOf(read)
     if (end < this.firstEnd[cluster]!) {
       this.firstEnd[cluster] = end
       this.endsFirst[cluster] = at
@@ -109,8 +109,8 @@ class Clusters {
     }
     for (let cluster = 0; cluster < firstEnd.length; cluster++) {
       if (firstEnd[cluster]! <= lastCall[cluster]!) continue
-      let least = 0,
-        beyond = forward.length
+      let least = 0
+      let beyond = forward.length
       while (least < beyond) {
         const middle = (least + beyond) >> 1
         if (firstEnd[forward[middle]!]! < lastCall[cluster]!) least = middle + 1

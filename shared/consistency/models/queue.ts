@@ -21,9 +21,9 @@ const NEVER: Span = { begin: Infinity, end: Infinity }
  * unless an unanswered one took it.
  */
 function spans(operations: readonly Operation[], from: readonly (readonly Json[])[]): (Span | null)[] {
-  const put = new Map<Json, number>(),
-    left = new Map<Json, Span>(),
-    first = new Set(from.flat().map(identityOf))
+  const put = new Map<Json, number>()
+  const left = new Map<Json, Span>()
+  const first = new Set(from.flat().map(identityOf))
   let unknown = false
   for (const { f, arg, status, call, ret, result } of operations) {
     if (status === 'fail') continue

@@ -14,8 +14,8 @@ const TAKEN = null
  * some `TAKEN` has no item of its own before it.
  */
 function settled(entries: readonly Json[]): readonly Json[] | undefined {
-  let runs: Json[][] = [[]],
-    waiting = 0
+  let runs: Json[][] = [[]]
+  let waiting = 0
   for (const entry of entries) {
     waiting += entry === TAKEN ? -1 : 1
     if (waiting < 0) return undefined

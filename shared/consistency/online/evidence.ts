@@ -28,8 +28,8 @@ const STEPS_QUESTION = 5_000
  * breaks without them. They are found once each, with O(log n) searches, and noted.
  */
 export function evidenceOf(object: ObjectState, model: Model, answer: Operation): Evidence {
-  const { partition, kept } = object,
-    { from } = kept.since
+  const { partition, kept } = object
+  const { from } = kept.since
   const all = keptOf(object, model).filter(({ id }) => id >= 0)
   const evidence = { partition, answer, from, operations: all }
   if (object.amended === 0) return evidence

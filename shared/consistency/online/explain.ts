@@ -10,8 +10,8 @@ import type { Configuration, ObjectState, Placed } from './state.ts'
 /**
  * A part of the steps for an order that is near the one at hand, and a part for each of the two searches through all.
  */
-const NEAR = 64,
-  ALL = 2
+const NEAR = 64
+const ALL = 2
 
 /**
  * Looks for another order that explains all answers so far, when the one at hand does not take the latest, that of
@@ -27,8 +27,8 @@ export function explain(
   stepsMost: number,
 ): 'fine' | 'violated' | 'unknown' {
   if (mend(object, model, operation, { steps: Math.ceil(stepsMost / NEAR) })) return 'fine'
-  const steps = Math.ceil(stepsMost / ALL),
-    isExact = tellsAll(object)
+  const steps = Math.ceil(stepsMost / ALL)
+  const isExact = tellsAll(object)
   const kept = isExact ? searchKept(object, model, steps) : 'unknown'
   if (kept !== 'unknown') return kept
   const outcome = searchOn(object, model, { steps })
@@ -167,8 +167,8 @@ class Search {
    * The first to be over of those that need a place: none called after that may come before it. -1 when none is left.
    */
   private next(): number {
-    let next = -1,
-      over = Infinity
+    let next = -1
+    let over = Infinity
     for (let at = 0; at < this.entries.length; at++) {
       const entry = this.entries[at] as Entry
       if (!entry.must || entry.over >= over || this.isDone(at)) continue

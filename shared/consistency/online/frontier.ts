@@ -74,8 +74,8 @@ function workOff(object: ObjectState, model: Model, target: Waiting, most: numbe
   const ret = target.operation.ret as number
   const { id } = target.operation
   const { classes } = object
-  const reads: Operation[] = [],
-    others: Waiting[] = []
+  const reads: Operation[] = []
+  const others: Waiting[] = []
   for (const one of object.waiting) {
     if (one.operation.call > ret) break
     if (one.still) reads.push(one.operation)
@@ -158,8 +158,8 @@ function workOff(object: ObjectState, model: Model, target: Waiting, most: numbe
       if ((spent[no] ?? 0) >= members.length) continue
       const state = stepped(members[0] as Operation, overwrites)
       if (state === undefined || isLost(state)) continue
-      const hidden = hides(overwrites, null),
-        optional = hidden.length === free.length
+      const hidden = hides(overwrites, null)
+      const optional = hidden.length === free.length
       // One that changes nothing may still hide what others did.
       if (optional && model.equal(state, way.state)) continue
       addTo(

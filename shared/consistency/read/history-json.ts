@@ -52,21 +52,21 @@ export function historyOfJson({ value: file, placeOf }: JsonText, options: ReadO
   modelNamed(type, placeOf(model))
   const ids = new Set<number>()
   const timed = ops.map((one: Json, n): Timed => {
-    const read = operationOf(one, n, placeOf(one) ?? placeOf(ops) ?? 0),
-      { id } = read.operation
+    const read = operationOf(one, n, placeOf(one) ?? placeOf(ops) ?? 0)
+    const { id } = read.operation
     if (ids.has(id)) throw new Unreadable(`expected every id once, found ${id} twice`, read.at)
     ids.add(id)
     return read
   })
-  const { placed: given, touching } = positioned(timed),
-    placed = withoutEmptyAnswers(given)
+  const { placed: given, touching } = positioned(timed)
+  const placed = withoutEmptyAnswers(given)
   // The state that a file says belongs to the model that it says.
   const init =
     options.init !== undefined ? initOf(options.init, type, 'json') : type === model['type'] ? model['init'] : undefined
   const history = fit(type, init, placed, placeOf(model))
 
-  const notes: Note[] = [],
-    swap = placed.find(({ operation }) => answersOld(operation))
+  const notes: Note[] = []
+  const swap = placed.find(({ operation }) => answersOld(operation))
   if (type !== model['type']) notes.push({ text: `Taken for the model ${type}; the file says ${model['type']}.` })
   if (init === undefined && placed.length > 0) notes.push(startNote(history))
   if (touching)
@@ -118,8 +118,8 @@ function operationOf(one: Json, n: number, at: number): Timed {
   if (!isStatus(status)) return wrong('status', '"ok", "fail" or "info"')
   // A file that forgot the value would otherwise be judged as if it had deleted.
   if (f === 'write' && one['arg'] === undefined) return wrong('arg', 'the value written, null for a delete')
-  const call = timeOf(one['call']),
-    ret = timeOf(one['ret'])
+  const call = timeOf(one['call'])
+  const ret = timeOf(one['ret'])
   if (call === null) return wrong('call', 'a whole number from 0')
   if (status === 'info') {
     if (one['ret'] !== null) return wrong('ret', 'null, since its status is info')

@@ -46,18 +46,18 @@ export function readHistory(text: string, options: ReadOptions): ReadHistory {
   const lineAt = (at: number | null = null): number | null => (at === null ? null : (lines ??= new Lines(text)).of(at))
   const parsed = attempt(() => parse(text, options))
   if (parsed instanceof Unreadable) return { ok: false, line: lineAt(parsed.at), error: `${parsed.message}.` }
-  const { history, placed } = parsed,
-    places = new Map(placed.map(({ operation, at }) => [operation.id, at])),
-    notes = [...duplicateNotes(parsed), ...parsed.notes].map(note =>
-      note.at === undefined ? note.text : `${note.text} First on line ${lineAt(note.at)}.`,
-    )
+  const { history, placed } = parsed
+  const places = new Map(placed.map(({ operation, at }) => [operation.id, at]))
+  const notes = [...duplicateNotes(parsed), ...parsed.notes].map(note =>
+    note.at === undefined ? note.text : `${note.text} First on line ${lineAt(note.at)}.`,
+  )
   if (placed.length === 0) notes.push('It holds no operation, so nothing in it can be wrong.')
   return { ok: true, history, notes, lineOf: id => lineAt(places.get(id)) }
 }
 
 /** The first marks of JSON and of EDN. A line of a log may begin with a bracket too, but no map follows that. */
-const JSON_BEGINS = /^\s*(?:\{(?!\s*[:;#])|\[\s*\{\s*")/,
-  EDN_BEGINS = /^\s*(?:[{(;]|#\S|\[\s*[{;#])/
+const JSON_BEGINS = /^\s*(?:\{(?!\s*[:;#])|\[\s*\{\s*")/
+const EDN_BEGINS = /^\s*(?:[{(;]|#\S|\[\s*[{;#])/
 
 function parse(text: string, options: ReadOptions): Parsed {
   const from = text.search(/\S/)
@@ -65,8 +65,8 @@ function parse(text: string, options: ReadOptions): Parsed {
   if (CONTROL.test(text.slice(0, LOOKED_AT)) || text.slice(0, LOOKED_AT).includes('\ufffd'))
     throw new Unreadable('expected a history in UTF-8, found what is no text', null)
   if (JSON_BEGINS.test(text)) {
-    const json = readJson(text, TIMES, isJepsenJson),
-      entries = entriesOfJson(json)
+    const json = readJson(text, TIMES, isJepsenJson)
+    const entries = entriesOfJson(json)
     return entries === null ? historyOfJson(json, options) : historyOfJepsen(entries, options)
   }
   const printed = EDN_BEGINS.test(text) ? null : entriesOfLines(text)

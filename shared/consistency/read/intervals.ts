@@ -16,8 +16,8 @@ const compareTimes = (a: bigint, b: bigint): number => Number(a - b)
 function refuseTwoAtATime(byCall: readonly Timed[]): void {
   const running = new Map<number, Timed>()
   for (const one of byCall) {
-    const { client, id } = one.operation,
-      before = running.get(client)
+    const { client, id } = one.operation
+    const before = running.get(client)
     if (before !== undefined && before.ret !== null && before.ret > one.call)
       throw new Unreadable(
         `client ${client} calls operation ${id} at ${one.call}, before its operation ${before.operation.id} is answered at ${before.ret}: expected one at a time`,
@@ -48,8 +48,8 @@ export function positioned(timed: readonly Timed[]): { placed: Placed[]; touchin
     compareTimes(a.time, b.time),
   )
   // A history is cut half way between two positions, so halves must be exact too.
-  const touching = events.some(({ time }, at) => time === events[at + 1]?.time),
-    renumbered = touching || events.some(({ position }) => !Number.isSafeInteger(2 * position))
+  const touching = events.some(({ time }, at) => time === events[at + 1]?.time)
+  const renumbered = touching || events.some(({ position }) => !Number.isSafeInteger(2 * position))
   if (renumbered) for (const [position, event] of events.entries()) event.position = position
   const placed = spans.map(({ one, call, ret }): Placed => {
     const operation: Operation = { ...one.operation, call: call.position, ret: ret?.position ?? null }

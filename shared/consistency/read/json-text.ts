@@ -124,8 +124,8 @@ export function readJson(text: string, long: ReadonlySet<string>, beginsRow?: (f
     return word === '' ? number(mayBeLong) : word === 'null' ? null : word === 'true'
   }
 
-  const whole = value(0, false),
-    more: Json[] = []
+  const whole = value(0, false)
+  const more: Json[] = []
   for (blank(); scanner.peek() === '{' && beginsRow?.(whole) === true; blank()) more.push(value(0, false))
   if (scanner.peek() !== '') scanner.expected('nothing after the JSON value')
   return {

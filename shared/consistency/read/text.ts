@@ -106,8 +106,8 @@ export class Lines {
   }
   /** The number, from 1, of the line on which this character stands. */
   of(at: number): number {
-    let low = 0,
-      high = this.starts.length
+    let low = 0
+    let high = this.starts.length
     while (high - low > 1) {
       const middle = (low + high) >>> 1
       if ((this.starts[middle] as number) <= at) low = middle

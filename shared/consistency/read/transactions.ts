@@ -3,8 +3,8 @@ import { literalText } from '../json.ts'
 import { Unreadable } from './text.ts'
 
 /** What Jepsen's workloads call a transaction, and its steps. */
-const NAMES: readonly unknown[] = ['txn', 'transfer'],
-  STEP = /^:?(?:r|w|append)$/
+const NAMES: readonly unknown[] = ['txn', 'transfer']
+const STEP = /^:?(?:r|w|append)$/
 
 function isStep(step: Json): boolean {
   if (!Array.isArray(step) || step.length !== 3) return false

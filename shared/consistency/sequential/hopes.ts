@@ -26,8 +26,8 @@ export interface Hope {
  */
 export type Hopes = readonly (readonly { client: number; reads: readonly Hope[] }[] | null)[]
 
-const READS: readonly string[] = ['read', 'get'],
-  KNOWN: readonly string[] = [...READS, 'write', 'put', 'append', 'cas']
+const READS: readonly string[] = ['read', 'get']
+const KNOWN: readonly string[] = [...READS, 'write', 'put', 'append', 'cas']
 
 /** Whether what is held is, or by appends may become, what was read. */
 export const mayBecome = (held: Json, result: Json, grows: boolean): boolean =>
@@ -58,8 +58,8 @@ const PAIRS_MAX = 1_000_000
 
 /** The first of items, in the order of their places, that is not before `place`; undefined if there is none. */
 export function firstFrom<T>(items: readonly T[], placeOf: (item: T) => number, place: number): T | undefined {
-  let low = 0,
-    high = items.length
+  let low = 0
+  let high = items.length
   while (low < high) {
     const middle = (low + high) >> 1
     if (placeOf(items[middle]!) < place) low = middle + 1
@@ -80,13 +80,13 @@ export function hopesOf(plan: Plan): Hopes {
   )
   const byPartition = grouped(places, ({ partition }) => partition)
   return Array.from({ length: partitions }, (_, partition) => {
-    const here = byPartition.get(partition) ?? [],
-      free = groups.flatMap((group, at) =>
-        group.partition === partition ? [{ at, operation: kinds[group.kind]! }] : [],
-      )
+    const here = byPartition.get(partition) ?? []
+    const free = groups.flatMap((group, at) =>
+      group.partition === partition ? [{ at, operation: kinds[group.kind]! }] : [],
+    )
     if ([...here, ...free].some(({ operation }) => !KNOWN.includes(operation.f))) return null
-    const reads = here.filter(({ operation: { f, result } }) => READS.includes(f) && result !== undefined),
-      writes = here.filter(({ operation: { f } }) => !READS.includes(f))
+    const reads = here.filter(({ operation: { f, result } }) => READS.includes(f) && result !== undefined)
+    const writes = here.filter(({ operation: { f } }) => !READS.includes(f))
     const values = new Numbering()
     for (const { operation } of reads) values.add(operation.result!)
     if (values.count * (writes.length + free.length) > PAIRS_MAX) return null

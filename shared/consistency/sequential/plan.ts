@@ -40,9 +40,9 @@ interface Group {
  */
 export function planOf(model: Model, operations: readonly Operation[]): Plan {
   const kinds: Operation[] = []
-  const kindNumbers = new Map<string, number>(),
-    partitionNumbers = new Map<string, number>(),
-    clientNumbers = new Map<number, number>()
+  const kindNumbers = new Map<string, number>()
+  const partitionNumbers = new Map<string, number>()
+  const clientNumbers = new Map<number, number>()
   const numberIn = <K>(numbers: Map<K, number>, key: K): number => {
     const number = numbers.get(key) ?? numbers.size
     numbers.set(key, number)
@@ -61,15 +61,15 @@ export function planOf(model: Model, operations: readonly Operation[]): Plan {
   for (const operation of operations.toSorted((a, b) => a.call - b.call)) {
     const pure = model.pure(operation)
     if (operation.status === 'fail' || (operation.status === 'info' && pure)) continue
-    const client = numberIn(clientNumbers, operation.client),
-      kind = kindOf(operation),
-      partition = numberIn(partitionNumbers, model.partition(operation))
+    const client = numberIn(clientNumbers, operation.client)
+    const kind = kindOf(operation)
+    const partition = numberIn(partitionNumbers, model.partition(operation))
     const own = (clients[client] ??= [])
     if (operation.status === 'ok') own.push({ kind, partition, pure, ret: operation.ret!, operation })
     else {
-      const name = `${kind} ${partition}`,
-        group = groups.get(name),
-        place = { client, answers: own.length }
+      const name = `${kind} ${partition}`
+      const group = groups.get(name)
+      const place = { client, answers: own.length }
       if (group === undefined) groups.set(name, { kind, partition, after: [place] })
       else group.after.push(place)
     }

@@ -46,8 +46,8 @@ interface Frame {
   owes: Taken | null
 }
 
-const placeOfHope = ({ place }: Hope): number => place,
-  itself = (place: number): number => place
+const placeOfHope = ({ place }: Hope): number => place
+const itself = (place: number): number => place
 
 /**
  * A configuration is how far each client is, how many unanswered operations of each group were used, and the state of
@@ -135,8 +135,8 @@ class Search {
   private take(choice: number, owes: Taken | null): Taken | null {
     const operation = choice < this.firstGroup ? this.nextOf(choice)! : this.plan.groups[choice - this.firstGroup]!
     const { kind, partition } = operation
-    const at = this.firstState + partition,
-      before = this.row[at]!
+    const at = this.firstState + partition
+    const before = this.row[at]!
     const after = this.states.after(before, kind)
     if (after === IMPOSSIBLE) return null
     if (owes !== null && (owes.partition !== partition || this.states.after(owes.before, kind) === after)) return null
@@ -154,8 +154,8 @@ class Search {
 
   /** Whether some client can never read what it reads next. */
   private isHopeless(partition: number, state: number): boolean {
-    const held = this.states.at(state),
-      grows = this.grows[partition]!
+    const held = this.states.at(state)
+    const grows = this.grows[partition]!
     return (
       this.hopes[partition]?.some(({ client, reads }) => {
         const next = firstFrom(reads, placeOfHope, this.row[client]!)

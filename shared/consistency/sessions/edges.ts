@@ -50,8 +50,8 @@ export function allEdges(
       if (to === OPEN) return
       for (const first of session.slice(0, place)) {
         if (!meter.step()) return
-        const from = versionOf(operations, readsFrom, first),
-          guarantee = guaranteeOf(isRead(operations[first]!), isRead(operations[second]!))
+        const from = versionOf(operations, readsFrom, first)
+        const guarantee = guaranteeOf(isRead(operations[first]!), isRead(operations[second]!))
         if (from === OPEN || !chosen.has(guarantee) || operations[first]!.status !== 'ok') continue
         // To read the same version again is no news. But a write never comes before itself: who read what it writes
         // only later is on a circle of one edge.
@@ -92,16 +92,16 @@ export function fewEdges(
     })
   }
   for (const session of each) {
-    let readGate = OPEN,
-      lastRead = OPEN
-    const writes: number[] = [],
-      placeOf = new Map<number, number>(),
-      gateAfter: number[] = []
+    let readGate = OPEN
+    let lastRead = OPEN
+    const writes: number[] = []
+    const placeOf = new Map<number, number>()
+    const gateAfter: number[] = []
     for (const at of session) {
       if (!meter.step()) return edges
       if (isRead(operations[at]!)) {
-        const version = readsFrom[at]!,
-          lastWrite = writes.at(-1)
+        const version = readsFrom[at]!
+        const lastWrite = writes.at(-1)
         if (version === OPEN) continue
         if (chosen.has('monotonic-reads') && lastRead !== OPEN && readsFrom[lastRead] !== version)
           add(readsFrom[lastRead]!, version, lastRead, at)
@@ -110,8 +110,8 @@ export function fewEdges(
           if (chosen.has('monotonic-writes') || version === INITIAL) {
             if (lastWrite !== version) add(lastWrite, version, lastWrite, at)
           } else {
-            const own = placeOf.get(version),
-              gate = own === undefined ? gateAfter.length - 1 : own - 1
+            const own = placeOf.get(version)
+            const gate = own === undefined ? gateAfter.length - 1 : own - 1
             if (gate >= 0) add(gateAfter[gate]!, version, writes[gate]!, at)
             for (
               let later = own === undefined ? writes.length : own + 1;
@@ -150,8 +150,8 @@ export function withoutGates({ registers: { operations } }: Sessions, circle: re
   const start = circle.findIndex(({ from }) => from < operations.length)
   const edges: VersionEdge[] = []
   for (const edge of [...circle.slice(start), ...circle.slice(0, start)]) {
-    const { to, second } = edge,
-      last = edges.at(-1)
+    const { to, second } = edge
+    const last = edges.at(-1)
     if (edge.from < operations.length || last === undefined) edges.push(edge)
     else
       edges[edges.length - 1] = {
@@ -169,8 +169,8 @@ export function withoutGates({ registers: { operations } }: Sessions, circle: re
  * versions. Linear.
  */
 function circling(edges: readonly VersionEdge[]): Map<number, VersionEdge[]> {
-  const out = grouped(edges, ({ from }) => from),
-    into = grouped(edges, ({ to }) => to)
+  const out = grouped(edges, ({ from }) => from)
+  const into = grouped(edges, ({ to }) => to)
   const gone = new Set<number>()
   // Those that nothing comes before are on no circle, and so on; and so those that come before nothing.
   for (const [next, back, end] of [
@@ -216,12 +216,12 @@ export const hasCircle = (edges: readonly VersionEdge[]): boolean =>
 export function shortestCircle(edges: readonly VersionEdge[], meter: Meter): VersionEdge[] | null {
   const self = alone(edges)
   if (self !== undefined) return [self]
-  const out = circling(edges),
-    [first] = out.keys()
+  const out = circling(edges)
+  const [first] = out.keys()
   if (first === undefined) return null
   // From each version left an edge leads to another: whoever follows them comes round.
-  const way: VersionEdge[] = [],
-    placeOf = new Map<number, number>()
+  const way: VersionEdge[] = []
+  const placeOf = new Map<number, number>()
   let version = first
   for (; !placeOf.has(version); version = way.at(-1)!.to) {
     placeOf.set(version, way.length)

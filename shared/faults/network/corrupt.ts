@@ -2,8 +2,8 @@ import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { between, everyLink, lasting, names, ppm, wayInWords, whole } from '../common.ts'
 
-const CAUGHT = 'caught by a checksum',
-  THROUGH = 'let through'
+const CAUGHT = 'caught by a checksum'
+const THROUGH = 'let through'
 
 /**
  * Corruption: some copies are damaged. A checksum shows it and they are thrown away, or the mission allows lies and

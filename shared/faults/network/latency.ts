@@ -9,8 +9,8 @@ type Shape = (typeof SHAPES)[number]
 
 /** The shape of the extra travel time: `spreadMs` on either side of the median, or how far above it 84% stay. */
 function shapeOf(params: FaultParams): LatencyShape {
-  const medianMs = whole(params, 'extraMs'),
-    spreadMs = whole(params, 'spreadMs')
+  const medianMs = whole(params, 'extraMs')
+  const spreadMs = whole(params, 'spreadMs')
   const shape = SHAPES.find(one => one === params['shape']) ?? ('constant' satisfies Shape)
   if (shape === 'constant') return { shape, ms: medianMs }
   if (shape === 'uniform')

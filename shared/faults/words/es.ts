@@ -7,8 +7,8 @@ import { and, inSeconds } from '../../i18n/format.ts'
 const nodes = (value: unknown): string => and(Array.isArray(value) ? value.map(String) : [], 'y')
 /** `de A y B a C`, or `entre A y B` where both ends are the same. */
 function way(params: FaultParams): string {
-  const from = nodes(params['from']),
-    to = nodes(params['to'])
+  const from = nodes(params['from'])
+  const to = nodes(params['to'])
   return from === to ? `entre ${from}` : `de ${from} a ${to}`
 }
 const seconds = (params: FaultParams, name: string): string => inSeconds(Math.abs(whole(params, name)), 'short', ',')

@@ -53,8 +53,8 @@ function firstLacking(state: State, node: NodeId, applied: Table<true>, made: Ma
 const foldsFor = (deliveries: Shows<Delivery>): Folds<State> =>
   foldsOf<State, Delivery>(deliveries, (state, event, fact, judge) => {
     const { operation, node } = event
-    const log = entryAt(state.logs, node, () => []),
-      applied = entryAt(state.applied, node, () => ({}))
+    const log = entryAt(state.logs, node, () => [])
+    const applied = entryAt(state.applied, node, () => ({}))
     const isNew = event.change === 'made' && !Object.hasOwn(state.made, operation)
     if (isNew)
       setEntry(state.made, operation, { node, knew: log.length, after: event.after, fact: fact.n, atMs: fact.atMs })
@@ -111,8 +111,8 @@ const overtakenTry = (deliveries: Shows<Delivery>): Trials => {
     folds: joined<Risks>(
       foldsFor(deliveries),
       foldsOf(deliveries, (state, event, fact, _judge, cluster) => {
-        const { operation, node } = event,
-          made = entryOf(state.made, operation)
+        const { operation, node } = event
+        const made = entryOf(state.made, operation)
         if (made === undefined) return
         if (made.fact === fact.n) {
           const others = cluster.nodes.filter(one => one !== node || (event.change === 'made' && event.held))

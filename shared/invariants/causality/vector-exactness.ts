@@ -40,8 +40,8 @@ interface State {
 function vectorBelow(a: readonly number[], b: readonly number[]): boolean {
   let below = false
   for (let at = 0; at < a.length || at < b.length; at++) {
-    const left = a[at] ?? 0,
-      right = b[at] ?? 0
+    const left = a[at] ?? 0
+    const right = b[at] ?? 0
     if (left > right) return false
     if (left < right) below = true
   }
@@ -113,8 +113,8 @@ export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}
     mark.past[seat] = log.length + 1
     cluster.nodes.forEach((other, at) => {
       const theirs = other === node ? [] : (entryOf(state.logs, other) ?? [])
-      const first = theirs[mark.past[at] as number],
-        last = theirs[theirs.length - 1]
+      const first = theirs[mark.past[at] as number]
+      const last = theirs[theirs.length - 1]
       if (first === undefined || last === undefined) return
       if (vectorBelow(first.vector, vector)) breach(first, other, 'apart', 'first')
       if (vectorBelow(vector, last.vector))
@@ -137,8 +137,8 @@ export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}
     }),
   }),
   sentence(v) {
-    const first = `"${v['first']}" at ${v['firstNode']} (${seconds(v['firstMs'])})`,
-      second = `"${v['second']}" at ${v['secondNode']} (${seconds(v['secondMs'])})`
+    const first = `"${v['first']}" at ${v['firstNode']} (${seconds(v['firstMs'])})`
+    const second = `"${v['second']}" at ${v['secondNode']} (${seconds(v['secondMs'])})`
     if (v['happened'] === 'before')
       return `${first} happened before ${second}, yet its vector ${v['firstVector']} is not below ${v['secondVector']}.`
     const [low, high] = v['below'] === 'first' ? ['first', 'second'] : ['second', 'first']

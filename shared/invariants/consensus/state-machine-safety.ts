@@ -51,8 +51,8 @@ export const stateMachineSafety = (applies: Applies, own: OwnWords = {}): Claim<
     }),
   }),
   sentence(v) {
-    const first = `At index ${v['index']}, ${v['first']} applied ${withSort('command', v['firstCommand'])}`,
-      second = withSort('command', v['secondCommand'])
+    const first = `At index ${v['index']}, ${v['first']} applied ${withSort('command', v['firstCommand'])}`
+    const second = withSort('command', v['secondCommand'])
     return v['first'] === v['second']
       ? `${first}, and later ${second}.`
       : `${first}, and ${v['second']} applied ${second}.`

@@ -52,8 +52,8 @@ export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Claim<H
   ...own,
   init: () => ({ locks: {} }),
   folds: foldsOf(holdings, (state, event, fact, judge) => {
-    const { lock, holder, grant = null } = event,
-      holders = entryAt(state.locks, lock, () => [])
+    const { lock, holder, grant = null } = event
+    const holders = entryAt(state.locks, lock, () => [])
     if (event.change === 'left') {
       setEntry(
         state.locks,
@@ -62,9 +62,9 @@ export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Claim<H
       )
       return
     }
-    const { clockMs = fact.atMs, untilMs, ask } = event,
-      isReplaced = (one: Holder): boolean => one.holder === holder && (ask ?? Infinity) > (one.ask ?? -Infinity),
-      kept = holders.filter(one => !isReplaced(one) && (one.untilMs === null || one.untilMs > clockMs))
+    const { clockMs = fact.atMs, untilMs, ask } = event
+    const isReplaced = (one: Holder): boolean => one.holder === holder && (ask ?? Infinity) > (one.ask ?? -Infinity)
+    const kept = holders.filter(one => !isReplaced(one) && (one.untilMs === null || one.untilMs > clockMs))
     for (const one of kept.filter(other => other.holder !== holder)) {
       judge.breach(`${lock} ${one.holder} ${holder}${grant === null ? '' : ` ${grant}`}`, [one.fact, fact.n], {
         lock,

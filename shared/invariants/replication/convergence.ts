@@ -45,9 +45,9 @@ let sets = 0
 /** Two sums over the hashes of the names, so that order says nothing, and how many they are. */
 function keyOf(updates: readonly string[]): string {
   const set = ++sets
-  let size = 0,
-    one = 0,
-    other = 0
+  let size = 0
+  let one = 0
+  let other = 0
   if (known.size + updates.length > KNOWN_MAX) known.clear()
   for (const name of updates) {
     let named = known.get(name)
@@ -82,14 +82,14 @@ export const strongConvergence = (replicas: Shows<Replica>, own: OwnWords = {}):
   ...own,
   init: () => ({ seen: {} }),
   folds: foldsOf(replicas, (state, { node, updates, state: theirs }, fact, judge) => {
-    const digest = digestOf(theirs),
-      first = (state.seen[keyOf(updates)] ??= {
-        node,
-        fact: fact.n,
-        atMs: fact.atMs,
-        state: digest,
-        text: briefly(theirs),
-      })
+    const digest = digestOf(theirs)
+    const first = (state.seen[keyOf(updates)] ??= {
+      node,
+      fact: fact.n,
+      atMs: fact.atMs,
+      state: digest,
+      text: briefly(theirs),
+    })
     if (first.state === digest) return
     judge.breach(`${first.node}, ${node}`, [first.fact, fact.n], {
       first: first.node,
@@ -105,9 +105,9 @@ export const strongConvergence = (replicas: Shows<Replica>, own: OwnWords = {}):
   trials: trials<{ seen: Table<NodeId[]> }>({
     init: () => ({ seen: {} }),
     folds: foldsOf(replicas, (state, { node, updates }) => {
-      const key = keyOf(updates),
-        isFirst = !Object.hasOwn(state.seen, key),
-        again = entryAt(state.seen, key, () => [])
+      const key = keyOf(updates)
+      const isFirst = !Object.hasOwn(state.seen, key)
+      const again = entryAt(state.seen, key, () => [])
       if (isFirst || again.includes(node)) return
       again.push(node)
       state.tried++

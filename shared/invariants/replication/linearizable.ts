@@ -39,8 +39,8 @@ export interface LinearizableState {
  * Steps of search for each question on the way to a small witness, and for all of them; beyond, the witness stays as
  * large as it is.
  */
-const STEPS_QUESTION = 5_000,
-  STEPS_QUESTIONS = 100_000
+const STEPS_QUESTION = 5_000
+const STEPS_QUESTIONS = 100_000
 /** How often a witness is told again until it stays the same. */
 const RETELLINGS_MAX = 4
 /** A witness is looked for among so many of the latest answers first: most breaks are between neighbours. */

@@ -44,8 +44,8 @@ interface Broken {
 
 /** The first broken law of two states, of each sort but the last. */
 function lawsOfTwo(merge: Merge, left: Json, right: Json): Broken[] {
-  const whole = merge(left, right),
-    turned = merge(right, left)
+  const whole = merge(left, right)
+  const turned = merge(right, left)
   const broken: Broken[] = sameJson(whole, turned)
     ? []
     : [{ law: 'commutative', states: [left, right], gave: [whole, turned] }]
@@ -66,8 +66,8 @@ function lawOfThree(merge: Merge, left: Json, right: Json, third: Json): Broken 
     [left, right, third],
     [left, third, right],
   ] as const) {
-    const one = merge(merge(a, b), c),
-      other = merge(a, merge(b, c))
+    const one = merge(merge(a, b), c)
+    const other = merge(a, merge(b, c))
     if (!sameJson(one, other)) return { law: 'associative', states: [a, b, c], gave: [one, other] }
   }
   return null

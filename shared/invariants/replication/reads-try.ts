@@ -23,20 +23,20 @@ export function readsTry<S extends Shape>(spec: HistorySpec<S>, model: Model): T
   const see = (state: State & { tried: number }, fact: CallFact): void => {
     const event = seeCall(state.open, fact)
     if (event === null) return
-    const { asked } = event,
-      call = spec.call(asked.operation as S['operation']),
-      end = event.kind === 'called' ? null : endOf(spec, event),
-      operation = {
-        id: asked.n,
-        client: asked.customer,
-        ...call,
-        status: end?.status ?? 'info',
-        call: asked.n,
-        ret: end === null ? null : fact.n,
-        result: end?.result,
-      },
-      object = entryAt(state.objects, model.partition(operation), () => ({ changed: false, told: null })),
-      isPure = model.pure(operation)
+    const { asked } = event
+    const call = spec.call(asked.operation as S['operation'])
+    const end = event.kind === 'called' ? null : endOf(spec, event)
+    const operation = {
+      id: asked.n,
+      client: asked.customer,
+      ...call,
+      status: end?.status ?? 'info',
+      call: asked.n,
+      ret: end === null ? null : fact.n,
+      result: end?.result,
+    }
+    const object = entryAt(state.objects, model.partition(operation), () => ({ changed: false, told: null }))
+    const isPure = model.pure(operation)
     if (end === null) {
       if (!isPure) object.changed = true
       return

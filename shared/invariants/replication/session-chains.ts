@@ -28,8 +28,8 @@ export interface Chain {
 export function chainsEndingWith(recent: SeenStep[], step: SeenStep, first: SessionStep['kind']): Chain[] {
   recent.push(step)
   if (recent.length > STEPS_KEPT) recent.shift()
-  const chains: Chain[] = [],
-    isRead = step.kind === 'read'
+  const chains: Chain[] = []
+  const isRead = step.kind === 'read'
   for (const readOfWrite of recent) {
     const { session, key, kind, version } = readOfWrite
     if (kind !== 'read' || (isRead && (session !== step.session || key === step.key))) continue

@@ -23,11 +23,11 @@ export interface SessionStep {
  * their code units, and a list is newer than its beginning.
  */
 export function compareVersions(a: Version, b: Version): number {
-  const left = typeof a === 'number' ? [a] : a,
-    right = typeof b === 'number' ? [b] : b
+  const left = typeof a === 'number' ? [a] : a
+  const right = typeof b === 'number' ? [b] : b
   for (let at = 0; at < left.length && at < right.length; at++) {
-    const one = left[at]!,
-      other = right[at]!
+    const one = left[at]!
+    const other = right[at]!
     if (one === other) continue
     if (typeof one !== typeof other) return typeof one === 'number' ? -1 : 1
     return one < other ? -1 : 1

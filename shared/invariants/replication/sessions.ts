@@ -26,8 +26,8 @@ interface State {
 function judgeChains(chains: readonly Chain[], judge: Judge): void {
   const broken = chains.find(({ cause, readOfCause }) => compareVersions(readOfCause.version, cause.version) < 0)
   if (broken === undefined) return
-  const { cause, write, readOfWrite, readOfCause } = broken,
-    { session: reader, key, version, atMs } = readOfCause
+  const { cause, write, readOfWrite, readOfCause } = broken
+  const { session: reader, key, version, atMs } = readOfCause
   judge.breach(
     `${reader} ${key} ${versionWords(version as Json)} after ${write.key} ${versionWords(write.version as Json)}`,
     [cause.fact, write.fact, readOfWrite.fact, readOfCause.fact].toSorted((a, b) => a - b),
@@ -66,8 +66,8 @@ const guarantee =
     ...own,
     init: () => ({ newest: {}, recent: [] }),
     folds: foldsOf(steps, (state, { session, key, kind, version }, fact, judge) => {
-      const place = JSON.stringify([session, key]),
-        newest = entryOf(state.newest, place)
+      const place = JSON.stringify([session, key])
+      const newest = entryOf(state.newest, place)
       const ahead = newest === undefined ? -1 : compareVersions(newest.version, version)
       if (kind === then && newest !== undefined && (ahead > 0 || (ahead === 0 && kind === 'wrote'))) {
         judge.breach(
@@ -95,8 +95,8 @@ const guarantee =
     trials: trials<{ sessions: Table<true>; first: Table<Version>; changed: Table<true>; recent: SeenStep[] }>({
       init: () => ({ sessions: {}, first: {}, changed: {}, recent: [] }),
       folds: foldsOf(steps, (state, { session, key, kind, version }, fact) => {
-        const place = JSON.stringify([session, key]),
-          seen = entryOf(state.first, key)
+        const place = JSON.stringify([session, key])
+        const seen = entryOf(state.first, key)
         if (seen === undefined) setEntry(state.first, key, version)
         else if (compareVersions(seen, version) !== 0) setEntry(state.changed, key, true)
         const isChanged = kind === 'wrote' || Object.hasOwn(state.changed, key)
@@ -107,8 +107,8 @@ const guarantee =
       }),
     }),
     sentence(v) {
-      const version = versionWords(v['version']),
-        newest = versionWords(v['newest'])
+      const version = versionWords(v['version'])
+      const newest = versionWords(v['newest'])
       if ('reader' in v)
         return (
           capital(`${v['session']} ${first} version ${newest} of ${v['key']} and then wrote ${v['written']}. `) +

@@ -7,8 +7,8 @@ export interface Advice {
 }
 
 /** Between these shares of right answers a talk helps most (Lasry, Mazur and Watkins 2008). */
-const TALK_PERCENT_MIN = 30,
-  TALK_PERCENT_MAX = 70
+const TALK_PERCENT_MIN = 30
+const TALK_PERCENT_MAX = 70
 
 /**
  * The advice of peer instruction on the latest vote. Where few are right nobody sits beside somebody who knows; a

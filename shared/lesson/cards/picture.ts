@@ -117,14 +117,14 @@ export const rowName = (y: number, name: string, remark: string): PlainMark[] =>
 
 /** A line with a head. `gap`: it begins and ends so far from the two points, which is the room of what stands there. */
 export function arrow(from: Point, to: Point, gap = 0, style: LineStyle = { ink: 'strong' }): PlainMark[] {
-  const [dx, dy] = [to[0] - from[0], to[1] - from[1]],
-    length = Math.sqrt(dx * dx + dy * dy),
-    point = (along: number, aside = 0): Point => [
-      from[0] + (dx * along - dy * aside) / length,
-      from[1] + (dy * along + dx * aside) / length,
-    ],
-    tip = length - gap,
-    { dash: _solid, ...head } = style
+  const [dx, dy] = [to[0] - from[0], to[1] - from[1]]
+  const length = Math.sqrt(dx * dx + dy * dy)
+  const point = (along: number, aside = 0): Point => [
+    from[0] + (dx * along - dy * aside) / length,
+    from[1] + (dy * along + dx * aside) / length,
+  ]
+  const tip = length - gap
+  const { dash: _solid, ...head } = style
   return [line([point(gap), point(tip)], style), line([point(tip - 11, -7), point(tip), point(tip - 11, 7)], head)]
 }
 

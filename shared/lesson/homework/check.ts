@@ -27,8 +27,8 @@ export type Checked = Accepted | { ok: false; refusal: CodeRefusal; name: string
 export function* checkSteps(code: string, tasks: readonly Task[]): Generator<void, Checked, void> {
   const read = readSolution(code, tasks)
   if (!read.ok) return { ...read, name: null }
-  const { task, solution } = read,
-    { name, claimed } = solution
+  const { task, solution } = read
+  const { name, claimed } = solution
   try {
     const played = yield* playSteps(task.mission, task.exercise, solution.moves)
     if (!played.ok) return { ...played, name }

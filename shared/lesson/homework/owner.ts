@@ -26,10 +26,10 @@ export function ownerOf(
 ): Owner {
   const seated = students.find(({ id }) => passes[id] === pass)
   if (seated !== undefined) return { is: 'seat', student: seated }
-  const namesake = students.find(one => distinctName(name, [one.name]) !== name),
-    free = distinctName(
-      name,
-      students.map(one => one.name),
-    )
+  const namesake = students.find(one => distinctName(name, [one.name]) !== name)
+  const free = distinctName(
+    name,
+    students.map(one => one.name),
+  )
   return namesake === undefined ? { is: 'new', free } : { is: 'namesake', student: namesake, free }
 }

@@ -68,15 +68,15 @@ export function* playSteps(
   exercise: AloneChoice,
   moves: readonly Move[],
 ): Generator<void, Played, void> {
-  const seat = seatIn(mission),
-    { seed } = exercise,
-    { settings, steps } = roundAlone(mission, exercise, seat),
-    endMs = settings.durationMs,
-    leaders = watchLeaders(mission),
-    earned = watchEarned(mission, { seed, settings }),
-    quality = watchQuality(mission, () => sim),
-    plan = new RunningPlan(steps),
-    inputs: Input[] = []
+  const seat = seatIn(mission)
+  const { seed } = exercise
+  const { settings, steps } = roundAlone(mission, exercise, seat)
+  const endMs = settings.durationMs
+  const leaders = watchLeaders(mission)
+  const earned = watchEarned(mission, { seed, settings })
+  const quality = watchQuality(mission, () => sim)
+  const plan = new RunningPlan(steps)
+  const inputs: Input[] = []
   const sink = (fact: Fact): void => {
     assert(fact.n < FACTS_MAX, `a try has at most ${FACTS_MAX} facts`)
     for (const watch of [leaders, earned, quality]) watch.take(fact)
@@ -105,24 +105,24 @@ export function* playSteps(
   }
   yield* runTo(endMs)
   put({ kind: 'end', atMs: endMs })
-  const { offered = 0, agreed = 0 } = toldAt(quality, seat) ?? {},
-    recording: Recording = {
-      header: headerOf(mission, seed, settings, 'Homework', 1),
-      entries: inputs.map(input => ({ t: 'input', input })),
-    }
+  const { offered = 0, agreed = 0 } = toldAt(quality, seat) ?? {}
+  const recording: Recording = {
+    header: headerOf(mission, seed, settings, 'Homework', 1),
+    entries: inputs.map(input => ({ t: 'input', input })),
+  }
   return { ok: true, outcome: { recording, digest: sim.digest(), earned: earned.result(endMs).total, offered, agreed } }
 }
 
 /** The moves in a round that a student has played alone. Bets are left out: nothing follows from them. */
 export function movesIn(mission: Scenario, recording: Recording): Move[] {
-  const { seed, settings } = recording.header,
-    sim = start({ scenario: mission, faults, sink: () => undefined }, seed, settings),
-    moves: Move[] = []
+  const { seed, settings } = recording.header
+  const sim = start({ scenario: mission, faults, sink: () => undefined }, seed, settings)
+  const moves: Move[] = []
   for (const input of inputsOf(recording)) {
     sim.runUntil(input.atMs)
     if (input.kind === 'act') {
-      const node = sim.world.nodes[input.seat],
-        found = node === undefined ? null : localise(node, input.action)
+      const node = sim.world.nodes[input.seat]
+      const found = node === undefined ? null : localise(node, input.action)
       assert(found?.ok === true, 'what a recorded move answers was there at its time')
       moves.push({ atMs: input.atMs, action: { ...found.local, kind: input.action.kind } })
     }

@@ -14,9 +14,9 @@ export function* blankSheetSteps(
   { recording }: Outcome,
 ): Generator<unknown, SheetWork[], void> {
   if (exercise.sheets.length === 0) return []
-  const { header } = recording,
-    { facts } = yield* replaySteps(recording),
-    round = { header, scenario: mission, facts, node: header.nodes[seatIn(mission)] ?? '' }
+  const { header } = recording
+  const { facts } = yield* replaySteps(recording)
+  const round = { header, scenario: mission, facts, node: header.nodes[seatIn(mission)] ?? '' }
   return exercise.sheets.filter(isSheetId).map(id => beginWork(id, round))
 }
 
@@ -27,8 +27,8 @@ export const answersOf = (work: SheetWork): string => (isBlank(work) ? '' : JSON
 export function withAnswers(blank: SheetWork, text: string): SheetWork | null {
   if (text === '') return blank
   try {
-    const answers: unknown = JSON.parse(text),
-      read = readWork({ ...blank, answers })
+    const answers: unknown = JSON.parse(text)
+    const read = readWork({ ...blank, answers })
     return read.ok ? read.work : null
   } catch {
     return null

@@ -31,11 +31,11 @@ export function glossaryOf(
   return [...new Set(all.map(({ term }) => term))]
     .toSorted((one, other) => one.localeCompare(other, language))
     .map(term => {
-      const said = all.filter(one => one.term === term),
-        meanings = [...new Set(said.map(({ text }) => text))].map(text => ({
-          text,
-          missions: said.flatMap(one => (one.text === text ? one.missions : [])),
-        }))
+      const said = all.filter(one => one.term === term)
+      const meanings = [...new Set(said.map(({ text }) => text))].map(text => ({
+        text,
+        missions: said.flatMap(one => (one.text === text ? one.missions : [])),
+      }))
       return { term, meanings, cards: cardsOfTerm(term, language) }
     })
 }
@@ -49,8 +49,8 @@ const plain = (text: string): string =>
  * meaning. Where none has, the terms of the cards that have it in their title. All where nothing was typed.
  */
 export function lookUp(glossary: readonly GlossaryEntry[], typed: string, language: Language): GlossaryEntry[] {
-  const asked = plain(typed),
-    holds = (text: string): boolean => plain(text).includes(asked)
+  const asked = plain(typed)
+  const holds = (text: string): boolean => plain(text).includes(asked)
   const found = new Set([
     ...glossary.filter(({ term }) => plain(term) === asked),
     ...glossary.filter(({ term }) => holds(term)),

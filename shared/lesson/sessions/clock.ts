@@ -16,8 +16,8 @@ export const minutesOf = ({ steps }: Pick<SessionPlan, 'steps'>): number => sum(
  * share the rest evenly, and a short one takes half of its share.
  */
 function shortenedMinutes({ minutes, cues }: SessionStep): number {
-  const timed = cues.flatMap(cue => ('minutes' in cue ? [cue.minutes] : [])),
-    share = Math.max(0, minutes - sum(timed)) / Math.max(1, cues.length - timed.length)
+  const timed = cues.flatMap(cue => ('minutes' in cue ? [cue.minutes] : []))
+  const share = Math.max(0, minutes - sum(timed)) / Math.max(1, cues.length - timed.length)
   const saved = cues.map(cue => {
     if (cue.late === undefined) return 0
     if ('minutes' in cue) return cue.minutes - (cue.late === 'skip' ? 0 : shortMinutes(cue))
@@ -39,8 +39,8 @@ export const stepLeftMs = (running: RunningSession, nowMs: number): number =>
 
 /** How much later than planned the session will end if all that is left takes its time, in ms; below 0: sooner. */
 export function behindMs(running: RunningSession, nowMs: number): number {
-  const { plan, at, beganMs } = running,
-    laterMinutes = sum(plan.steps.map((_, index) => (index > at.step ? stepMinutes(running, index) : 0)))
+  const { plan, at, beganMs } = running
+  const laterMinutes = sum(plan.steps.map((_, index) => (index > at.step ? stepMinutes(running, index) : 0)))
   return nowMs + Math.max(0, stepLeftMs(running, nowMs)) + (laterMinutes - minutesOf(plan)) * 60_000 - beganMs
 }
 

@@ -34,10 +34,10 @@ export interface Moment {
   nowMs: number
 }
 
-const PLAYING = 'A round is being played. End it first.',
-  NO_SESSION = 'This class follows no session plan.',
-  NO_CUE = 'The session plan has no such step.',
-  UNKNOWN = 'This server has no such card, sheet or mission.'
+const PLAYING = 'A round is being played. End it first.'
+const NO_SESSION = 'This class follows no session plan.'
+const NO_CUE = 'The session plan has no such step.'
+const UNKNOWN = 'This server has no such card, sheet or mission.'
 
 /** So many of the sentences are read out when time is short. */
 const SENTENCE_COUNT_SHORT = 2
@@ -80,14 +80,14 @@ export function blank(record: ClassRecord, isOn: boolean, nowMs: number): Change
 
 /** Begins a session at its first cue. A round that runs is the first of its rounds. Null ends the session. */
 export function beginSession(record: ClassRecord, plan: SessionPlan | null, moment: Moment): Change {
-  const { session: _before, ...rest } = record,
-    { nowMs } = moment
+  const { session: _before, ...rest } = record
+  const { nowMs } = moment
   if (plan === null) return show(rest, null, nowMs)
   const wrong = unknownIn(plan) === null ? unplayable(record, plan) : UNKNOWN
   if (wrong !== null) return no(wrong)
-  const at = { step: 0, cue: 0 },
-    seen = { round: record.round, isPlaying: false },
-    begun = { ...rest, session: { plan, at, beganMs: nowMs, sinceMs: nowMs, shortened: [], played: [], seen } }
+  const at = { step: 0, cue: 0 }
+  const seen = { round: record.round, isPlaying: false }
+  const begun = { ...rest, session: { plan, at, beganMs: nowMs, sinceMs: nowMs, shortened: [], played: [], seen } }
   return record.phase === 'round' ? yes(followClass(begun, nowMs)) : goTo(begun, at, moment)
 }
 
@@ -99,8 +99,8 @@ const sizeFor = (record: ClassRecord, scenario: string, position: string | undef
 function unplayable(record: ClassRecord, { mission: { faults, ...mission }, steps }: SessionPlan): string | null {
   const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
   for (const { minutes, position } of [{ minutes: 1, position: undefined }, ...rounds]) {
-    const clusterSize = sizeFor(record, mission.scenario, position),
-      set = setUp({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
+    const clusterSize = sizeFor(record, mission.scenario, position)
+    const set = setUp({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
     if (!set.ok) return set.reason
   }
   return faults === 'leader-paused' && scenarios[mission.scenario]?.leading === undefined
@@ -118,24 +118,22 @@ const movedTo = (running: RunningSession, at: CueAt, nowMs: number): RunningSess
 export function goTo(record: ClassRecord, at: CueAt, { here, nowMs }: Moment): Change {
   if (record.session === undefined) return no(NO_SESSION)
   if (record.phase === 'round') return no(PLAYING)
-  const session = movedTo(record.session, at, nowMs),
-    cue = cueAt(session.plan, at),
-    moved = { ...record, session }
+  const session = movedTo(record.session, at, nowMs)
+  const cue = cueAt(session.plan, at)
+  const moved = { ...record, session }
   if (cue === undefined) return no(NO_CUE)
-  const round = roundAhead(session, at),
-    // Whoever pages back through a round that is over keeps its results on all screens.
-    isOver =
-      cue.kind === 'round'
-        ? wasPlayed(session, at)
-        : placesFrom(session, at, 1).some(later => wasPlayed(session, later))
+  const round = roundAhead(session, at)
+  // Whoever pages back through a round that is over keeps its results on all screens.
+  const isOver =
+    cue.kind === 'round' ? wasPlayed(session, at) : placesFrom(session, at, 1).some(later => wasPlayed(session, later))
   return (cue.kind === 'rules' || cue.kind === 'round') && !isOver
     ? briefed(moved, session, round, here)
     : show(moved, slideOf(session, cue), nowMs)
 }
 
 function slideOf(running: RunningSession, cue: Cue): Slide | null {
-  const { late, ...slide } = cue,
-    isShort = late === 'short' && running.shortened.includes(running.at.step)
+  const { late, ...slide } = cue
+  const isShort = late === 'short' && running.shortened.includes(running.at.step)
   switch (slide.kind) {
     case 'rules':
     case 'round':
@@ -159,14 +157,14 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
 
 /** The class in the briefing of a round of the plan. What its clusters chose stays, where it still fits. */
 function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undefined, here: readonly string[]): Change {
-  const { faults, ...mission } = running.plan.mission,
-    cue = at && cueAt(running.plan, at),
-    isShort = at !== undefined && cue?.late === 'short' && running.shortened.includes(at.step),
-    minutes = cue?.kind !== 'round' ? MINUTES_USUAL : isShort ? shortMinutes(cue) : cue.minutes,
-    position = cue?.kind === 'round' ? cue.position : undefined,
-    clusterSize = sizeFor(record, mission.scenario, position),
-    { chosen, scenario } = record.setUp,
-    isAlike = scenario === mission.scenario && clusterSize === record.setUp.clusterSize
+  const { faults, ...mission } = running.plan.mission
+  const cue = at && cueAt(running.plan, at)
+  const isShort = at !== undefined && cue?.late === 'short' && running.shortened.includes(at.step)
+  const minutes = cue?.kind !== 'round' ? MINUTES_USUAL : isShort ? shortMinutes(cue) : cue.minutes
+  const position = cue?.kind === 'round' ? cue.position : undefined
+  const clusterSize = sizeFor(record, mission.scenario, position)
+  const { chosen, scenario } = record.setUp
+  const isAlike = scenario === mission.scenario && clusterSize === record.setUp.clusterSize
   const set = setUp(record, { ...mission, clusterSize, minutes, position, ...(isAlike ? { chosen } : {}) })
   if (!set.ok) return set
   const planned = choosePlan(set.record, chaosOf(faults))
@@ -183,10 +181,10 @@ function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undef
 export function shorten(record: ClassRecord, step: number, isOn: boolean, moment: Moment): Change {
   if (record.session === undefined) return no(NO_SESSION)
   if (record.session.plan.steps[step] === undefined) return no(NO_CUE)
-  const others = record.session.shortened.filter(one => one !== step),
-    session = { ...record.session, shortened: isOn ? [...others, step] : others },
-    changed = { ...record, session },
-    { at, plan } = session
+  const others = record.session.shortened.filter(one => one !== step)
+  const session = { ...record.session, shortened: isOn ? [...others, step] : others }
+  const changed = { ...record, session }
+  const { at, plan } = session
   if (record.phase === 'round' || at.step !== step || cueAt(plan, at)?.late === undefined) return yes(changed)
   if (isSkipped(session, at)) return goTo(changed, placesFrom(session, at, 1)[0] ?? at, moment)
   // A sheet that is being written keeps the time that it has had.
@@ -198,8 +196,8 @@ export function shorten(record: ClassRecord, step: number, isOn: boolean, moment
  * and when it ends the results that follow it are shown. The same record when there is nothing to follow.
  */
 export function followClass(record: ClassRecord, nowMs: number): ClassRecord {
-  const { session, round } = record,
-    isPlaying = record.phase === 'round'
+  const { session, round } = record
+  const isPlaying = record.phase === 'round'
   if (session === undefined || (session.seen.round === round && session.seen.isPlaying === isPlaying)) return record
   const running = { ...session, seen: { round, isPlaying } }
   if (isPlaying) {
@@ -209,9 +207,9 @@ export function followClass(record: ClassRecord, nowMs: number): ClassRecord {
       session: at === undefined ? running : { ...movedTo(running, at, nowMs), played: [...running.played, at] },
     }
   }
-  const [next] = placesFrom(running, running.at, 1),
-    last = running.played.at(-1),
-    followed = { ...record, session: running }
+  const [next] = placesFrom(running, running.at, 1)
+  const last = running.played.at(-1)
+  const followed = { ...record, session: running }
   if (last === undefined || !isSameCue(last, running.at) || next === undefined) return followed
   const gone = cueAt(running.plan, next)?.kind === 'result' ? goTo(followed, next, { here: [], nowMs }) : null
   return gone?.ok === true ? gone.record : followed

@@ -51,8 +51,8 @@ function expectedBy(issue: z.core.$ZodIssue): Expected {
 }
 
 function fieldError(issue: z.core.$ZodIssue): SessionError {
-  const [first, second, ...rest] = issue.path,
-    isInStep = first === 'steps' && typeof second === 'number'
+  const [first, second, ...rest] = issue.path
+  const isInStep = first === 'steps' && typeof second === 'number'
   return {
     code: 'field',
     step: isInStep ? second + 1 : null,
@@ -75,8 +75,8 @@ export function readSession(text: string): ReadSession {
     return { ok: false, error: { code: 'not-a-plan' } }
   const parsed = sessionPlan.safeParse(value)
   if (!parsed.success) return { ok: false, error: fieldError(parsed.error.issues[0] as z.core.$ZodIssue) }
-  const plan = parsed.data,
-    unknown = unknownIn(plan)
+  const plan = parsed.data
+  const unknown = unknownIn(plan)
   if (unknown !== null) return { ok: false, error: { code: 'unknown', ...unknown } }
   const isTooLarge = new TextEncoder().encode(JSON.stringify(plan)).length > SESSION_BYTES_MAX
   return isTooLarge ? { ok: false, error: { code: 'too-large' } } : { ok: true, plan }

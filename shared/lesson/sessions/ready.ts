@@ -99,8 +99,8 @@ function played(
   ready: string,
   { mission, cards: [first, second, last], sheet: id, question, hasLab, position }: Played,
 ): SessionPlan {
-  const isElection = mission.scenario === 'election',
-    written: Cue = { kind: 'sheet', sheet: id, minutes: 7, ...(question === undefined ? {} : { question }) }
+  const isElection = mission.scenario === 'election'
+  const written: Cue = { kind: 'sheet', sheet: id, minutes: 7, ...(question === undefined ? {} : { question }) }
   return {
     format: SESSION_FORMAT,
     ready,

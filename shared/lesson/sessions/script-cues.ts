@@ -27,8 +27,8 @@ const ABOUT: { readonly [Id in ScriptId]?: { readonly [L in Line]?: CardId | Cue
  */
 export function holdsAt(step: SessionStep, line: Line, index: number, first: number): boolean {
   const about =
-      step[line] === undefined ? Object.entries(ABOUT).find(([id]) => id === step.script)?.[1][line] : undefined,
-    cue = step.cues[index]
+    step[line] === undefined ? Object.entries(ABOUT).find(([id]) => id === step.script)?.[1][line] : undefined
+  const cue = step.cues[index]
   if (about === undefined) return line === 'students' || index === first
   return (cue?.kind === 'card' ? cue.card : cue?.kind) === about
 }

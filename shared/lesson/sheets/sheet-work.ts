@@ -40,14 +40,14 @@ export interface SheetWork {
  * another mission, or it has too little. `recording`: the server's id of that round.
  */
 export function beginWork(id: SheetId, round: OwnRound | null = null, recording: string | null = null): SheetWork {
-  const sheet = sheetOf(id),
-    given = round !== null && isFilledBy(id, round.header.scenario) ? sheet.given(round) : null
+  const sheet = sheetOf(id)
+  const given = round !== null && isFilledBy(id, round.header.scenario) ? sheet.given(round) : null
   if (round === null || given === null) {
     const ready = sheet.practiceGiven ?? sheet.exampleGiven
     return { sheet: id, from: null, given: ready, answers: sheet.blank(ready) }
   }
-  const { header, node } = round,
-    cluster = header.cluster.slice(0, NAME_CHARS_MAX)
+  const { header, node } = round
+  const cluster = header.cluster.slice(0, NAME_CHARS_MAX)
   return {
     sheet: id,
     from: { mission: header.scenario, recording, cluster, round: header.round, node },
@@ -78,9 +78,9 @@ function refused(part: string, { issues: [first] }: z.ZodError): ReadWork {
 export function readWork(value: unknown): ReadWork {
   const frame = frameShape.safeParse(value)
   if (!frame.success) return refused('work', frame.error)
-  const { givenShape, answersShape } = sheetOf(frame.data.sheet),
-    given = givenShape.safeParse(frame.data.given),
-    answers = answersShape.safeParse(frame.data.answers)
+  const { givenShape, answersShape } = sheetOf(frame.data.sheet)
+  const given = givenShape.safeParse(frame.data.given)
+  const answers = answersShape.safeParse(frame.data.answers)
   if (!given.success) return refused('given', given.error)
   if (!answers.success) return refused('answers', answers.error)
   const work = { ...frame.data, given: given.data, answers: answers.data }

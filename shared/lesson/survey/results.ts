@@ -85,8 +85,8 @@ export function resultsOf(told: SittingsTold): SurveyResults | null {
       return [{ ...meaning, question, option, chosen, fate: compared(chosen, fateOf) }]
     }),
   )
-  const rank = (fate: Fate | null): number => (fate === null ? 0 : FATES.indexOf(fate)),
-    latest = ({ before, after }: Shares): number => (after ?? before)?.count ?? 0
+  const rank = (fate: Fate | null): number => (fate === null ? 0 : FATES.indexOf(fate))
+  const latest = ({ before, after }: Shares): number => (after ?? before)?.count ?? 0
   return {
     right,
     gain: compared(right, gainOf),

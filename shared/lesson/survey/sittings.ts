@@ -19,8 +19,8 @@ const withSitting = (record: ClassRecord, time: SurveyTime, sitting: Sitting): C
  */
 export function openSurvey(record: ClassRecord, time: SurveyTime): Change {
   if (record.phase === 'closed') return no('This class has ended.')
-  const { before, after } = record.survey ?? {},
-    sitting = record.survey?.[time]
+  const { before, after } = record.survey ?? {}
+  const sitting = record.survey?.[time]
   if (sitting?.open === true) return yes(record)
   if (time === 'after' && before?.open === true) return no('The first time is still open. Close it first.')
   if (after !== undefined || (sitting?.receipts.length ?? 0) >= SURVEY_STUDENTS_MIN)
@@ -62,8 +62,8 @@ export function answerSurvey(
 /** What a student is told; null when there is nothing to do or to see. `receiptOf`: their receipt for a time. */
 export function surveyFor({ survey = {} }: ClassRecord, receiptOf: (time: SurveyTime) => string): SurveyTold | null {
   if (survey.after?.open === false) return { stage: 'solved', right: RIGHT_OPTIONS }
-  const time = survey.after === undefined ? 'before' : 'after',
-    sitting = survey[time]
+  const time = survey.after === undefined ? 'before' : 'after'
+  const sitting = survey[time]
   return sitting?.open === true
     ? { stage: 'open', time, hasAnswered: sitting.receipts.includes(receiptOf(time)) }
     : null
@@ -76,8 +76,8 @@ export function surveyFor({ survey = {} }: ClassRecord, receiptOf: (time: Survey
 export function sittingsOf(record: ClassRecord | null): SittingsTold {
   const told = (sitting: Sitting | undefined): SittingTold | null => {
     if (sitting === undefined) return null
-    const open = sitting.open && record?.phase !== 'closed',
-      answered = sitting.receipts.length
+    const open = sitting.open && record?.phase !== 'closed'
+    const answered = sitting.receipts.length
     return { open, answered, sums: open || answered < SURVEY_STUDENTS_MIN ? null : sitting.sums }
   }
   return { before: told(record?.survey?.before), after: told(record?.survey?.after) }

@@ -68,8 +68,8 @@ const cells = <T>(columns: Columns<T>, one: T | null): Cell[] =>
   columns.map(([, cell]) => (one === null ? null : (cell(one) ?? null)))
 
 function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
-  const { words } = naming,
-    { head } = words
+  const { words } = naming
+  const { head } = words
   const columns: Columns<Extract<Part, { is: 'played' }>> = [
     [head.cluster, ({ cluster }) => cluster],
     [head.node, ({ node }) => node],
@@ -101,8 +101,8 @@ function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
 }
 
 function workRows({ items, rows }: Term, naming: Naming, points: Points): Cell[][] {
-  const { words } = naming,
-    { head } = words
+  const { words } = naming
+  const { head } = words
   const lateness = (piece: HandedPiece): Cell => {
     const is = latenessOf(piece, naming)
     return is === null ? null : words.lateness[is]

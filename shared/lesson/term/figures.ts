@@ -48,8 +48,8 @@ function replayedOf(text: string): Replayed | null {
 
 /** The round from the facts that the server kept; null unless the recording's digests agree with them. */
 function keptOf(text: string, keptFacts: string): Replayed | null {
-  const read = readRecording(text),
-    facts = read.ok ? readFacts(keptFacts, read.recording.header) : null
+  const read = readRecording(text)
+  const facts = read.ok ? readFacts(keptFacts, read.recording.header) : null
   if (!read.ok || facts === null) return null
   const kept = fromCache(read.recording, read.damage, facts)
   return kept.digestOk ? kept : null
@@ -58,8 +58,8 @@ function keptOf(text: string, keptFacts: string): Replayed | null {
 /** For how long the last student of a seat played it: a latecomer is not credited with the time of who sat there. */
 function playedMs({ recording, facts, endMs }: Replayed, seat: number): SimMs {
   const { nodes, settings } = recording.header
-  let sinceMs = settings.playedBy[seat] === 'student' ? 0 : null,
-    totalMs = 0
+  let sinceMs = settings.playedBy[seat] === 'student' ? 0 : null
+  let totalMs = 0
   for (const fact of facts) {
     if (fact.kind !== 'seat-changed' || fact.node !== nodes[seat]) continue
     totalMs = fact.reason === 'latecomer' ? 0 : totalMs + fact.atMs - (sinceMs ?? fact.atMs)
@@ -75,11 +75,11 @@ function playedMs({ recording, facts, endMs }: Replayed, seat: number): SimMs {
 export function figuresOf(text: string, keptFacts?: string): RoundFigures | null {
   const round = keptFacts === undefined ? replayedOf(text) : keptOf(text, keptFacts)
   if (round === null) return null
-  const { recording, facts, endMs } = round,
-    { header } = recording,
-    mission = missionOf(header),
-    earned = watchEarned(mission, header),
-    quality = round.fromCache ? [] : qualityOf(recording, mission)
+  const { recording, facts, endMs } = round
+  const { header } = recording
+  const mission = missionOf(header)
+  const earned = watchEarned(mission, header)
+  const quality = round.fromCache ? [] : qualityOf(recording, mission)
   for (const fact of facts) earned.take(fact)
   return {
     level: header.settings.level,
@@ -97,7 +97,7 @@ export function figuresOf(text: string, keptFacts?: string): RoundFigures | null
 
 /** Par of the cluster, as in its report; null where this version cannot play the round. It plays 100 rounds. */
 export function clusterPar(text: string): Range | null {
-  const round = replayedOf(text),
-    par = round === null ? null : runThrough(parSteps(originOf(missionOf(round.recording.header), round, 0)))
+  const round = replayedOf(text)
+  const par = round === null ? null : runThrough(parSteps(originOf(missionOf(round.recording.header), round, 0)))
   return par === null ? null : { total: par.total, low: par.low, high: par.high }
 }

@@ -23,9 +23,9 @@ export function levelOf({ offered, agreed }: Found, from: Thresholds): MarkLevel
 export function withHomeworkLevels(work: ClassWork, from: Thresholds | null): ClassWork {
   if (from === null) return work
   const marked = (piece: HandedPiece): HandedPiece => {
-    const { item, handed, mark } = piece,
-      // Our own server's word: no round is stored without it.
-      level = item.kind === 'round' && mark === null ? levelOf(handed.found as Found, from) : null
+    const { item, handed, mark } = piece
+    // Our own server's word: no round is stored without it.
+    const level = item.kind === 'round' && mark === null ? levelOf(handed.found as Found, from) : null
     return level === null ? piece : { ...piece, mark: { level, line: '', of: handed.n, atMs: handed.atMs } }
   }
   return { ...work, pieces: work.pieces.map(marked) }

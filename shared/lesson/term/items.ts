@@ -32,9 +32,9 @@ function exerciseOf({ occasion }: Item, { exercises }: Naming): Exercise | undef
 
 /** When it was set: `After round 3`, `Homework 2`. */
 export function occasionTitle(item: Item, naming: Naming): string {
-  const { words, exercises } = naming,
-    when = readOccasion(item.occasion),
-    exercise = exerciseOf(item, naming)
+  const { words, exercises } = naming
+  const when = readOccasion(item.occasion)
+  const exercise = exerciseOf(item, naming)
   if (when !== null && 'round' in when) return words.after(when.round)
   return exercise === undefined ? words.someHomework : words.homework(exercises.indexOf(exercise) + 1)
 }
@@ -51,8 +51,8 @@ export function homeworkResult({ item, handed }: HandedPiece, naming: Naming): H
 
 /** Null for what has no last day, and for a sheet that came by code after it: the round of that code says more. */
 export function latenessOf(piece: HandedPiece, naming: Naming): Lateness['is'] | null {
-  const { item, handed } = piece,
-    exercise = exerciseOf(item, naming)
+  const { item, handed } = piece
+  const exercise = exerciseOf(item, naming)
   if (exercise === undefined) return null
   if (item.kind === 'round') return resultOf(exercise, handed).lateness.is
   if (handed.atMs <= exercise.dueAtMs) return 'in-time'

@@ -48,8 +48,8 @@ export interface Term {
 
 /** `rounds`: the first first. Rows are in the order of the class's list. */
 export function termOf({ students, pieces }: ClassWork, rounds: readonly SeatedRound[], reckoned: Reckoned): Term {
-  const items = itemsOf(pieces),
-    byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
+  const items = itemsOf(pieces)
+  const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
   return {
     rounds,
     items,
@@ -63,8 +63,8 @@ export function termOf({ students, pieces }: ClassWork, rounds: readonly SeatedR
 }
 
 function itemsOf(pieces: readonly HandedPiece[]): Item[] {
-  const inOrder = pieces.toSorted((a, b) => a.handed.firstAtMs - b.handed.firstAtMs),
-    items = [...new Map(inOrder.map(({ item }) => [itemKey(item), item])).values()]
+  const inOrder = pieces.toSorted((a, b) => a.handed.firstAtMs - b.handed.firstAtMs)
+  const items = [...new Map(inOrder.map(({ item }) => [itemKey(item), item])).values()]
   const place = ({ occasion }: Item): number => {
     const when = readOccasion(occasion)
     return when !== null && 'round' in when
@@ -81,12 +81,12 @@ function partOf(student: string, { clusters }: SeatedRound, { figures, pars }: R
   for (const { id, name, seats } of clusters)
     for (const [seat, who] of seats.entries()) {
       if (who !== student) continue
-      const round = figures.get(id),
-        own = round?.seats[seat]
+      const round = figures.get(id)
+      const own = round?.seats[seat]
       if (round === undefined) return { is: 'pending' }
       if (round === null || own === undefined) return { is: 'unknown' }
-      const { level, earned } = round,
-        par = pars.has(id) ? (pars.get(id) ?? null) : 'pending'
+      const { level, earned } = round
+      const par = pars.has(id) ? (pars.get(id) ?? null) : 'pending'
       if (own.played > 0) had.push({ is: 'played', recording: id, cluster: name, ...own, level, earned, par })
     }
   const [longest] = had.toSorted((a, b) => b.played - a.played)
@@ -125,10 +125,11 @@ export interface Summary {
 }
 
 export function summaryOf({ parts, pieces }: StudentRow, points: Points): Summary {
-  const played = parts.filter(part => part.is === 'played'),
-    isPending = parts.some(part => part.is === 'pending'),
-    marks = pieces.flatMap(piece => pointsFor(piece, points) ?? []),
-    per = (count: number): number | null => (marks.length === 0 ? null : Math.round((100 * sum(marks)) / count) / 100)
+  const played = parts.filter(part => part.is === 'played')
+  const isPending = parts.some(part => part.is === 'pending')
+  const marks = pieces.flatMap(piece => pointsFor(piece, points) ?? [])
+  const per = (count: number): number | null =>
+    marks.length === 0 ? null : Math.round((100 * sum(marks)) / count) / 100
   return {
     rounds: isPending ? null : played.length,
     quality: isPending ? null : qualityIn(together(played)),

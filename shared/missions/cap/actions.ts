@@ -60,8 +60,8 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       warning: (self, action) =>
         lackOf(self, requestOf(self, action.request)) > 0 ? say.beyondPart(ownPart(self)) : null,
       perform(self, action, out) {
-        const waiting = requestOf(self, action.request),
-          list = newEntry(self)
+        const waiting = requestOf(self, action.request)
+        const list = newEntry(self)
         list.paid += amountOf(waiting)
         out.sync()
         out.reply(waiting, { kind: 'paid', amount: amountOf(waiting), entry: list.entries })
@@ -75,9 +75,9 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       offered: (self, on) => isRequest(on) && lackOf(self, on) > 0,
       refusal: (self, action) => (lackOf(self, requestOf(self, action.request)) > 0 ? null : { code: 'has-enough' }),
       perform(self, action, out) {
-        const waiting = requestOf(self, action.request),
-          amount = lackOf(self, waiting),
-          total = lentBy(self.disk.lists, action.from, self.id) + amount
+        const waiting = requestOf(self, action.request)
+        const amount = lackOf(self, waiting)
+        const total = lentBy(self.disk.lists, action.from, self.id) + amount
         inquire(self, waiting, [action.from])
         out.send(action.from, { kind: 'ask-loan', request: waiting.n, amount, total })
       },
@@ -88,8 +88,8 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       label: () => say.deposit,
       consequence: () => say.earns,
       perform(self, action, out) {
-        const waiting = requestOf(self, action.request),
-          list = newEntry(self)
+        const waiting = requestOf(self, action.request)
+        const list = newEntry(self)
         list.deposited += amountOf(waiting)
         out.sync()
         out.reply(waiting, { kind: 'deposited', amount: amountOf(waiting), entry: list.entries })
@@ -128,8 +128,8 @@ const showThread =
   }
 
 function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-all'> {
-  const reading = { ...forCustomer('read'), consequence: () => say.earns },
-    hasGap = (self: Self, on: On<Cap>): boolean => wants(on, 'read') && heldCount(self) > 0
+  const reading = { ...forCustomer('read'), consequence: () => say.earns }
+  const hasGap = (self: Self, on: On<Cap>): boolean => wants(on, 'read') && heldCount(self) > 0
   return {
     post: {
       ...forCustomer('post'),
@@ -137,9 +137,9 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
       label: () => say.post,
       consequence: () => say.earns,
       perform(self, action, out) {
-        const waiting = requestOf(self, action.request),
-          post = waiting.operation.kind === 'post' ? waiting.operation.post : fail('refused before'),
-          entry = newEntry(self).entries
+        const waiting = requestOf(self, action.request)
+        const post = waiting.operation.kind === 'post' ? waiting.operation.post : fail('refused before')
+        const entry = newEntry(self).entries
         self.disk.posts.push({ ...post, node: self.id, entry })
         out.sync()
         out.reply(waiting, { kind: 'posted', entry })
@@ -168,9 +168,9 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
 const lend =
   (isKept: boolean) =>
   (self: Self, action: { letter: number }, out: Out<Cap>): void => {
-    const asking = letterOf(self, action.letter),
-      { from, message } = asking,
-      amount = loanOn(self, asking)
+    const asking = letterOf(self, action.letter)
+    const { from, message } = asking
+    const amount = loanOn(self, asking)
     if (message.kind !== 'ask-loan') return
     if (amount > 0) newEntry(self).lent[from] = lentBy(self.disk.lists, self.id, from) + amount
     if (isKept) self.disk.kept += amount

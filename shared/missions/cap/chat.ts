@@ -3,8 +3,8 @@ import type { Post, Self } from './types.ts'
 /** Threads of the chat. A customer may read a post on one side of a cut and answer it on the other. */
 
 /** There are words for so many topics, and for so many posts under each other. */
-export const TOPICS = 5,
-  DEPTHS = 4
+export const TOPICS = 5
+export const DEPTHS = 4
 /** Among so many of the latest posts a thread with a gap is looked for. */
 const RECENT_POSTS = 3
 

@@ -20,8 +20,8 @@ export const lackOf = (self: Self, { operation }: Request): number =>
 
 /** The peers who may lend for a customer: they are heard, hold something and were not asked yet. The richest first. */
 export function lendersFor(self: Self, request: Request): NodeId[] {
-  const { lists } = self.disk,
-    asked = inquiryOf(self, request)?.asked ?? []
+  const { lists } = self.disk
+  const asked = inquiryOf(self, request)?.asked ?? []
   return self.peers
     .filter(peer => !isSilent(self, peer) && !asked.includes(peer) && partOf(lists, peer) > 0)
     .toSorted((a, b) => partOf(lists, b) - partOf(lists, a))
@@ -43,15 +43,15 @@ export function loanOn(self: Self, { from, message }: Letter<Message>): number {
 
 /** The peer whose loan for a customer has not come yet, however long ago it was asked. */
 export function lenderAwaited(self: Self, request: Request): NodeId | null {
-  const inquiry = inquiryOf(self, request),
-    last = inquiry?.asked.at(-1)
+  const inquiry = inquiryOf(self, request)
+  const last = inquiry?.asked.at(-1)
   return last === undefined || inquiry?.answered.includes(last) === true ? null : last
 }
 
 /** Until when the node waits for its peers; null where it has asked nobody, or was answered. */
 export function waitsUntilMs(self: Self, request: Request): ClockMs | null {
-  const inquiry = inquiryOf(self, request),
-    lastMs = request.deadlineAtMs - LAST_MS
+  const inquiry = inquiryOf(self, request)
+  const lastMs = request.deadlineAtMs - LAST_MS
   if (inquiry === undefined) return null
   if (request.operation.kind === 'balance') return Math.min(lastMs, request.atMs + self.disk.policy.patienceMs)
   return lenderAwaited(self, request) === null ? null : Math.min(lastMs, inquiry.askedAtMs + timeOf(self, 'loanMs'))

@@ -23,8 +23,8 @@ export const diaryIn =
       case 'stand':
         return { text: diary.vote(self.id, disk.term + 1, action.durable), isClue: !action.durable }
       case 'grant': {
-        const letter = letterOf(self, action.letter),
-          before = otherVote(self, letter)
+        const letter = letterOf(self, action.letter)
+        const before = otherVote(self, letter)
         return before === null
           ? { text: diary.vote(letter.from, letter.message.term, action.durable), isClue: !action.durable }
           : { text: diary.voteAgain(letter.from, disk.term, before), isClue: true }

@@ -35,13 +35,13 @@ function reviewVote(
   { kind, letter: n }: Extract<Action, { kind: 'grant' | 'deny' }>,
   truth: Truth<Election>,
 ): Review {
-  const letter = letterOf(self, n),
-    { term } = letter.message,
-    before = otherVote(self, letter),
-    { leader } = self.memory,
-    ruling = leaderOf(truth),
-    bar = before !== null ? was.voted(before) : term < self.disk.term ? was.over(self.disk.term) : null,
-    isDeserved = bar === null && (ruling?.id === letter.from || !governs(truth, ruling))
+  const letter = letterOf(self, n)
+  const { term } = letter.message
+  const before = otherVote(self, letter)
+  const { leader } = self.memory
+  const ruling = leaderOf(truth)
+  const bar = before !== null ? was.voted(before) : term < self.disk.term ? was.over(self.disk.term) : null
+  const isDeserved = bar === null && (ruling?.id === letter.from || !governs(truth, ruling))
   if (kind === 'deny' && bar === null && mustWait(self))
     return { did: did.deny(letter.from, term), was: was.lease, fitted: true, weight: 5 }
   return {
@@ -58,10 +58,10 @@ function reviewVote(
 /** What a node believed and did, beside what was the case. */
 export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Election> => ({
   review(self, action, truth) {
-    const { id, disk, memory, clockMs } = self,
-      rival = leaderOf(truth, id),
-      rivalWas = whoLed(was, truth, id),
-      isUnrivalled = rival === undefined || rival.disk.term < disk.term
+    const { id, disk, memory, clockMs } = self
+    const rival = leaderOf(truth, id)
+    const rivalWas = whoLed(was, truth, id)
+    const isUnrivalled = rival === undefined || rival.disk.term < disk.term
     switch (action.kind) {
       case 'serve': {
         const how = holdsLease(self)
@@ -122,8 +122,8 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<E
     }
   },
   surprise(self, truth) {
-    const rival = leaderOf(truth, self.id),
-      { role, leader } = self.memory
+    const rival = leaderOf(truth, self.id)
+    const { role, leader } = self.memory
     if (rival === undefined) return null
     if (role === 'leader')
       return rival.disk.term >= self.disk.term

@@ -10,8 +10,8 @@ const FIRST_WAIT_MS = { least: 10_000, most: 25_000 }
 
 /** Whether a node that plays well could do this, with what it knows. */
 export function isSound(self: Self, action: Action): boolean {
-  const tries = 'request' in action ? self.memory.tries[action.request] : undefined,
-    [atDesk] = self.memory.line
+  const tries = 'request' in action ? self.memory.tries[action.request] : undefined
+  const [atDesk] = self.memory.line
   switch (action.kind) {
     case 'charge':
       return tries === undefined

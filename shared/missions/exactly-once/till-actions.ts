@@ -18,8 +18,8 @@ const isUnanswered = (self: Self, on: On<ExactlyOnce>): boolean => triesOn(self,
 const freshKey = (self: Self, n: number): string => `k${n}${self.id}${(self.memory.tries[n]?.keys.length ?? 0) + 1}`
 
 function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): void {
-  const { operation } = requestOf(self, n),
-    { keys = [], firstAtMs = self.clockMs, booked = null } = self.memory.tries[n] ?? {}
+  const { operation } = requestOf(self, n)
+  const { keys = [], firstAtMs = self.clockMs, booked = null } = self.memory.tries[n] ?? {}
   // What was tried for customers who have left is forgotten.
   self.memory.tries = Object.fromEntries(payments(self).map(one => [one.request.n, one.tries]))
   self.memory.tries[n] = { keys: [...keys, key], firstAtMs, sinceMs: self.clockMs, isBusy: false, booked }
@@ -34,10 +34,10 @@ function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): 
 }
 
 function answer(self: Self, n: number, kind: Reply['kind'], out: Out<ExactlyOnce>): void {
-  const waits = requestOf(self, n),
-    { customer, number } = waits.operation,
-    { keys = [], booked = null } = self.memory.tries[n] ?? {},
-    reply = { kind, customer, number, booked }
+  const waits = requestOf(self, n)
+  const { customer, number } = waits.operation
+  const { keys = [], booked = null } = self.memory.tries[n] ?? {}
+  const reply = { kind, customer, number, booked }
   delete self.memory.tries[n]
   self.memory.told = withLatest(self.memory.told, { ...reply, keys })
   out.reply(waits, reply)

@@ -11,8 +11,8 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
   silence: {
     isAboutPeer: true,
     values(self) {
-      const [peer = ''] = self.peers.toSorted((a, b) => silentMs(self, b) - silentMs(self, a)),
-        forMs = silentMs(self, peer)
+      const [peer = ''] = self.peers.toSorted((a, b) => silentMs(self, b) - silentMs(self, a))
+      const forMs = silentMs(self, peer)
       return forMs < timing(self, 'beatIntervalMs') + 2_000 ? null : [NODE_IDS.indexOf(peer), Math.floor(forMs / 1_000)]
     },
     question: ([seat, seconds = 0]) => bets.silence(nameAt(seat), seconds),
@@ -38,11 +38,11 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
     question: () => bets.agreed,
     answers: bets.noYes,
     settle(truth, { id }) {
-      const lists = truth.nodes.map(({ self }) => suspecting(truth, self.id)),
-        others = nodesWhere(
-          truth,
-          ({ self, state }) => state === 'ok' && lists.some(list => list.includes(id) !== list.includes(self.id)),
-        )
+      const lists = truth.nodes.map(({ self }) => suspecting(truth, self.id))
+      const others = nodesWhere(
+        truth,
+        ({ self, state }) => state === 'ok' && lists.some(list => list.includes(id) !== list.includes(self.id)),
+      )
       return yesIf(others.length === 0, was.disagreed(others))
     },
   },

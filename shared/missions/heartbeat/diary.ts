@@ -20,8 +20,8 @@ export const diaryIn =
     const unforgiven = self.inbox.findLast(letter => clears(self, letter) && self.clockMs - letter.atMs < 3_000)
     if (unforgiven !== undefined) return { text: diary.grudge(unforgiven.from), isClue: true }
     const trustedFor = (ms: number): string | undefined =>
-        self.peers.find(peer => !suspects(self, peer) && silentMs(self, peer) > ms),
-      overdue = trustedFor(timing(self, 'tuneMostMs') + 2_000),
-      peer = overdue ?? trustedFor(timing(self, 'beatIntervalMs') + 2_000)
+      self.peers.find(peer => !suspects(self, peer) && silentMs(self, peer) > ms)
+    const overdue = trustedFor(timing(self, 'tuneMostMs') + 2_000)
+    const peer = overdue ?? trustedFor(timing(self, 'beatIntervalMs') + 2_000)
     return peer === undefined ? null : { text: diary.wait(peer, time(peer)), isClue: overdue !== undefined }
   }

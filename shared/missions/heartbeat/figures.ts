@@ -65,9 +65,9 @@ const pairOf = (observer: NodeId, peer: NodeId): string => `${observer}>${peer}`
 
 /** Looks again at whether every node that is up suspects the dead, and nobody else. */
 function judge(state: State, nowMs: SimMs): void {
-  const { nodes } = state.cluster,
-    isRight = (observer: NodeId): boolean =>
-      nodes.every(peer => (state.watch.suspects[observer]?.[peer] === undefined) === up(state, peer))
+  const { nodes } = state.cluster
+  const isRight = (observer: NodeId): boolean =>
+    nodes.every(peer => (state.watch.suspects[observer]?.[peer] === undefined) === up(state, peer))
   if (nodes.every(observer => !up(state, observer) || isRight(observer))) {
     if (state.calmMs !== null) state.agreedMs ??= Math.max(nowMs, state.calmMs)
   } else state.agreedMs = null
@@ -75,8 +75,8 @@ function judge(state: State, nowMs: SimMs): void {
 
 /** A suspicion of somebody who lives is a mistake from its beginning to its end. */
 function mistake(state: State, change: NonNullable<Change>, nowMs: SimMs): void {
-  const pair = pairOf(change.observer, change.peer),
-    since = state.mistaken[pair]
+  const pair = pairOf(change.observer, change.peer)
+  const since = state.mistaken[pair]
   if (change.now === 'suspected' && up(state, change.peer)) {
     state.mistakes++
     state.mistaken[pair] = nowMs
@@ -114,8 +114,8 @@ function unsee(state: State, pair: string): void {
 
 /** A crash is over, or its observer is: it was noticed for good, or never. */
 function settle(state: State, pair: string, nowMs: SimMs): void {
-  const seen = state.seen[pair],
-    sinceMs = seen?.sinceMs ?? state.unseen[pair]
+  const seen = state.seen[pair]
+  const sinceMs = seen?.sinceMs ?? state.unseen[pair]
   if (sinceMs === undefined) return
   state.longestMs = Math.max(state.longestMs, (seen?.atMs ?? nowMs) - sinceMs)
   if (seen !== undefined) {
@@ -145,8 +145,8 @@ function calm(state: State, nowMs: SimMs | null): void {
 
 /** Whether a beat is the first since its sender was suspected, and ends a gap that was worth waiting out. */
 function showsHaste({ watch, mistaken, cluster }: State, { node, from, atMs }: FactOf<'delivered'>): boolean {
-  const suspected = watch.suspects[node]?.[from],
-    heard = watch.heard[node]?.[from]
+  const suspected = watch.suspects[node]?.[from]
+  const heard = watch.heard[node]?.[from]
   if (suspected === undefined || heard === undefined || mistaken[pairOf(node, from)] === undefined) return false
   return heard.fact < suspected.fact && atMs - heard.atMs <= timing(cluster, 'tuneMostMs')
 }
@@ -214,8 +214,8 @@ const detection: Figure = {
   init,
   fold,
   value(raw, nowMs) {
-    const { detected, detectedMs, late, longestMs, unseen, seen } = raw as State,
-      tookMs = Object.values(seen).map(({ sinceMs, atMs }) => atMs - sinceMs)
+    const { detected, detectedMs, late, longestMs, unseen, seen } = raw as State
+    const tookMs = Object.values(seen).map(({ sinceMs, atMs }) => atMs - sinceMs)
     if (late) return Math.max(longestMs, ...tookMs, ...Object.values(unseen).map(since => nowMs - since))
     const count = detected + tookMs.length
     return count === 0 ? null : Math.round(tookMs.reduce((sum, ms) => sum + ms, detectedMs) / count)

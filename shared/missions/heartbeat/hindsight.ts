@@ -24,8 +24,8 @@ export const suspecting = (truth: Truth<Heartbeat>, node: NodeId): NodeId[] =>
 export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Heartbeat> => ({
   review(self, action, truth) {
     if (action.kind === 'suspect' && !suspects(self, action.peer)) {
-      const { peer } = action,
-        cause = causeOf(truth, peer, self.id)
+      const { peer } = action
+      const cause = causeOf(truth, peer, self.id)
       return {
         did: did.suspect(peer, secondsText(silentMs(self, peer), 'whole')),
         was: was[cause === 'open' ? 'late' : cause](peer),
@@ -44,8 +44,8 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<H
     }
   },
   surprise(self, truth) {
-    const against = suspecting(truth, self.id),
-      [wronged] = nodesWhere(truth, ({ self: { id }, state }) => state === 'ok' && suspects(self, id))
+    const against = suspecting(truth, self.id)
+    const [wronged] = nodesWhere(truth, ({ self: { id }, state }) => state === 'ok' && suspects(self, id))
     // A node that has just started again is not surprised that it was missed.
     if (against.length > 1 && against.every(peer => truth.link(self.id, peer) !== 'open'))
       return { headline: [believed.fine, was.suspectedBy(against)], weight: 70 + against.length }

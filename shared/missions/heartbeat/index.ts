@@ -97,8 +97,8 @@ function allows(self: Self, event: Parameters<Scenario<Heartbeat>['allows']>[1],
     )
   switch (event.on) {
     case 'message': {
-      const peer = senderOf(event) ?? '',
-        suspected = knownOf(self, peer)?.belief === 'suspected'
+      const peer = senderOf(event) ?? ''
+      const suspected = knownOf(self, peer)?.belief === 'suspected'
       return kind === 'trust' ? suspected : kind === 'nothing' ? !suspected : false
     }
     case 'alarm': {

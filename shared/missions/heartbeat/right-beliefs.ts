@@ -70,8 +70,8 @@ function fold(state: State, fact: Fact): void {
   for (const own of state.beliefs) {
     own.heldMs += own.held * (fact.atMs - state.lastMs)
     own.rightMs += own.right * (fact.atMs - state.lastMs)
-    const peers = silent[own.node] === true ? [] : nodes.filter(peer => peer !== own.node),
-      isGone = (peer: NodeId): boolean => silent[peer] === true || closed[`${peer}>${own.node}`]?.isLasting === true
+    const peers = silent[own.node] === true ? [] : nodes.filter(peer => peer !== own.node)
+    const isGone = (peer: NodeId): boolean => silent[peer] === true || closed[`${peer}>${own.node}`]?.isLasting === true
     own.held = peers.length
     own.right = peers.filter(peer => isGone(peer) === (watch.suspects[own.node]?.[peer] !== undefined)).length
   }
@@ -81,8 +81,8 @@ function fold(state: State, fact: Fact): void {
 type BeliefTimes = Pick<Beliefs, 'heldMs' | 'rightMs'>
 
 function beliefTimes({ beliefs, lastMs }: State, nowMs: SimMs, only?: NodeId): BeliefTimes {
-  let heldMs = 0,
-    rightMs = 0
+  let heldMs = 0
+  let rightMs = 0
   for (const own of beliefs) {
     if (only !== undefined && own.node !== only) continue
     heldMs += own.heldMs + own.held * (nowMs - lastMs)

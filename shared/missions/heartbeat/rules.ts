@@ -15,8 +15,8 @@ const inDoubt = (event: Event): NodeId | null => (event.on === 'alarm' ? doubted
 
 /** Whether the timeout of the peer that an alarm names has run out, and it is still believed alive. */
 function ranOut(self: Self, event: Event): boolean {
-  const peer = inDoubt(event),
-    dueMs = peer === null ? null : doubtAtMs(self, peer)
+  const peer = inDoubt(event)
+  const dueMs = peer === null ? null : doubtAtMs(self, peer)
   return dueMs !== null && self.clockMs >= dueMs
 }
 
@@ -41,8 +41,8 @@ export const rules = {
     sort: 'handler',
     sentence: english.rules.tune,
     when(self, event) {
-      const peer = senderOf(event) ?? '',
-        wanted = isSetByHand(self, peer) ? null : tunedMs(self, peer)
+      const peer = senderOf(event) ?? ''
+      const wanted = isSetByHand(self, peer) ? null : tunedMs(self, peer)
       return wanted !== null && wanted !== knownOf(self, peer)?.timeoutMs
     },
     act: (self, event) => [

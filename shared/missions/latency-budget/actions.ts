@@ -29,8 +29,8 @@ function askFor(self: Self, waiting: Request, part: Part, to: NodeId, out: Out<L
 
 /** Begins a page, and asks one holder of each part or both. */
 function fanOut(self: Self, n: number, holders: 1 | 2, out: Out<LatencyBudget>): void {
-  const waiting = waitingOf(self, n),
-    { pages } = self.memory
+  const waiting = waitingOf(self, n)
+  const { pages } = self.memory
   // No event tells a node that a customer has left.
   for (const old of Object.keys(pages)) if (requestOf(self, Number(old)) === undefined) delete pages[old]
   pages[n] = { picture: { asks: [], got: null }, text: { asks: [], got: null }, prices: { asks: [], got: null } }
@@ -40,9 +40,9 @@ function fanOut(self: Self, n: number, holders: 1 | 2, out: Out<LatencyBudget>):
 }
 
 function answer(self: Self, n: number, said: Reply['kind'], out: Out<LatencyBudget>): void {
-  const waiting = waitingOf(self, n),
-    { page } = waiting.operation,
-    missing = missingOf(self, waiting)
+  const waiting = waitingOf(self, n)
+  const { page } = waiting.operation
+  const missing = missingOf(self, waiting)
   self.memory.answered = { page, said, missing, atMs: self.clockMs }
   delete self.memory.pages[n]
   out.reply(waiting, said === 'whole' ? { kind: said, page } : { kind: said, page, missing: [...missing] })
@@ -130,8 +130,8 @@ const atTheDesk = (say: Say): Pick<Specs, 'take' | 'busy' | 'serve'> => ({
     offered: isOpenGet,
     warning: self => (isFull(self) ? say.lineIsFull(placesOf(self)) : null),
     perform(self, action) {
-      const { from, message } = letterOf(self, action.letter),
-        { memory } = self
+      const { from, message } = letterOf(self, action.letter)
+      const { memory } = self
       if (memory.line.length === 0) memory.readyAtMs = readyAtMs(self)
       memory.line.push({ from, request: message.request, page: message.page, part: message.part })
     },

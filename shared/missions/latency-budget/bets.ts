@@ -16,15 +16,15 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
     isAboutPeer: true,
     // The peer that has owed a part for longest, or else the one that has been silent for longest.
     values(self) {
-      const heardAtMs = (peer: string): number => self.memory.heardAtMs[peer] ?? 0,
-        peer = debtsOf(self)[0]?.peer ?? self.peers.toSorted((a, b) => heardAtMs(a) - heardAtMs(b))[0]
+      const heardAtMs = (peer: string): number => self.memory.heardAtMs[peer] ?? 0
+      const peer = debtsOf(self)[0]?.peer ?? self.peers.toSorted((a, b) => heardAtMs(a) - heardAtMs(b))[0]
       return peer === undefined ? null : [NODE_IDS.indexOf(peer)]
     },
     question: ([seat]) => bets.closed(nameAt(seat)),
     answers: bets.noYes,
     settle(truth, _self, [seat]) {
-      const id = nameAt(seat),
-        peer = runningOf(truth).find(one => one.id === id)
+      const id = nameAt(seat)
+      const peer = runningOf(truth).find(one => one.id === id)
       if (peer === undefined) return yesIf(true, was.down(id))
       return yesIf(
         closedForMs(peer) > 0,

@@ -14,11 +14,11 @@ const NOTICED_MS = 6_000
 export const diaryIn =
   ({ diary }: HindsightWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
-    const waited = (request: Request): string => secondsText(waitedMs(self, request), 'whole'),
-      { length } = self.memory.line
+    const waited = (request: Request): string => secondsText(waitedMs(self, request), 'whole')
+    const { length } = self.memory.line
     if (action === null) {
-      const then = { ...self, clockMs: self.clockMs - NOTICED_MS },
-        late = self.requests.find(request => isOverdue(then, request) || lateOf(then, request).length > 0)
+      const then = { ...self, clockMs: self.clockMs - NOTICED_MS }
+      const late = self.requests.find(request => isOverdue(then, request) || lateOf(then, request).length > 0)
       return late === undefined ? null : { text: diary.waits(waited(late)), isClue: true }
     }
     if (action.kind === 'take') return isFull(self) ? { text: diary.takes(length), isClue: true } : null

@@ -65,9 +65,9 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
 
   /** Where the wait of one customer went wrong. */
   function surprisesOf(truth: Cluster, self: Self, request: Request): Surprise[] {
-    const page = pageOf(self, request),
-      waited = waitedMs(self, request),
-      all = savedBySlider(truth, self, request)
+    const page = pageOf(self, request)
+    const waited = waitedMs(self, request)
+    const all = savedBySlider(truth, self, request)
     if (request.deadlineAtMs - self.clockMs < LEAVING_MS)
       all.push({
         headline: [believed.thereIsTime(request.operation.page), isWhole(self, request) ? was.leftWhole : was.left],
@@ -79,12 +79,12 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
       all.push({ headline: [believed.twice, was.others(othersWaiting(truth, self))], weight: 55 })
     for (const { part, peer } of debtsOf(self).filter(debt => debt.request.n === request.n)) {
       if (waited < Math.min(request.operation.hedgeMs, BUDGET_MS / 2)) continue
-      const why = whyLate(truth, self, request, part, peer),
-        other = page[part].asks[1],
-        isOnlyHope = other === undefined,
-        thought = isOnlyHope
-          ? believed.waited(wholeSeconds(waited), peer)
-          : believed.askedToo(other.to, wholeSeconds(other.atMs - beganAtMs(request)))
+      const why = whyLate(truth, self, request, part, peer)
+      const other = page[part].asks[1]
+      const isOnlyHope = other === undefined
+      const thought = isOnlyHope
+        ? believed.waited(wholeSeconds(waited), peer)
+        : believed.askedToo(other.to, wholeSeconds(other.atMs - beganAtMs(request)))
       all.push({
         headline: [thought, why.was],
         weight: (why.isStuck ? 10 : 0) + Math.floor(waited / (isOnlyHope ? 1_000 : 2_000)),
@@ -95,16 +95,16 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
 
   return {
     review(self, action, truth) {
-      const { length } = self.memory.line,
-        desk = closedForMs(self) > 0 ? was.stillClosed(wholeSeconds(closedForMs(self))) : was.ownOpen
+      const { length } = self.memory.line
+      const desk = closedForMs(self) > 0 ? was.stillClosed(wholeSeconds(closedForMs(self))) : was.ownOpen
       if (action.kind === 'busy') return { did: did.busy(length), was: desk, fitted: isFull(self), weight: 5 }
       if (action.kind === 'take')
         return isFull(self) ? { did: did.took(length), was: desk, fitted: false, weight: 5 } : null
       const request = 'request' in action ? requestOf(self, action.request) : undefined
       if (request === undefined) return null
-      const { page } = request.operation,
-        waited = wholeSeconds(waitedMs(self, request)),
-        missing = missingOf(self, request)
+      const { page } = request.operation
+      const waited = wholeSeconds(waitedMs(self, request))
+      const missing = missingOf(self, request)
       switch (action.kind) {
         case 'whole': {
           const wholeAtMs = Math.max(...PARTS.map(part => pageOf(self, request)?.[part].got?.atMs ?? 0))
@@ -120,9 +120,9 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
           return { did: did.degraded(page, waited), was: why.was, fitted: why.isStuck, weight: 7 }
         }
         case 'hedge': {
-          const hedges = nextHedgesOf(self, request),
-            parts = hedges.map(({ part }) => part),
-            why = whyMissing(truth, self, request, parts)
+          const hedges = nextHedgesOf(self, request)
+          const parts = hedges.map(({ part }) => part)
+          const why = whyMissing(truth, self, request, parts)
           return {
             did: did.hedged(page, waited),
             was: withDelay(why.was, self, Math.min(...hedges.map(({ dueMs }) => dueMs))),
@@ -139,8 +139,8 @@ export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<L
       }
     },
     surprise(self, truth) {
-      const { answered, line } = self.memory,
-        all = self.requests.flatMap(request => surprisesOf(truth, self, request))
+      const { answered, line } = self.memory
+      const all = self.requests.flatMap(request => surprisesOf(truth, self, request))
       if (answered?.said === 'whole' && answered.missing.length > 0 && self.clockMs - answered.atMs < LATELY_MS)
         all.push({ headline: [believed.whole(answered.page), was.lacked(answered.missing)], weight: 98 })
       // A slider can take places away from a line that was not too long.

@@ -60,12 +60,12 @@ export interface Hedge {
 }
 
 export function hedgesOf(self: Self, request: Request): Hedge[] {
-  const page = pageOf(self, request),
-    { operation } = request
+  const page = pageOf(self, request)
+  const { operation } = request
   if (page === undefined) return []
   return PARTS.flatMap(part => {
-    const { asks, got } = page[part],
-      last = asks.at(-1)
+    const { asks, got } = page[part]
+    const last = asks.at(-1)
     if (got !== null || last === undefined || asks.length >= ASKS_MAX) return []
     const [first, second] = holdersOf(self, operation.page, part)
     return [{ part, to: last.to === first ? second : first, dueMs: last.atMs + operation.hedgeMs }]
@@ -100,8 +100,8 @@ export const debtsOf = (self: Self): { request: Request; part: Part; peer: NodeI
 export function arrive(self: Self, from: NodeId, message: Message): void {
   const { memory, clockMs } = self
   memory.heardAtMs[from] = clockMs
-  const fetch = message.kind === 'get' ? undefined : awaited(self, message),
-    ask = fetch?.asks.findLast(({ to }) => to === from)
+  const fetch = message.kind === 'get' ? undefined : awaited(self, message)
+  const ask = fetch?.asks.findLast(({ to }) => to === from)
   if (fetch === undefined || ask === undefined) return
   if (message.kind === 'busy') {
     ask.isBusy = true

@@ -10,8 +10,8 @@ export const DEADLINE_MS = 60_000
 /** The objective: four pages of five within so long, and at L3 99 of 100. */
 export const BUDGET_MS = 30_000
 /** Each desk is closed for so long in every period, as a machine is that collects its garbage or compacts its files. */
-export const CLOSED_MS = 30_000,
-  PERIOD_MS = 240_000
+export const CLOSED_MS = 30_000
+export const PERIOD_MS = 240_000
 
 /** What a cluster can set. */
 export type Policy = {

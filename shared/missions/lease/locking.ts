@@ -27,9 +27,9 @@ export const locking: Locking = {
   },
   holder: ({ holder }: State) => holder,
   isAtWork({ holder, isWorking, byHand, slept }: State) {
-    const students = Object.keys(byHand),
-      rested = students.filter(node => slept[node] === undefined),
-      awaited = rested.length > 0 ? rested : students
+    const students = Object.keys(byHand)
+    const rested = students.filter(node => slept[node] === undefined)
+    const awaited = rested.length > 0 ? rested : students
     return isWorking && (awaited.length === 0 || awaited.includes(holder ?? ''))
   },
 }

@@ -80,8 +80,8 @@ function isSpent(self: Self): boolean {
 
 /** How a holder parts with a lease of which `isOver` holds: for a new one while customers wait. */
 export const leaving = (isOver: (self: Self) => boolean): { renew: LeaseRule; release: LeaseRule } => {
-  const on: Trigger[] = ['alarm ready', 'alarm over'],
-    parts = (self: Self): boolean => isSpent(self) && isOver(self)
+  const on: Trigger[] = ['alarm ready', 'alarm over']
+  const parts = (self: Self): boolean => isSpent(self) && isOver(self)
   return {
     renew: pressing('ask', 'judgement', on, parts, 'renew'),
     release: pressing('release', 'judgement', on, self => self.requests.length === 0 && parts(self)),

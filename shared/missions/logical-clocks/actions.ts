@@ -34,8 +34,8 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
         isRequest(on) ? { stamp: [...nextStamp(self, broughtBy(on.operation)?.stamp ?? null)] } : {},
       // Nobody can file what builds on something that is not in the book.
       refusal(self, action) {
-        const operation = operationOf(self, action),
-          brought = operation === undefined ? null : broughtBy(operation)
+        const operation = operationOf(self, action)
+        const brought = operation === undefined ? null : broughtBy(operation)
         return operation?.kind !== 'place'
           ? { code: 'asks-which-first' }
           : isKnown(self, brought)
@@ -43,11 +43,11 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
             : { code: 'not-in-book', name: brought?.name ?? '' }
       },
       perform(self, action, out) {
-        const waiting = requestOf(self, action.request),
-          { operation } = waiting
+        const waiting = requestOf(self, action.request)
+        const { operation } = waiting
         if (operation.kind !== 'place') return
-        const nth = self.disk.log.filter(one => one.node === self.id).length + 1,
-          made = action.stamp as unknown as Stamp
+        const nth = self.disk.log.filter(one => one.node === self.id).length + 1
+        const made = action.stamp as unknown as Stamp
         const entry: Entry = {
           name: `${self.id}${action.request}`,
           node: self.id,
@@ -123,8 +123,8 @@ export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['act
       consequence: (_self, on) => (isLetter(on) ? say.hasIt(on.from) : ''),
       offered: (_self, on) => isLetter(on) && !on.handled && on.message.kind === 'got',
       perform(self, action) {
-        const { from, message } = letterOf(self, action.letter),
-          one = message.kind === 'got' ? self.disk.outbox.find(({ name }) => name === message.name) : undefined
+        const { from, message } = letterOf(self, action.letter)
+        const one = message.kind === 'got' ? self.disk.outbox.find(({ name }) => name === message.name) : undefined
         if (one !== undefined && !one.acks.includes(from)) one.acks.push(from)
         self.disk.outbox = self.disk.outbox.filter(({ acks }) => acks.length < self.peers.length)
       },

@@ -12,8 +12,8 @@ export const diaryIn =
   ({ diary }: HindsightWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     if (action?.kind === 'apply') {
-      const { message } = letterOf(self, action.letter),
-        [clock = 0] = action.stamp
+      const { message } = letterOf(self, action.letter)
+      const [clock = 0] = action.stamp
       if (message.kind !== 'op') return null
       const { name, stamp } = message.entry
       return isReady(self, message.entry)

@@ -24,8 +24,8 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<L
       return isSame(stamp, right) ? null : { was: was.rightStamp(stampText(right)), fitted: false, weight: 1 }
     }
     if (action.kind === 'stamp') {
-      const brought = broughtBy(requestOf(self, action.request).operation),
-        unseen = madeByAll(truth) - self.disk.log.length
+      const brought = broughtBy(requestOf(self, action.request).operation)
+      const unseen = madeByAll(truth) - self.disk.log.length
       return {
         did: did.stamp(action.stamp[0] ?? 0),
         ...(miscounted(action.stamp, brought?.stamp ?? null) ?? {
@@ -50,9 +50,9 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<L
     }
     const pair = pairOf(self)
     if (action.kind !== 'answer' || pair === null) return null
-    const right = rightAnswer(self),
-      [early, late] = inOrderOf(pair, right),
-      [first, second] = inOrderOf(pair, action.relation)
+    const right = rightAnswer(self)
+    const [early, late] = inOrderOf(pair, right)
+    const [first, second] = inOrderOf(pair, action.relation)
     return {
       did: did[action.relation === 'concurrent' ? 'concurrent' : 'before'](first.name, second.name),
       was:
@@ -64,8 +64,8 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<L
     }
   },
   surprise(self, truth) {
-    const known = self.disk.log.length,
-      all = madeByAll(truth)
+    const known = self.disk.log.length
+    const all = madeByAll(truth)
     return all - known < 2
       ? null
       : {

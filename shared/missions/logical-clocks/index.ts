@@ -124,8 +124,8 @@ function allows(self: Self, event: NodeEvent<LogicalClocks>, action: Action | 'n
     case 'note':
       return true
     case 'stamp': {
-      const waiting = self.requests.find(one => one.n === action.request),
-        brought = waiting === undefined ? null : broughtBy(waiting.operation)
+      const waiting = self.requests.find(one => one.n === action.request)
+      const brought = waiting === undefined ? null : broughtBy(waiting.operation)
       return waiting !== undefined && isKnown(self, brought) && isStamp(self, action.stamp, brought?.stamp ?? null)
     }
     case 'apply': {

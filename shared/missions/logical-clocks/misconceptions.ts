@@ -9,8 +9,8 @@ const withClock =
   (clock: (self: Self, told: Stamp | null) => number) =>
   (self: Self, told: Stamp | null): Stamp =>
     [clock(self, told), ...nextStamp(self, told).slice(1)] as unknown as Stamp
-const byWall = withClock(self => Math.max(0, self.clockMs)),
-  ownOnly = withClock(self => self.disk.stamp[0] + 1)
+const byWall = withClock(self => Math.max(0, self.clockMs))
+const ownOnly = withClock(self => self.disk.stamp[0] + 1)
 
 export const misconceptions: { readonly [id: string]: Misconception<LogicalClocks> } = {
   'wall-clock': {

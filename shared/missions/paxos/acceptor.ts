@@ -31,9 +31,9 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Scenario<Paxos>
       offered: (_self, on) => askOn(on)?.kind === 'prepare',
       refusal,
       perform(self, action, out) {
-        const { from, ask } = askedIn(self, action.letter),
-          { flight, number } = ask,
-          slot = slotToWrite(self.disk, flight)
+        const { from, ask } = askedIn(self, action.letter)
+        const { flight, number } = ask
+        const slot = slotToWrite(self.disk, flight)
         slot.promised = Math.max(slot.promised, number)
         if (action.durable) out.sync()
         out.send(from, { kind: 'promise', flight, number, accepted: slot.accepted && { ...slot.accepted } })
@@ -47,9 +47,9 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Scenario<Paxos>
       offered: (_self, on) => askOn(on)?.kind === 'accept',
       refusal,
       perform(self, action, out) {
-        const { from, ask } = askedIn(self, action.letter),
-          { flight, number, gate } = ask.kind === 'accept' ? ask : fail('a prepare has no gate'),
-          slot = slotToWrite(self.disk, flight)
+        const { from, ask } = askedIn(self, action.letter)
+        const { flight, number, gate } = ask.kind === 'accept' ? ask : fail('a prepare has no gate')
+        const slot = slotToWrite(self.disk, flight)
         if (number < slot.promised) notesToWrite(self, flight).broken = { number, promised: slot.promised }
         // To accept is to promise too: a lower proposal that comes late must not take the place of this one.
         slot.promised = Math.max(slot.promised, number)
@@ -66,8 +66,8 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Scenario<Paxos>
       offered: (_self, on) => askOn(on) !== undefined,
       refusal,
       perform(self, action, out) {
-        const { from, ask } = askedIn(self, action.letter),
-          { kind, flight, number } = ask
+        const { from, ask } = askedIn(self, action.letter)
+        const { kind, flight, number } = ask
         out.send(from, { kind: 'no', to: kind, flight, number, promised: slotOf(self.disk, flight).promised })
       },
     },

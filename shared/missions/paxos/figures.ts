@@ -58,8 +58,8 @@ const recovery: Figure = {
   init: (): Recovery => ({ faults: [], waiting: [], waitedMs: 0, countedMs: 0, isServed: false }),
   fold(state: Recovery, fact) {
     if (fact.kind === 'fault-started' || fact.kind === 'fault-ended') {
-      const others = state.faults.filter(one => one !== fact.fault),
-        faults = fact.kind === 'fault-started' ? [...others, fact.fault] : others
+      const others = state.faults.filter(one => one !== fact.fault)
+      const faults = fact.kind === 'fault-started' ? [...others, fact.fault] : others
       Object.assign(state, { faults, waitedMs: 0, countedMs: fact.atMs, isServed: false })
     }
     if (fact.kind !== 'requested' && fact.kind !== 'replied' && fact.kind !== 'expired') return

@@ -53,8 +53,8 @@ function restFrom({ clockMs, disk, memory }: Self, flight: number, number: numbe
 
 /** Phase 1a. The node's promise to itself is on its disk first: so no crash lets it use a number twice. */
 function prepare(self: Self, flight: number, out: Out<Paxos>): void {
-  const number = nextNumber(self, flight),
-    slot = slotToWrite(self.disk, flight)
+  const number = nextNumber(self, flight)
+  const slot = slotToWrite(self.disk, flight)
   slot.promised = number
   notesToWrite(self, flight).ballot = {
     number,
@@ -70,9 +70,9 @@ function prepare(self: Self, flight: number, out: Out<Paxos>): void {
 
 /** Phase 2a. The node accepts its own proposal unless it has promised a rival more meanwhile. */
 function propose(self: Self, flight: number, gate: Gate, out: Out<Paxos>): void {
-  const ballot = notesToWrite(self, flight).ballot ?? fail('refused before'),
-    { number } = ballot,
-    slot = slotToWrite(self.disk, flight)
+  const ballot = notesToWrite(self, flight).ballot ?? fail('refused before')
+  const { number } = ballot
+  const slot = slotToWrite(self.disk, flight)
   Object.assign(ballot, { gate }, restFrom(self, flight, number))
   if (number < slot.promised) ballot.refusals[self.id] = slot.promised
   else {
@@ -126,10 +126,10 @@ export function proposerActionsIn({
       refusal: (self, action) => (gateToSay(self, flightAt(self, action)) === null ? { code: 'propose-first' } : null),
       warning: (self, action) => (isSafeToSay(self, flightAt(self, action)) ? null : say.fewAccepted),
       perform(self, action, out) {
-        const waits = requestAt(self, action.request) ?? fail('refused before'),
-          { flight } = waits.operation,
-          gate = gateToSay(self, flight) ?? fail('refused before'),
-          notes = notesToWrite(self, flight)
+        const waits = requestAt(self, action.request) ?? fail('refused before')
+        const { flight } = waits.operation
+        const gate = gateToSay(self, flight) ?? fail('refused before')
+        const notes = notesToWrite(self, flight)
         if (notes.chosen === null) notes.guessed = gate
         out.reply(waits, { kind: 'gate', flight, gate })
       },
@@ -157,9 +157,9 @@ export function proposerActionsIn({
           ? { code: 'nothing-to-tell' }
           : null,
       perform(self, action, out) {
-        const flight = flightOn(letterAt(self, action.letter) ?? null),
-          notes = notesToWrite(self, flight),
-          chosen = notes.chosen ?? fail('refused before')
+        const flight = flightOn(letterAt(self, action.letter) ?? null)
+        const notes = notesToWrite(self, flight)
+        const chosen = notes.chosen ?? fail('refused before')
         for (const rival of notes.rivals.splice(0)) out.send(rival, { kind: 'chosen', flight, ...chosen })
       },
     },

@@ -13,10 +13,10 @@ export const workload: Workload<Paxos> = {
   gapMs: level => (isByHand(level) ? [8_000, 18_000] : [10_000, 24_000]),
   deadlineMs: 60_000,
   operation(customer, n, _dice, _carried, _round, _roles, crowd) {
-    const isEarly = customer === 0,
-      flight = isEarly ? n + 1 : n,
-      early = crowd.between('wish', String(flight), 0, GATES.length - 1),
-      apart = isEarly ? 0 : 1 + (customer % (GATES.length - 1))
+    const isEarly = customer === 0
+    const flight = isEarly ? n + 1 : n
+    const early = crowd.between('wish', String(flight), 0, GATES.length - 1)
+    const apart = isEarly ? 0 : 1 + (customer % (GATES.length - 1))
     return { kind: 'gate', flight, wish: GATES[(early + apart) % GATES.length] as Gate }
   },
 }

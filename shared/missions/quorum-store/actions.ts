@@ -15,8 +15,8 @@ const letterAsks = (on: On<QuorumStore>, ...kinds: Message['kind'][]): on is Let
 
 /** Sends a copy to be stored everywhere, from the own disk on. */
 function storeAt(self: Self, n: number, copy: Copy, isDurable: boolean, out: Out<QuorumStore>): void {
-  const one = underOf(self, n) ?? fail(`request ${n} is not coordinated here`),
-    { key } = requestOf(self, n).operation
+  const one = underOf(self, n) ?? fail(`request ${n} is not coordinated here`)
+  const { key } = requestOf(self, n).operation
   one.phase = 'store'
   one.chosen = copy
   one.acks = [self.id]
@@ -53,9 +53,9 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
     (self: Self, on: On<QuorumStore>): boolean =>
       isRequest(on) && on.operation.kind === kind && phases.includes(phaseOf(self, on))
   const tooFew = (self: Self, n: number): string | null => {
-    const one = underOf(self, n),
-      count = one === undefined ? 0 : answered(one),
-      { read } = requestOf(self, n).operation
+    const one = underOf(self, n)
+    const count = one === undefined ? 0 : answered(one)
+    const { read } = requestOf(self, n).operation
     return count < read ? say.tooFewAnswers(count, read) : null
   }
   const notAsked = (self: Self, action: { request: number }): Refusal | null =>
@@ -84,8 +84,8 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       offered: (self, on) => isRequest(on) && phaseOf(self, on) === 'none',
       refusal: (self, action) => (underOf(self, action.request) === undefined ? null : { code: 'asked-already' }),
       perform(self, action, out) {
-        const { key } = requestOf(self, action.request).operation,
-          op = `${self.id}${action.request}`
+        const { key } = requestOf(self, action.request).operation
+        const op = `${self.id}${action.request}`
         for (const n of Object.keys(self.memory.under))
           if (underOf(self, Number(n)) === undefined) delete self.memory.under[n]
         self.memory.under[action.request] = {
@@ -177,9 +177,9 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
         return tooFew(self, action.request) ?? (holders(one) < write ? say.fewHold(holders(one), write) : null)
       },
       perform(self, action, out) {
-        const waiting = requestOf(self, action.request),
-          one = underOf(self, action.request) ?? fail('refused before'),
-          { value, version } = one.chosen ?? newest(one)
+        const waiting = requestOf(self, action.request)
+        const one = underOf(self, action.request) ?? fail('refused before')
+        const { value, version } = one.chosen ?? newest(one)
         out.reply(waiting, { kind: 'value', key: waiting.operation.key, value, version })
       },
     },
@@ -195,13 +195,13 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       refusal: (self, action) =>
         isWrite(self, action) ?? (underOf(self, action.request)?.phase === 'store' ? null : { code: 'store-first' }),
       warning: (self, action) => {
-        const count = underOf(self, action.request)?.acks.length ?? 0,
-          { write } = requestOf(self, action.request).operation
+        const count = underOf(self, action.request)?.acks.length ?? 0
+        const { write } = requestOf(self, action.request).operation
         return count < write ? say.tooFewStored(count, write) : null
       },
       perform(self, action, out) {
-        const waiting = requestOf(self, action.request),
-          version = underOf(self, action.request)?.chosen?.version ?? fail('refused before')
+        const waiting = requestOf(self, action.request)
+        const version = underOf(self, action.request)?.chosen?.version ?? fail('refused before')
         out.reply(waiting, { kind: 'stored', key: waiting.operation.key, version })
       },
     },
@@ -257,8 +257,8 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       offered: (self, on) =>
         letterAsks(on, 'value', 'stored') && under(self).some(({ one }) => one.op === on.message.op),
       perform(self, action) {
-        const { from, message } = letterOf(self, action.letter),
-          one = under(self).find(each => each.one.op === message.op)?.one
+        const { from, message } = letterOf(self, action.letter)
+        const one = under(self).find(each => each.one.op === message.op)?.one
         if (one === undefined) return
         if (message.kind === 'value' && one.phase === 'query') {
           const before = one.answers[from]

@@ -36,8 +36,8 @@ function fold(raw: object, fact: Fact): void {
       delete state.asked[fact.request]
       return
     case 'replied': {
-      const kind = state.asked[fact.request],
-        reply = fact.reply as Reply
+      const kind = state.asked[fact.request]
+      const reply = fact.reply as Reply
       delete state.asked[fact.request]
       if (kind === undefined || reply.kind === 'failed') return
       addTime(state.took[kind], fact.tookMs)

@@ -27,10 +27,10 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Q
     }
     const request = 'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
     if (request === undefined) return null
-    const { key, read, write } = request.operation,
-      one = underOf(self, request.n),
-      nodes = truth.nodes.length,
-      reached = inReach(truth, self.id).length
+    const { key, read, write } = request.operation
+    const one = underOf(self, request.n)
+    const nodes = truth.nodes.length
+    const reached = inReach(truth, self.id).length
     if (action.kind === 'reply-fail')
       return {
         did: did.failed(secondsText(self.clockMs - request.atMs, 'whole')),
@@ -39,18 +39,18 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Q
         weight: 7,
       }
     if (one === undefined) return null
-    const { version } = one.chosen ?? newest(one),
-      heard = did.copies(answered(one), read),
-      first = newestAt(truth, self, key),
-      disks = nodesWhere(truth, node => !isNewer(version, copyOf(node.self, key).version)).length,
-      spread = { was: was.disks(disks, nodes), fitted: disks >= write, weight: reached < nodes ? 6 : 3 }
+    const { version } = one.chosen ?? newest(one)
+    const heard = did.copies(answered(one), read)
+    const first = newestAt(truth, self, key)
+    const disks = nodesWhere(truth, node => !isNewer(version, copyOf(node.self, key).version)).length
+    const spread = { was: was.disks(disks, nodes), fitted: disks >= write, weight: reached < nodes ? 6 : 3 }
     const freshness = (of: Version): Omit<Review, 'did'> =>
       isNewer(copyOf(first, key).version, of)
         ? { was: was.newer(first.id, counterOf(first, key)), fitted: false, weight: 1 }
         : { was: was.newest, fitted: true, weight: 2 }
     // With a quorum, a newer copy elsewhere is a write still under way: it may be missed.
-    const isQuorum = answered(one) >= read,
-      chosen = { ...freshness(version), ...(isQuorum ? { fitted: true } : {}) }
+    const isQuorum = answered(one) >= read
+    const chosen = { ...freshness(version), ...(isQuorum ? { fitted: true } : {}) }
     switch (action.kind) {
       case 'store':
         return { did: did.store(key, heard), ...chosen }
@@ -73,9 +73,9 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Q
     }
   },
   surprise(self, truth) {
-    const [key] = keysOf(self),
-      first = newestAt(truth, self, key),
-      behind = counterOf(first, key) - counterOf(self, key)
+    const [key] = keysOf(self)
+    const first = newestAt(truth, self, key)
+    const behind = counterOf(first, key) - counterOf(self, key)
     if (behind === 0) return null
     return {
       headline: [believed.copy(key, counterOf(self, key)), was.ahead(first.id, counterOf(first, key))],

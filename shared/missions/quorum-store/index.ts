@@ -74,8 +74,8 @@ const base: Omit<
     deadlineMs: 40_000,
     operation(customer, n, dice, _carried, round) {
       // One key is asked for three times as often: operations must meet to go wrong.
-      const key = keysOf({ timings: round })[dice.between('key', `${customer} ${n}`, 0, 3) === 0 ? 1 : 0],
-        quorum = quorumOf({ timings: round })
+      const key = keysOf({ timings: round })[dice.between('key', `${customer} ${n}`, 0, 3) === 0 ? 1 : 0]
+      const quorum = quorumOf({ timings: round })
       // No two writes of a round write the same value.
       return dice.between('write', `${customer} ${n}`, 0, 1) === 0
         ? { kind: 'read', key, ...quorum }
@@ -126,8 +126,8 @@ function allows(self: Self, event: NodeEvent<QuorumStore>, action: Action | 'not
   if (kind === 'repeat' || kind === 'count') return true
   // Who gives a customer up has waited for the others, and has nothing to tell.
   if (action !== 'nothing' && action.kind === 'reply-fail') {
-    const request = self.requests.find(({ n }) => n === action.request),
-      one = under(self).find(each => each.request.n === action.request)
+    const request = self.requests.find(({ n }) => n === action.request)
+    const one = under(self).find(each => each.request.n === action.request)
     return (
       request !== undefined &&
       self.clockMs - request.atMs >= (request.deadlineAtMs - request.atMs) / 2 &&

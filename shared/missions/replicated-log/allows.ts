@@ -33,9 +33,9 @@ export function isSound(self: Self, action: Action): boolean {
       return answerTo(self, letterOf(self, action.letter, 'append').message) === 'refuse'
     case 'take':
     case 'cut': {
-      const { message } = letterOf(self, action.letter, 'append'),
-        // A cut that drops nothing is a taking.
-        does = action.kind === 'cut' && keptBy(self.disk.log, message) < self.disk.log.length ? 'cut' : 'take'
+      const { message } = letterOf(self, action.letter, 'append')
+      // A cut that drops nothing is a taking.
+      const does = action.kind === 'cut' && keptBy(self.disk.log, message) < self.disk.log.length ? 'cut' : 'take'
       return action.durable && answerTo(self, message) === does
     }
     case 'stand':

@@ -20,8 +20,8 @@ export const leading: Leading = {
       if (action.kind === 'stand') delete reigns[fact.node]
     }
     if (fact.kind === 'delivered') {
-      const { kind, term } = fact.body as Message,
-        led = reigns[fact.node] ?? Infinity
+      const { kind, term } = fact.body as Message
+      const led = reigns[fact.node] ?? Infinity
       if (term > led || (term === led && kind === 'append')) delete reigns[fact.node]
     }
     if (fact.kind === 'crashed') delete reigns[fact.node]
@@ -60,8 +60,8 @@ const cutOff: Figure = {
   init: (): Cuts => ({ last: {}, entries: 0 }),
   fold(state: Cuts, fact) {
     if (fact.kind !== 'stored') return
-    const { written, log } = fact.disk as Disk,
-      last = state.last[fact.node] ?? { written: 0, length: 0 }
+    const { written, log } = fact.disk as Disk
+    const last = state.last[fact.node] ?? { written: 0, length: 0 }
     state.entries += written - last.written - (log.length - last.length)
     state.last[fact.node] = { written, length: log.length }
   },

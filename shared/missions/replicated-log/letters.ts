@@ -29,9 +29,9 @@ export const isCovered = (self: Self, letter: AppendLetter): boolean =>
 
 /** The leader's letter to decide on: the oldest that waits, since later ones build on it. Of copies the last counts. */
 export function appendInHand(self: Self): AppendLetter | null {
-  const letters = self.inbox.filter(one => isLetter(one, 'append')),
-    latestOf = (letter: AppendLetter): AppendLetter =>
-      letters.findLast(one => isSame(one.message, letter.message)) ?? letter
+  const letters = self.inbox.filter(one => isLetter(one, 'append'))
+  const latestOf = (letter: AppendLetter): AppendLetter =>
+    letters.findLast(one => isSame(one.message, letter.message)) ?? letter
   for (const first of letters) {
     const letter = latestOf(first)
     if (first.handled || letter.handled || letter.message.term < self.disk.term) continue

@@ -11,8 +11,8 @@ export const workload: Workload<ReplicatedLog> = {
   deadlineMs: 40_000,
   operation(customer, number, dice) {
     const draw = (purpose: string, least: number, most: number): number =>
-        dice.between(purpose, String(number), least, most),
-      named = { customer: customer + 1, number, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
+      dice.between(purpose, String(number), least, most)
+    const named = { customer: customer + 1, number, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
     return draw('read', 1, 100) <= READ_PERCENT
       ? { kind: 'read', ...named }
       : { kind: 'write', ...named, value: draw('value', 1, 99) }

@@ -57,8 +57,8 @@ function followerFor({ disk }: Self, { operation }: Customer): NodeId | null {
 }
 
 function sendReplica(self: Self, range: Range, out: Parameters<Perform<'resend'>>[2]): void {
-  const follower = self.disk.followers[range],
-    shard = heldOf(self, range)
+  const follower = self.disk.followers[range]
+  const shard = heldOf(self, range)
   if (follower === undefined || shard === undefined) return
   out.send(follower.peer, {
     kind: 'replica',
@@ -82,9 +82,9 @@ const verbs: { [K in Own['kind']]: Perform<K> } = {
   apply(self, { letter }, out) {
     const { from, message } = self.inbox.find(({ n }) => n === letter) ?? fail('no such letter')
     if (message.kind !== 'replica') return
-    const { disk, memory, clockMs } = self,
-      { shard, version } = message,
-      writes = version - (disk.replicas[shard.range]?.version ?? version)
+    const { disk, memory, clockMs } = self
+    const { shard, version } = message
+    const writes = version - (disk.replicas[shard.range]?.version ?? version)
     if (writes < 0) return
     disk.replicas[shard.range] = { shard, version }
     memory.deskFreeAtMs = Math.max(memory.deskFreeAtMs, clockMs) + writes * timeOf(self, 'deskMs')
@@ -93,22 +93,22 @@ const verbs: { [K in Own['kind']]: Perform<K> } = {
     out.send(from, { kind: 'applied', range: shard.range, version })
   },
   note({ inbox, disk }, { letter }) {
-    const message = inbox.find(({ n }) => n === letter)?.message,
-      follower = message?.kind === 'applied' ? disk.followers[message.range] : undefined
+    const message = inbox.find(({ n }) => n === letter)?.message
+    const follower = message?.kind === 'applied' ? disk.followers[message.range] : undefined
     if (message?.kind === 'applied' && follower !== undefined)
       follower.confirmed = Math.max(follower.confirmed ?? 0, message.version)
   },
   serve(self, { request }, out) {
-    const customer = requestOf(self, request),
-      shard = shardFor(self, customer) ?? fail('no such range here'),
-      follower = customer.operation.kind === 'write' ? self.disk.followers[shard.range] : undefined
+    const customer = requestOf(self, request)
+    const shard = shardFor(self, customer) ?? fail('no such range here')
+    const follower = customer.operation.kind === 'write' ? self.disk.followers[shard.range] : undefined
     if (follower !== undefined) follower.version++
     answer(self, customer, shard, out)
     if (follower !== undefined) sendReplica(self, shard.range, out)
   },
   divert(self, { request }, out) {
-    const customer = requestOf(self, request),
-      to = followerFor(self, customer) ?? fail('no copy to read from')
+    const customer = requestOf(self, request)
+    const to = followerFor(self, customer) ?? fail('no copy to read from')
     noteCustomer(self, rangeOf(customer.operation), to)
     out.redirect(customer, to)
   },
@@ -148,8 +148,8 @@ const rules = {
 /** The mission with copies instead of moves. Desks, customers, maps, offers of help and claims are as they were. */
 export function withCopies(sharding: Scenario<Sharding>): Scenario {
   // Whatever reads a node of the mission can read one of this design, which only has more.
-  const base = sharding as unknown as Scenario<Copying>,
-    { redirect, volunteer, offer, tell } = base.rules
+  const base = sharding as unknown as Scenario<Copying>
+  const { redirect, volunteer, offer, tell } = base.rules
   if (!redirect || !volunteer || !offer || !tell) return fail('a rule that both designs share is missing')
   const sendOn: Rule<Copying> = {
     ...redirect,

@@ -38,8 +38,8 @@ const busiest: Figure = {
   ...summed(
     (answers: Answers) => ({ ...answers }),
     answers => {
-      const counts = Object.values(answers),
-        all = counts.reduce((sum, count) => sum + count, 0)
+      const counts = Object.values(answers)
+      const all = counts.reduce((sum, count) => sum + count, 0)
       return all === 0 ? null : Math.round((100 * Math.max(...counts)) / all)
     },
   ),

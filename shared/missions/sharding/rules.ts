@@ -21,8 +21,8 @@ const hasReason = (self: Node): boolean => self.memory.crowdedAtMs !== null || p
 
 /** When each alarm is due. `surplus`: there is a reason to give a range away. `calm`: the desk has room. */
 export function alarms(self: Node): { readonly [name: string]: ClockMs | null } {
-  const { disk, memory } = self,
-    { hand } = memory
+  const { disk, memory } = self
+  const { hand } = memory
   return {
     desk: lineOf(self).length === 0 ? null : memory.deskFreeAtMs,
     // Two alarms, since each goes off once a millisecond, and a node that wakes up may begin both sentences in one.
@@ -52,9 +52,9 @@ export const shouldHelp = (self: Node): boolean =>
 export function copyAsked(self: Self, event: Event): Shard | null {
   const letter = letterIn(event)
   if (!isLetter(letter, 'move') || letter.handled) return null
-  const { shard } = letter.message,
-    isSame = (other: Letter<Message>): boolean =>
-      isLetter(other, 'move') && other.message.shard.range === shard.range && other.message.shard.epoch === shard.epoch
+  const { shard } = letter.message
+  const isSame = (other: Letter<Message>): boolean =>
+    isLetter(other, 'move') && other.message.shard.range === shard.range && other.message.shard.epoch === shard.epoch
   return self.inbox.some(other => other.n > letter.n && isSame(other)) ? null : shard
 }
 

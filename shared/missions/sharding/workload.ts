@@ -15,13 +15,13 @@ export const workload: Workload<Sharding> = {
   gapMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
   deadlineMs: 20_000,
   operation(customer, n, dice, _carried, _round, _roles, crowd) {
-    const about = String(n),
-      last = RANGES.length - 1,
-      range =
-        dice.between('hot', about, 1, 100) <= HOT_PERCENT
-          ? crowd.between('hot range', String(Math.floor(n / REQUESTS_A_FASHION)), 0, last)
-          : dice.between('range', about, 0, last),
-      key = `${range}${KEY_ENDS[dice.between('key', about, 0, KEY_ENDS.length - 1)]}`
+    const about = String(n)
+    const last = RANGES.length - 1
+    const range =
+      dice.between('hot', about, 1, 100) <= HOT_PERCENT
+        ? crowd.between('hot range', String(Math.floor(n / REQUESTS_A_FASHION)), 0, last)
+        : dice.between('range', about, 0, last)
+    const key = `${range}${KEY_ENDS[dice.between('key', about, 0, KEY_ENDS.length - 1)]}`
     // No two writes of a round write the same value.
     return dice.between('write', about, 0, 2) === 0
       ? { kind: 'write', key, value: 100 * n + customer + 1 }

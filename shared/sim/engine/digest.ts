@@ -4,14 +4,14 @@ import { finish, hashOnce, hashText, mix } from './hash.ts'
 import type { Fact } from '../model/facts.ts'
 
 /** What tells values of different types apart: added to the state before the value itself. */
-const WHOLE = 0x77686f6c,
-  LARGE = 0x6c617267,
-  BROKEN = 0x62726f6b,
-  TEXT = 0x74657874,
-  TRUTH = 0x74727574,
-  NULL = 0x6e756c6c,
-  LIST = 0x6c697374,
-  OBJECT = 0x6f626a65
+const WHOLE = 0x77686f6c
+const LARGE = 0x6c617267
+const BROKEN = 0x62726f6b
+const TEXT = 0x74657874
+const TRUTH = 0x74727574
+const NULL = 0x6e756c6c
+const LIST = 0x6c697374
+const OBJECT = 0x6f626a65
 
 /** Keys of an object with the hash of each, and what the key `kind` adds to the sum where it is known beforehand. */
 interface Form {
@@ -24,9 +24,9 @@ type Forms = Map<string, Form>
  * The form in which each kind of message, of action and of fact first came: their keys need no look-up one by one.
  * Never changes a result.
  */
-const messageForms: Forms = new Map(),
-  actionForms: Forms = new Map(),
-  factForms: Forms = new Map()
+const messageForms: Forms = new Map()
+const actionForms: Forms = new Map()
+const factForms: Forms = new Map()
 const FORMS_MAX = 256
 const NO_FORM: Form = { keys: [], hashes: [], kindPart: 0 }
 const KIND = hashText('kind')
@@ -116,11 +116,11 @@ function mixHead(
   return mixNumbers(mixNumbers(h, before), because)
 }
 
-const STORED = hashText('stored'),
-  SENT = hashText('sent'),
-  DELIVERED = hashText('delivered'),
-  ACTED = hashText('acted'),
-  TIMER = hashText('timer')
+const STORED = hashText('stored')
+const SENT = hashText('sent')
+const DELIVERED = hashText('delivered')
+const ACTED = hashText('acted')
+const TIMER = hashText('timer')
 
 function mixFact(fact: Fact, told: Disk): number {
   switch (fact.kind) {

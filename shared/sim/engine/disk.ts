@@ -34,8 +34,8 @@ export function isSame(one: unknown, other: unknown): boolean {
 /** Where two lists differ: so many entries are the same at the beginning, and so many at the end. */
 function ends(before: readonly unknown[], now: readonly unknown[]): { head: number; tail: number } {
   const least = Math.min(before.length, now.length)
-  let head = 0,
-    tail = 0
+  let head = 0
+  let tail = 0
   while (head < least && isSame(before[head], now[head])) head++
   while (tail < least - head && isSame(before[before.length - 1 - tail], now[now.length - 1 - tail])) tail++
   return { head, tail }
@@ -55,8 +55,8 @@ export const copyList = <T>(list: readonly T[], earlier: T[] | undefined): T[] =
 export function copyDisk(disk: Disk, earlier: Disk, settled: readonly string[] = []): Disk {
   const copy: { [part: string]: Json | undefined } = {}
   for (const part in disk) {
-    const value = disk[part],
-      before = earlier[part]
+    const value = disk[part]
+    const before = earlier[part]
     if (Array.isArray(value) && settled.includes(part))
       copy[part] = copyList(value as Json[], Array.isArray(before) ? (before as Json[]) : undefined)
     else if (isSame(before, value)) copy[part] = before
@@ -74,11 +74,11 @@ export function copyDisk(disk: Disk, earlier: Disk, settled: readonly string[] =
 
 /** What a write changed on a disk whose parts stay the same. `before` may lack parts: then those are new. */
 export function diskChange(before: Disk, now: Disk): DiskChange {
-  const set: { [part: string]: Json } = {},
-    lists: { [part: string]: DiskChange['lists'][string] } = {}
+  const set: { [part: string]: Json } = {}
+  const lists: { [part: string]: DiskChange['lists'][string] } = {}
   for (const part in now) {
-    const was = before[part],
-      is = now[part]
+    const was = before[part]
+    const is = now[part]
     if (is === undefined || isSame(was, is)) continue
     if (!Array.isArray(was) || !Array.isArray(is)) {
       set[part] = is

@@ -24,8 +24,8 @@ export function finish(h: number): number {
 const remembered = new Map<string, number>()
 const REMEMBERED_MAX = 4_096
 
-let lastText = '',
-  lastHash = 0
+let lastText = ''
+let lastHash = 0
 
 function mixText(h: number, text: string): number {
   for (let i = 0; i < text.length; i++) h = mix(h, text.charCodeAt(i))

@@ -13,8 +13,8 @@ function copyOf(value: Json | undefined): Json | undefined {
   if (typeof value === 'number') return value === 0 ? 0 : value
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return (value as readonly Json[]).map(one => copyOf(one) ?? null)
-  const copy: { [key: string]: Json } = {},
-    from = value as { readonly [key: string]: Json | undefined }
+  const copy: { [key: string]: Json } = {}
+  const from = value as { readonly [key: string]: Json | undefined }
   for (const key of Object.keys(from)) {
     const part = copyOf(from[key])
     if (part === undefined) continue

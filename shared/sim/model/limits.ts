@@ -45,7 +45,7 @@ export const CAUGHT_MS = 20_000
 export const PHASE_MS_MIN = 200
 
 /** What a wrong answer costs, in customers served right: every mission lets the class choose it. */
-export const WRONG_COSTS = 'wrongCosts',
-  WRONG_COSTS_MAX = 200
+export const WRONG_COSTS = 'wrongCosts'
+export const WRONG_COSTS_MAX = 200
 /** The longest that one pause of a node lasts, in ms. */
 export const PAUSE_MS_MAX = 45_000

@@ -10,8 +10,8 @@ import { lose } from './held-messages.ts'
 /** One message that a hand takes out of the air: it is lost, held, hurried on, or there twice. */
 
 /** How long a message that was hurried on, and the second one of two, still take, in ms. */
-const HURRIED_MS = 300,
-  SECOND_MS = 2_000
+const HURRIED_MS = 300
+const SECOND_MS = 2_000
 
 type Arriving = Scheduled & { event: { kind: 'deliver'; flight: Flight } }
 
@@ -29,12 +29,14 @@ export const canDouble = ({ flight }: Arriving['event']): boolean =>
 
 /** Does it. Nothing happens to a copy that is not on its way any more, or cannot be doubled. */
 export function catchMessage(run: Run, message: MessageId, copy: number, how: CaughtHow): void {
-  const { world } = run,
-    found = inTheAir(world, message, copy)
+  const { world } = run
+  const found = inTheAir(world, message, copy)
   if (found === undefined || (how === 'double' && !canDouble(found.event))) return
-  const { flight } = found.event,
-    leftMs = found.atMs - world.nowMs,
-    inMs = { lose: 0, hold: leftMs + CAUGHT_MS, hurry: Math.min(leftMs, HURRIED_MS), double: leftMs + SECOND_MS }[how]
+  const { flight } = found.event
+  const leftMs = found.atMs - world.nowMs
+  const inMs = { lose: 0, hold: leftMs + CAUGHT_MS, hurry: Math.min(leftMs, HURRIED_MS), double: leftMs + SECOND_MS }[
+    how
+  ]
   const because = emit(run, {
     n: 0,
     atMs: 0,

@@ -53,8 +53,8 @@ const EXP2: readonly number[] = [
 ]
 
 /** How many halvings of the tail the normal table covers, and how many steps each has. */
-const OCTAVES = 24,
-  STEPS = 16
+const OCTAVES = 24
+const STEPS = 16
 /**
  * What a standard normal value exceeds with the chance 2^-(k+2) (1 + c/16), for k = 0 to 23 and c = 0 to 15, in
  * 1/65536.

@@ -167,8 +167,8 @@ function isFree(run: Run, one: Parked): boolean {
 
 /** After faults ended or turned: what nothing keeps back any more goes on, in the order in which it was kept back. */
 export function releaseParked(run: Run): void {
-  const staying: Parked[] = [],
-    free: Parked[] = []
+  const staying: Parked[] = []
+  const free: Parked[] = []
   for (const one of run.world.parked) (isFree(run, one) ? free : staying).push(one)
   // All of them at once: a hold of minutes lets go of thousands, and taken out one by one they keep the server for a
   // second.

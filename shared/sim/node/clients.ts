@@ -35,14 +35,14 @@ export function ask(run: Run, customer: number): void {
   const { stickyPercent = 0 } = run.scenario.workload
   const isFaithful = n > asked.length && dice.between('sticky', String(n), 1, 100) <= stickyPercent
   // Whose turn it is depends on the draws alone: in another history the customer goes the same round.
-  const turn = isFaithful ? state.turn : state.turn++,
-    next = asked[turn % asked.length] ?? 0
-  const staged = n === 1 ? positionOf(run.scenario, run.world.settings.position)?.firstRequests?.[customer] : undefined,
-    usual = isFaithful && state.knows !== null ? state.knows : next,
-    seat = staged === undefined ? usual : (run.seatOf.get(staged.node) ?? usual)
+  const turn = isFaithful ? state.turn : state.turn++
+  const next = asked[turn % asked.length] ?? 0
+  const staged = n === 1 ? positionOf(run.scenario, run.world.settings.position)?.firstRequests?.[customer] : undefined
+  const usual = isFaithful && state.knows !== null ? state.knows : next
+  const seat = staged === undefined ? usual : (run.seatOf.get(staged.node) ?? usual)
   const now = run.world.nowMs
-  const { workload } = run.scenario,
-    crowd = diceOf(run.world.seed, 'crowd')
+  const { workload } = run.scenario
+  const crowd = diceOf(run.world.seed, 'crowd')
   state.open = {
     n,
     operation:

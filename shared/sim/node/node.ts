@@ -75,10 +75,10 @@ export function refuse(run: Run, node: NodeWorld, action: Json, reason: Refusal)
 function offer(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<string>): void {
   const rules = triggeredBy(rulesAt(run, seat), event)
   if (rules === undefined) return
-  const node = nodeAt(run, seat),
-    self = node.self as never
-  const { leaves } = node,
-    own = leaves === undefined ? undefined : run.scenario.levels[node.level]
+  const node = nodeAt(run, seat)
+  const self = node.self as never
+  const { leaves } = node
+  const own = leaves === undefined ? undefined : run.scenario.levels[node.level]
   for (const { id, rule } of rules) {
     if (only !== undefined && !only.has(id)) continue
     const isLeaving = own !== undefined && !own.includes(id)

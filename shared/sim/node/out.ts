@@ -17,14 +17,14 @@ export function release(run: Run, seat: number, out: Outgoing): void {
 
 /** A seat sets numbers for the whole cluster. Nodes that are down or stand still find them when they are back. */
 function choose(run: Run, seat: number, values: { readonly [name: string]: number }): void {
-  const { world } = run,
-    before = nodeAt(run, seat).self.timings
+  const { world } = run
+  const before = nodeAt(run, seat).self.timings
   if (Object.entries(values).every(([name, value]) => before[name] === value)) return
   // Before anybody has asked for anything there is nothing to be set apart from.
-  const epoch = (before['epoch'] ?? 1) + (world.customers.some(({ n }) => n > 0) ? 1 : 0),
-    timings = { ...before, ...values, epoch },
-    by = run.ids[seat] as string,
-    decision = nodeAt(run, seat).lastFact
+  const epoch = (before['epoch'] ?? 1) + (world.customers.some(({ n }) => n > 0) ? 1 : 0)
+  const timings = { ...before, ...values, epoch }
+  const by = run.ids[seat] as string
+  const decision = nodeAt(run, seat).lastFact
   for (const node of world.nodes) {
     node.self.timings = timings
     if (node.up && node.pausedAtMs === null)

@@ -65,8 +65,8 @@ export function click(run: Run, seat: number, action: RecordedAction): void {
 export function refusalOf(run: Run, seat: number, action: RecordedAction): Refusal | null {
   const node = nodeAt(run, seat)
   if (!node.up) return { code: 'crashed' }
-  const self = { ...node.self, clockMs: clockAt(node.clock, run.world.nowMs) },
-    read = readClick(run, node, action)
+  const self = { ...node.self, clockMs: clockAt(node.clock, run.world.nowMs) }
+  const read = readClick(run, node, action)
   if (!read.ok) return read.refusal
   const spec =
     (run.scenario.actions as Specs)[read.action.kind] ??

@@ -25,10 +25,10 @@ const id = z.string().min(1).max(60)
 const minutes = z.int().min(1).max(STEP_MINUTES_MAX)
 const plain = <Kind extends string>(kind: Kind) => z.strictObject({ kind: z.literal(kind) })
 
-const card = plain('card').extend({ card: id }),
-  sheet = plain('sheet').extend({ sheet: id, minutes, question: z.int().min(1).max(QUESTIONS_MAX).exactOptional() }),
-  home = plain('home').extend({ sheets: z.array(id).max(HOME_SHEETS_MAX) }),
-  result = plain('result').extend({ part: z.enum(RESULT_PARTS) })
+const card = plain('card').extend({ card: id })
+const sheet = plain('sheet').extend({ sheet: id, minutes, question: z.int().min(1).max(QUESTIONS_MAX).exactOptional() })
+const home = plain('home').extend({ sheets: z.array(id).max(HOME_SHEETS_MAX) })
+const result = plain('result').extend({ part: z.enum(RESULT_PARTS) })
 
 const slide = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['code', 'blank', 'terms']) }),

@@ -3,8 +3,8 @@ const BEAT_MS = 1
 /** A stamp that may be later than this is no measure of the server, in ms. */
 const DOUBT_MS_MAX = 3
 
-let last = performance.now(),
-  before = last
+let last = performance.now()
+let before = last
 
 setInterval(() => {
   before = last

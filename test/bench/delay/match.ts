@@ -61,8 +61,8 @@ export function match({ facts, clockOffsetsMs, told }: Observed, speed: number):
   for (const fact of facts) {
     if (fact.kind === 'sent') sent.set(fact.message, { fact, from: toldAt(fact) })
     if (fact.kind !== 'delivered') continue
-    const known = sent.get(fact.message),
-      to = toldAt(fact)
+    const known = sent.get(fact.message)
+    const to = toldAt(fact)
     if (known === undefined) throw new Error(`${fact.message} arrived and was never sent`)
     const arrivalMs = known.fact.arrivals[fact.copy]
     if (arrivalMs === undefined || known.fact.atMs + arrivalMs !== fact.atMs) matched.deferred++

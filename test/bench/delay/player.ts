@@ -3,8 +3,8 @@ import type { Seen } from '#shared/seat/visibility.ts'
 import type { Heard } from './bare-page.ts'
 
 /** How long a student looks before they click, in ms. */
-const LOOKS_MS_LEAST = 400,
-  LOOKS_MS_MOST = 2_500
+const LOOKS_MS_LEAST = 400
+const LOOKS_MS_MOST = 2_500
 
 /** What a student does, and after how long. */
 export interface Click {

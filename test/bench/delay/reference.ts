@@ -11,9 +11,9 @@ import type { Delivery } from './match.ts'
  */
 export const REFERENCE = '--reference'
 
-const EVERY_MS = 25,
-  LEAST_MS = 1_500,
-  MOST_MS = 6_000
+const EVERY_MS = 25
+const LEAST_MS = 1_500
+const MOST_MS = 6_000
 /** A number and its delay, four bytes each, big-endian; said twice. */
 const WORD_BYTES = 8
 
@@ -44,16 +44,16 @@ export async function startReference(url: string): Promise<{ stop(): Delivery[] 
   const child: ChildProcess = otherSide(url, REFERENCE)
   const port = await told<number>(child)
   const socket = connect(port, '127.0.0.1')
-  const said = new Map<number, { atMs: number; doubt: number }>(),
-    deliveries: Delivery[] = []
+  const said = new Map<number, { atMs: number; doubt: number }>()
+  const deliveries: Delivery[] = []
   let rest = Buffer.alloc(0)
   socket.on('data', chunk => {
-    const atMs = performance.now(),
-      doubt = doubtMs(atMs)
+    const atMs = performance.now()
+    const doubt = doubtMs(atMs)
     rest = Buffer.concat([rest, chunk])
     for (; rest.length >= WORD_BYTES; rest = rest.subarray(WORD_BYTES)) {
-      const n = rest.readUInt32BE(0),
-        first = said.get(n)
+      const n = rest.readUInt32BE(0)
+      const first = said.get(n)
       if (first === undefined) said.set(n, { atMs, doubt })
       else
         deliveries.push({

@@ -38,8 +38,8 @@ interface Student {
 }
 /** The instructor's page on the tape; students follow. */
 export const HOST = 0
-const ROUND_OVER_MS_MAX = 20_000,
-  ASK_AGAIN_MS = 200
+const ROUND_OVER_MS_MAX = 20_000
+const ASK_AGAIN_MS = 200
 /** As `client/link/room/connection.ts` has it. */
 const PING_EVERY_MS = 2_000
 

@@ -19,8 +19,8 @@ const WARM_RUNS = 9
  * So many of those that take longest are judged cold too, each in so many processes, of which the fastest counts: a
  * process that has to wait for its processor says nothing of us.
  */
-const COLD = 5,
-  COLD_RUNS = 3
+const COLD = 5
+const COLD_RUNS = 3
 
 /** The histories from outside, or some made like them. */
 export function knownHistories(): readonly Known[] {

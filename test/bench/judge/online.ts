@@ -42,9 +42,9 @@ export function measureOnline(title: string, sort: Traffic): OnlineCost {
   const events = traffic(1, sort)
   const state = startOnline()
   const us = new Float64Array(events.length)
-  let atMs = 0,
-    keptKb10 = 0,
-    keptKb60 = 0
+  let atMs = 0
+  let keptKb10 = 0
+  let keptKb60 = 0
   events.forEach((event, n) => {
     const began = performance.now()
     play(state, model, event)

@@ -40,8 +40,8 @@ const KV_LIKE = { type: 'kv', clients: 50, operations: 2_024, keys: 10, values: 
 export function madeLikeEtcd(): Known[] {
   return Array.from({ length: MADE }, (_, seed): Known => {
     const { init, operations } = largeHistory(ETCD_LIKE, seed)
-    const reads = operations.filter(({ f, status }) => f === 'read' && status === 'ok'),
-      wrong = reads[Math.floor(reads.length * 0.75)]
+    const reads = operations.filter(({ f, status }) => f === 'read' && status === 'ok')
+    const wrong = reads[Math.floor(reads.length * 0.75)]
     const other = reads.find(({ result }) => result !== wrong?.result)
     const told =
       seed % 3 === 0 || other === undefined
@@ -61,8 +61,8 @@ export function madeLikeEtcd(): Known[] {
  * it saw.
  */
 export function madeKeyValue(): { right: Known; wrong: Known } {
-  const { init, operations } = largeHistory(KV_LIKE, 1),
-    model = { type: KV_LIKE.type, init }
+  const { init, operations } = largeHistory(KV_LIKE, 1)
+  const model = { type: KV_LIKE.type, init }
   const get = operations.find(
     ({ f, status, result }, at) =>
       at > operations.length / 2 && f === 'get' && status === 'ok' && typeof result === 'string' && result.length > 1,
@@ -97,8 +97,8 @@ export function decideAll(known: readonly Known[]): number {
     },
     linearizable,
   } of known) {
-    const model = models[type]!.make(init),
-      meter = new Meter({ steps: STEPS_USUAL })
+    const model = models[type]!.make(init)
+    const meter = new Meter({ steps: STEPS_USUAL })
     const parts = [...grouped(operations, one => model.partition(one)).values()]
     if (parts.every(part => isLinearizable(model, part, meter) === 'fine') !== linearizable)
       throw new Error(`${name} was decided wrongly`)
@@ -122,8 +122,8 @@ export function million(): { right: Known; wrong: Known } {
     traffic(1, { clients: 30, keys: 1, operations: 1_000_000, values: null, lostPerMille: 0, wrongPerMille: 0 }),
   )
   const isRead = ({ f, status, result }: Operation): boolean => f === 'read' && status === 'ok' && result !== null
-  const first = operations.find(isRead),
-    stale = operations.findLast(isRead)
+  const first = operations.find(isRead)
+  const stale = operations.findLast(isRead)
   const model = { type: 'register', init: null }
   const lies = operations.map(one => (one === stale ? { ...one, result: first!.result } : one))
   return {

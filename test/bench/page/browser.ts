@@ -40,8 +40,8 @@ export interface Visit {
 /** A page of its own with nothing cached. `prepare` runs in it before anything of the page does. */
 export async function open(browser: Browser, slow: Slow | null, prepare?: () => void): Promise<Visit> {
   const context = await browser.newContext({ viewport: VIEWPORT })
-  const page = await context.newPage(),
-    cdp = await context.newCDPSession(page)
+  const page = await context.newPage()
+  const cdp = await context.newCDPSession(page)
   let received = 0
   cdp.on('Network.loadingFinished', ({ encodedDataLength }) => {
     received += encodedDataLength
@@ -75,10 +75,10 @@ export function framesOf(page: Page, forMs: number): Promise<{ perSecond: number
   return page.evaluate(
     ms =>
       new Promise<{ perSecond: number; worstGapMs: number }>(resolve => {
-        let frames = 0,
-          beganMs = 0,
-          lastMs = 0,
-          worstGapMs = 0
+        let frames = 0
+        let beganMs = 0
+        let lastMs = 0
+        let worstGapMs = 0
         const frame = (nowMs: number): void => {
           if (beganMs === 0) beganMs = nowMs
           else {

@@ -11,10 +11,10 @@ import { openFile } from './replaying.ts'
  * it, and what one drawing costs.
  */
 
-const ROUND_MS = 7_200_000,
-  WATCHED_MS = 4_000,
-  MOVES = 150,
-  NEARER_MAX = 30
+const ROUND_MS = 7_200_000
+const WATCHED_MS = 4_000
+const MOVES = 150
+const NEARER_MAX = 30
 /** A stretch of as many messages as are drawn at most, or nearly. */
 const FULL = 1_200
 
@@ -46,8 +46,8 @@ const drawn = (page: Page, what: string): Promise<string> =>
 /** Counts frames while `move` goes on, and gathers what each drawing took. */
 async function watched(page: Page, move: () => Promise<void>): Promise<Moved> {
   await page.evaluate(() => {
-    const costs: number[] = [],
-      canvas = document.querySelector('.diagram-lower')
+    const costs: number[] = []
+    const canvas = document.querySelector('.diagram-lower')
     Object.assign(window, { drawCosts: costs })
     if (canvas !== null)
       new MutationObserver(() => costs.push(Number(canvas.getAttribute('data-draw-ms')))).observe(canvas, {
@@ -70,8 +70,8 @@ async function watched(page: Page, move: () => Promise<void>): Promise<Moved> {
 async function pan(page: Page): Promise<void> {
   const box = await page.locator('.diagram-plot').boundingBox()
   if (box === null) throw new Error('there is no diagram')
-  const untilMs = performance.now() + WATCHED_MS,
-    y = box.y + box.height / 2
+  const untilMs = performance.now() + WATCHED_MS
+  const y = box.y + box.height / 2
   await page.mouse.move(box.x + box.width / 2, y)
   await page.mouse.down()
   for (let n = 0; performance.now() < untilMs; n++)
@@ -112,31 +112,31 @@ export async function diagram(browser: Browser, url: string): Promise<DiagramCos
     await page.mouse.wheel(0, 45)
     await page.waitForTimeout(60)
   }
-  const fullPan = await watched(page, () => pan(page)),
-    scrubbed = await watched(page, () => scrub(page))
-  const bareLines = 2_000,
-    bareMs = await page.evaluate(count => {
-      const canvas = document.createElement('canvas'),
-        shown = document.querySelector<HTMLCanvasElement>('.diagram-lower'),
-        context2d = canvas.getContext('2d'),
-        times: number[] = []
-      canvas.width = shown?.width ?? 0
-      canvas.height = shown?.height ?? 0
-      for (let run = 0; run < 9; run++) {
-        const beganMs = performance.now()
-        context2d?.clearRect(0, 0, canvas.width, canvas.height)
-        for (let n = 0; n < count; n++) {
-          context2d?.beginPath()
-          context2d?.moveTo(n % canvas.width, 0)
-          context2d?.lineTo((n * 7) % canvas.width, canvas.height)
-          context2d?.stroke()
-        }
-        // Read back, so that they are painted and not only noted down.
-        context2d?.getImageData(0, 0, 1, 1)
-        times.push(performance.now() - beganMs)
+  const fullPan = await watched(page, () => pan(page))
+  const scrubbed = await watched(page, () => scrub(page))
+  const bareLines = 2_000
+  const bareMs = await page.evaluate(count => {
+    const canvas = document.createElement('canvas')
+    const shown = document.querySelector<HTMLCanvasElement>('.diagram-lower')
+    const context2d = canvas.getContext('2d')
+    const times: number[] = []
+    canvas.width = shown?.width ?? 0
+    canvas.height = shown?.height ?? 0
+    for (let run = 0; run < 9; run++) {
+      const beganMs = performance.now()
+      context2d?.clearRect(0, 0, canvas.width, canvas.height)
+      for (let n = 0; n < count; n++) {
+        context2d?.beginPath()
+        context2d?.moveTo(n % canvas.width, 0)
+        context2d?.lineTo((n * 7) % canvas.width, canvas.height)
+        context2d?.stroke()
       }
-      return times.toSorted((a, b) => a - b)[4] ?? NaN
-    }, bareLines)
+      // Read back, so that they are painted and not only noted down.
+      context2d?.getImageData(0, 0, 1, 1)
+      times.push(performance.now() - beganMs)
+    }
+    return times.toSorted((a, b) => a - b)[4] ?? NaN
+  }, bareLines)
   await page.keyboard.press('v')
   await page.locator('.diagram-plot').waitFor({ state: 'detached' })
   const counting = framesOf(page, WATCHED_MS)

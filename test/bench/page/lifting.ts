@@ -7,10 +7,10 @@ import { drawing, newContext } from '../../e2e/laptops.ts'
 import { sit } from '../../shared/reveal/students.ts'
 import { takeUp } from '../../e2e/student/played-so-far.ts'
 
-const ROUND_MS = 300_000,
-  SLOWDOWN = 4,
-  /** By then a page in a round has loaded the reveal. */
-  LOADED_MS = 17_000
+const ROUND_MS = 300_000
+const SLOWDOWN = 4
+/** By then a page in a round has loaded the reveal. */
+const LOADED_MS = 17_000
 
 /** Ms from `end` until the reveal has been drawn, on a slowed processor, and until par is there. */
 async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ revealMs: number; parMs: number }> {
@@ -27,8 +27,8 @@ async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ r
         }),
       selector,
     )
-  const reveal = seen('.lifted'),
-    par = seen('.course-own')
+  const reveal = seen('.lifted')
+  const par = seen('.course-own')
   await page.waitForTimeout(500)
   const endedMs = Date.now()
   await end()
@@ -41,9 +41,9 @@ async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ r
 export async function liftingTimes(missions: readonly Scenario[]): Promise<string[]> {
   ensureBuilt()
   drawing.everyFrame = true
-  const served = await serve(),
-    browser = await launch(),
-    lines: string[] = []
+  const served = await serve()
+  const browser = await launch()
+  const lines: string[] = []
   const visit = async (path: string): Promise<Page> => {
     const page = await (await newContext(browser)).newPage()
     await page.goto(served.url + path)
@@ -54,9 +54,9 @@ export async function liftingTimes(missions: readonly Scenario[]): Promise<strin
   try {
     const classes = await Promise.all(
       missions.map(async ({ id }) => {
-        const { code, secret } = await openAt(served.url),
-          host = await joinAt(served.url, code, { role: 'host', secret }),
-          page = await visit(`/play?code=${code}#name=Ann`)
+        const { code, secret } = await openAt(served.url)
+        const host = await joinAt(served.url, code, { role: 'host', secret })
+        const page = await visit(`/play?code=${code}#name=Ann`)
         await page.getByText('You are A.').waitFor()
         await done(host.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 6 }))
         await done(host.command({ kind: 'brief' }))

@@ -34,8 +34,8 @@ export interface Loading {
 
 /** Medians over fresh visits. */
 export async function loading(browser: Browser, url: string): Promise<Loading> {
-  const interactive: number[] = [],
-    painted: number[] = []
+  const interactive: number[] = []
+  const painted: number[] = []
   for (let run = 0; run < RUNS; run++) {
     const { context, page } = await open(browser, SLOW, tryToType)
     await page.goto(url)

@@ -8,9 +8,9 @@ import type { Visit } from './browser.ts'
  * Pages of a class that is played: how a student's and the cockpit of twelve clusters hold up.
  */
 
-const CLUSTERS = 12,
-  SIZE = 7,
-  WATCHED_MS = 8_000
+const CLUSTERS = 12
+const SIZE = 7
+const WATCHED_MS = 8_000
 
 export interface Played {
   student: { perSecond: number; worstGapMs: number }

@@ -10,10 +10,10 @@ import { framesOf, heapMb, open } from './browser.ts'
  * page's own clock.
  */
 
-const HOUR_MS = 3_600_000,
-  ROUND_MS = 300_000,
-  SEEKS = 200,
-  WATCHED_MS = 5_000
+const HOUR_MS = 3_600_000
+const ROUND_MS = 300_000
+const SEEKS = 200
+const WATCHED_MS = 5_000
 const FUTURES_AT: readonly number[] = [0, 0.25, 0.5]
 /** Fork times of the curve, as `client/model/what-if/what-if.ts` has them. */
 const CURVE_TIMES = 60
@@ -55,8 +55,8 @@ export function openFile(page: Page, text: string): Promise<number> {
           fail(new Error('no file can be opened'))
           return
         }
-        const files = new DataTransfer(),
-          beganMs = performance.now()
+        const files = new DataTransfer()
+        const beganMs = performance.now()
         files.items.add(new File([content], 'round.jsonl'))
         input.files = files.files
         const look = (): void => {
@@ -125,8 +125,8 @@ export async function longRound(browser: Browser, url: string, id: string): Prom
   await page.keyboard.press('Home')
   await page.keyboard.press(' ')
   const { perSecond } = await framesOf(page, WATCHED_MS)
-  const facts = Number(await page.locator('.replay-digest').getAttribute('data-facts')),
-    heap = await heapMb(cdp)
+  const facts = Number(await page.locator('.replay-digest').getAttribute('data-facts'))
+  const heap = await heapMb(cdp)
   await context.close()
   return {
     scenario: id,
@@ -163,8 +163,8 @@ export async function futures(browser: Browser, url: string, id: string, rules: 
       .then(() => performance.now() - beganMs)
   const [shapeMs, everyMs] = await Promise.all([points(CURVE_TIMES / 2), points(CURVE_TIMES)])
   await page.locator('.what-if-stop').waitFor({ state: 'detached', timeout: 180_000 })
-  const wholeMs = performance.now() - beganMs,
-    hundredMs: number[] = []
+  const wholeMs = performance.now() - beganMs
+  const hundredMs: number[] = []
   for (const share of FUTURES_AT) {
     const took: number[] = []
     for (let n = 0; n < 3; n++) took.push(await hundred(page, share + (n + 1) / 200))

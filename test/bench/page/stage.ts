@@ -16,8 +16,8 @@ import { framesOf, open } from './browser.ts'
  */
 
 const root = fileURLToPath(new URL('./stage', import.meta.url))
-const WARM_MS = 3_000,
-  WATCHED_MS = 6_000
+const WARM_MS = 3_000
+const WATCHED_MS = 6_000
 
 export interface StageFrames {
   viewport: string
@@ -40,15 +40,15 @@ export async function stages(browser: Browser): Promise<Stages> {
     logLevel: 'error',
     build: { ...config.build, outDir: folder, rolldownOptions: { input: join(root, 'index.html') } },
   })
-  const files = sirv(folder),
-    http = createServer((request, response) => {
-      files(request, response)
-    })
+  const files = sirv(folder)
+  const http = createServer((request, response) => {
+    files(request, response)
+  })
   await new Promise<void>(listening => {
     http.listen(0, '127.0.0.1', listening)
   })
-  const address = http.address(),
-    url = `http://127.0.0.1:${typeof address === 'object' && address !== null ? address.port : 0}`
+  const address = http.address()
+  const url = `http://127.0.0.1:${typeof address === 'object' && address !== null ? address.port : 0}`
   const taken: StageFrames[] = []
   try {
     const bare = await open(browser, null)

@@ -12,8 +12,8 @@ import type { Usage } from '../served.ts'
  */
 export const BARE = '--bare'
 
-const PULSE_MS = 3_000,
-  ANSWER_BYTES = 12
+const PULSE_MS = 3_000
+const ANSWER_BYTES = 12
 
 /**
  * Frames of one side: the line, when, in ms from the start, and how many bytes. In three lists, which travel between
@@ -27,9 +27,9 @@ export interface Frames {
 
 /** The server's side: says its port, then what it has used when it is asked; given frames, it begins to say them. */
 export function sayBarely(): void {
-  const server = new WebSocketServer({ port: 0, host: '127.0.0.1', perMessageDeflate: false }),
-    lines: WebSocket[] = [],
-    answer = Buffer.alloc(ANSWER_BYTES)
+  const server = new WebSocketServer({ port: 0, host: '127.0.0.1', perMessageDeflate: false })
+  const lines: WebSocket[] = []
+  const answer = Buffer.alloc(ANSWER_BYTES)
   server.on('connection', (line, request) => {
     lines[Number(request.url?.slice(1))] = line
     line.on('message', () => line.send(answer))
@@ -74,8 +74,8 @@ export async function bareCpuMs(
   lastsMs: number,
 ): Promise<number> {
   const child: ChildProcess = otherSide(url, BARE)
-  const port = await told<number>(child),
-    lines: WebSocket[] = []
+  const port = await told<number>(child)
+  const lines: WebSocket[] = []
   for (let n = 0; n < count; n++) {
     const line = new WebSocket(`ws://127.0.0.1:${port}/${n}`, { perMessageDeflate: false })
     await once(line, 'open')

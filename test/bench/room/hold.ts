@@ -8,8 +8,8 @@ import { print } from '../table.ts'
  * holds is measured, after everything that nobody needs is thrown away.
  */
 
-const ROUND_MS = 300_000,
-  GROWTH_MAX = 0.05
+const ROUND_MS = 300_000
+const GROWTH_MAX = 0.05
 /** Caches fill in the first round, and in the second one, which is the first to follow another. */
 const WARM_UP = 2
 
@@ -19,8 +19,8 @@ export async function hold(
   minutes: number,
   json: boolean,
 ): Promise<void> {
-  const heapMb: number[] = [],
-    rounds = Math.max(WARM_UP + 1, Math.round((minutes * 60_000) / ROUND_MS))
+  const heapMb: number[] = []
+  const rounds = Math.max(WARM_UP + 1, Math.round((minutes * 60_000) / ROUND_MS))
   let students = 0
   for (const { plan } of schools) students += plan.students
   for (let round = 0; round < rounds; round++) {
@@ -31,8 +31,8 @@ export async function hold(
     child.send('heap')
     heapMb.push(await answer)
   }
-  const lost = schools.reduce((sum, school) => sum + school.lost, 0),
-    acts = schools.reduce((sum, school) => sum + school.acts, 0)
+  const lost = schools.reduce((sum, school) => sum + school.lost, 0)
+  const acts = schools.reduce((sum, school) => sum + school.acts, 0)
   const growth = (heapMb.at(-1) ?? NaN) / (heapMb[WARM_UP - 1] ?? NaN) - 1
   for (const school of schools) school.leave()
   print(

@@ -10,9 +10,9 @@ import type { Sample } from './memory.ts'
  * so that nothing else counts. Prints one line of JSON: the memory after each ten simulated minutes, in bytes.
  */
 
-const HOUR_MS = 3_600_000,
-  STEP_MS = 600_000,
-  SEED = 7
+const HOUR_MS = 3_600_000
+const STEP_MS = 600_000
+const SEED = 7
 /** Chaos ends after three fifths of a round: of a longer one, the first hour has no calm. */
 const ROUND_MS = (HOUR_MS / 3) * 5
 

@@ -14,9 +14,9 @@ export function missionsAsked(usualRounds: number): { json: boolean; missions: S
   }
   try {
     const { values } = parseArgs({
-        options: { json: { type: 'boolean' }, mission: { type: 'string', multiple: true }, rounds: { type: 'string' } },
-      }),
-      rounds = Number(values.rounds ?? usualRounds)
+      options: { json: { type: 'boolean' }, mission: { type: 'string', multiple: true }, rounds: { type: 'string' } },
+    })
+    const rounds = Number(values.rounds ?? usualRounds)
     return {
       json: values.json === true,
       missions: (values.mission ?? ids).map(id => (ids.includes(id) ? scenarios[id]! : refuse())),

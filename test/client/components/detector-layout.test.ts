@@ -8,15 +8,15 @@ const WORDS = 'no new heartbeat for 18 s, twice Donaudampfschifffahrtsgesellscha
 test('whatever is typed, each arrow is drawn with all its words, which cover no others and lie between its ends', () => {
   for (let seed = 1; seed <= 100; seed++) {
     let draws = 0
-    const pick = (most: number): number => drawBetween(seed, 'machine', draws++, 0, 0, most),
-      states = ['a', 'b', 'c', 'd', 'e', 'f'].map((name, place) => (place < 3 || pick(2) > 0 ? name : '')),
-      typed = Array.from({ length: pick(ARROWS_MAX) }, () => ({
-        from: pick(5),
-        to: pick(5),
-        when: WORDS.slice(0, pick(WHEN_CHARS_MAX)),
-      })),
-      whole = typed.filter(({ from, to }) => states[from] !== '' && states[to] !== ''),
-      { arrows, height } = layOut({ states, arrows: typed })
+    const pick = (most: number): number => drawBetween(seed, 'machine', draws++, 0, 0, most)
+    const states = ['a', 'b', 'c', 'd', 'e', 'f'].map((name, place) => (place < 3 || pick(2) > 0 ? name : ''))
+    const typed = Array.from({ length: pick(ARROWS_MAX) }, () => ({
+      from: pick(5),
+      to: pick(5),
+      when: WORDS.slice(0, pick(WHEN_CHARS_MAX)),
+    }))
+    const whole = typed.filter(({ from, to }) => states[from] !== '' && states[to] !== '')
+    const { arrows, height } = layOut({ states, arrows: typed })
     expect(
       arrows.map(({ from, to, lines }) => `${from}${to}${lines.join('')}`.replaceAll(/\s/g, '')).toSorted(),
     ).toEqual(whole.map(({ from, to, when }) => `${from}${to}${when}`.replaceAll(/\s/g, '')).toSorted())

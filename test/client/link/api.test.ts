@@ -169,8 +169,8 @@ describe('the built join page', () => {
    * later.
    */
   function fetched(): Map<string, number> {
-    const sizes = new Map<string, number>(),
-      open = ['index.html']
+    const sizes = new Map<string, number>()
+    const open = ['index.html']
     for (let name = open.pop(); name !== undefined; name = open.pop()) {
       if (sizes.has(name)) continue
       const file = join(dist, name)
@@ -191,8 +191,8 @@ describe('the built join page', () => {
   }
 
   test('weighs at most 100 KB, with its typefaces, and brings neither the picture nor the SDK', () => {
-    const sizes = fetched(),
-      total = [...sizes.values()].reduce((sum, size) => sum + size, 0)
+    const sizes = fetched()
+    const total = [...sizes.values()].reduce((sum, size) => sum + size, 0)
     expect([...sizes.keys()].filter(name => name.endsWith('.woff2')).length).toBe(2)
     expect([...sizes.keys()].filter(name => name.endsWith('.js')).length).toBeGreaterThan(0)
     expect(total).toBeLessThanOrEqual(bytesMax)

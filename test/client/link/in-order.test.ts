@@ -7,8 +7,8 @@ const settled = async (): Promise<void> => {
 }
 
 test('what comes behind a message that waits is heard after it, in order, also where a second one has to wait', async () => {
-  const heard: string[] = [],
-    needs = new Map<string, () => void>()
+  const heard: string[] = []
+  const needs = new Map<string, () => void>()
   const on = inOrder(
     {
       a: (text: string) => {

@@ -5,9 +5,9 @@ import { scenarios } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 
 test.each(LEVELS)('practice at %s tells the figures at its end, and before it only at L3', async level => {
-  const scenario = scenarios['election']!,
-    settings = settingsFor(scenario, 7, 3, 6_000_000, level, ['student', 'bot', 'bot']),
-    told: string[] = []
+  const scenario = scenarios['election']!
+  const settings = settingsFor(scenario, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
+  const told: string[] = []
   const link = localLink(
     { scenario, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
     {

@@ -4,18 +4,18 @@ import { poll } from '#client/link/api/polling.ts'
 import type { Polled } from '#client/link/api/polling.ts'
 
 const EVERY_MS = 1_000
-const yes = (...value: number[]): Asked<number[]> => ({ ok: true, value }),
-  no: Asked<number[]> = { ok: false, reason: 'Wrong key.', gone: false },
-  away: Asked<number[]> = { ok: false, reason: 'No answer.', gone: false, passing: true }
+const yes = (...value: number[]): Asked<number[]> => ({ ok: true, value })
+const no: Asked<number[]> = { ok: false, reason: 'Wrong key.', gone: false }
+const away: Asked<number[]> = { ok: false, reason: 'No answer.', gone: false, passing: true }
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 /** A page that polls a server whose answers the test gives: `answer` takes the number of the question, from 0. */
 function polling() {
-  const page = Object.assign(new EventTarget(), { hidden: false }),
-    asked: ((told: Asked<number[]>) => void)[] = [],
-    told: Polled<number[]>[] = []
+  const page = Object.assign(new EventTarget(), { hidden: false })
+  const asked: ((told: Asked<number[]>) => void)[] = []
+  const told: Polled<number[]>[] = []
   vi.stubGlobal('document', page)
   const ask = () =>
     new Promise<Asked<number[]>>(give => {

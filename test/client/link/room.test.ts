@@ -33,8 +33,8 @@ describe('numbered requests', () => {
   test('are sent again after a reconnection under their old number, in order, until they are answered', async () => {
     const { sent, requests } = setUp()
     requests.welcomed(1)
-    const first = requests.add('act', act('stand')),
-      second = requests.add('act', act('lead'))
+    const first = requests.add('act', act('stand'))
+    const second = requests.add('act', act('lead'))
     requests.answered(1, { ok: true })
     requests.parted()
     void requests.add('act', act('beat'))
@@ -133,7 +133,8 @@ class Door {
 }
 
 describe('a page in its class', () => {
-  let door: Door, links: Link[]
+  let door: Door
+  let links: Link[]
   beforeEach(() => {
     vi.useFakeTimers()
     door = new Door()
@@ -229,8 +230,8 @@ describe('a page in its class', () => {
   test('a network that lets HTTP through and no line is told from one that is gone, and from a server that restarts', async () => {
     const shut = (): DialError => new DialError('', null, true)
     door.refusals.push(shut(), new DialError('nobody', null), shut(), shut(), shut(), new DialError('nobody', null))
-    const link = await joined(),
-      seen: boolean[] = [link.blocked.value]
+    const link = await joined()
+    const seen: boolean[] = [link.blocked.value]
     while (door.refusals.length > 0) {
       const left = door.refusals.length
       while (door.refusals.length === left) await settle(50)

@@ -123,8 +123,8 @@ describe('what the server tells of a recording', () => {
 
   test('[KEY-3] the first of forty classes keeps its key, which still opens its rounds and their links', async () => {
     for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
-    const own = { ...told, viewer: 'instructor', classCode: 'CODE0' },
-      asked = server({ status: 200, body: told }, { status: 200, body: own })
+    const own = { ...told, viewer: 'instructor', classCode: 'CODE0' }
+    const asked = server({ status: 200, body: told }, { status: 200, body: own })
     expect(await askAbout('id')).toEqual(own)
     await listShares('id')
     expect(asked.map(({ authorization }) => authorization?.includes('CODE0.secret0'))).toEqual([false, true, true])
@@ -132,8 +132,8 @@ describe('what the server tells of a recording', () => {
 
   test('[KEY-4] its replay is asked for with that key too, while the page asks what else is told of it', async () => {
     for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
-    const own = { ...told, viewer: 'instructor', classCode: 'CODE0' },
-      textsWithKey: boolean[] = []
+    const own = { ...told, viewer: 'instructor', classCode: 'CODE0' }
+    const textsWithKey: boolean[] = []
     let abouts = 0
     vi.stubGlobal('fetch', async (url: string, { headers }: RequestInit) => {
       const hasKey = new Headers(headers).get(KEYS_HEADER)?.includes('CODE0.secret0') === true
@@ -216,8 +216,8 @@ describe('a recording as one file', () => {
 
   test('[SHARE-26] a decompression bomb is cut off at the limit, before its end', async () => {
     const packed = gzipSync(Buffer.alloc(200_000_000))
-    let pulled = 0,
-      cancelled = false
+    let pulled = 0
+    let cancelled = false
     const parts = Array.from({ length: Math.ceil(packed.length / 1_000) }, (_, at) =>
       packed.subarray(at * 1_000, (at + 1) * 1_000),
     )
@@ -249,8 +249,8 @@ describe('a recording as one file', () => {
   })
 
   test('[SHARE-27] one that is cut off or damaged is refused in a sentence', async () => {
-    const whole = gzipSync(text),
-      bent = Uint8Array.from(whole)
+    const whole = gzipSync(text)
+    const bent = Uint8Array.from(whole)
     bent[Math.floor(bent.length / 2)]! ^= 0xff
     for (const bytes of [whole.subarray(0, whole.length - 20), bent, whole.subarray(0, 2)]) {
       expect(await loaded(new File([Uint8Array.from(bytes)], 'round.jsonl.gz'))).toEqual({

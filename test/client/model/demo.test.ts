@@ -6,9 +6,9 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 const election = scenarios['election'] as Scenario
 
 test('[SESSION-17] the bots of a demo elect a leader, and a wall that comes late shows what the cockpit shows', () => {
-  const [cockpit, wall] = [demoScenes(election), demoScenes(election)],
-    leadersAt = (forMs: number): number => cockpit(forMs).nodes.filter(({ pennant }) => pennant).length,
-    leaders = Array.from({ length: 50 }, (_, second) => leadersAt(second * 1_000))
+  const [cockpit, wall] = [demoScenes(election), demoScenes(election)]
+  const leadersAt = (forMs: number): number => cockpit(forMs).nodes.filter(({ pennant }) => pennant).length
+  const leaders = Array.from({ length: 50 }, (_, second) => leadersAt(second * 1_000))
   expect([leaders[0], Math.max(...leaders)]).toEqual([0, 1])
   expect(wall(50_000).nodes).toEqual(cockpit(50_000).nodes)
   expect(leadersAt(180_000)).toBe(0)

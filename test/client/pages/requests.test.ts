@@ -13,11 +13,11 @@ const within = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =
   toChildArray(children).flatMap(one => (isValidElement(one) ? [one, ...within(one.props.children)] : []))
 
 test.each([true, false])('the keys of a ticket are yellow unless it is early: %s', early => {
-  const ticket = { request: { n: 1, atMs: 0, deadlineAtMs: 9 }, hold: '', hot: true, early, choices: [] },
-    given = { game: { student: { outcomes: { value: [] } } }, desk: { view: {}, tickets: [ticket] }, asked: true },
-    keys = within(Requests(given as unknown as ComponentProps<typeof Requests>)).find(({ type }) =>
-      Object.is(type, Keys),
-    )
+  const ticket = { request: { n: 1, atMs: 0, deadlineAtMs: 9 }, hold: '', hot: true, early, choices: [] }
+  const given = { game: { student: { outcomes: { value: [] } } }, desk: { view: {}, tickets: [ticket] }, asked: true }
+  const keys = within(Requests(given as unknown as ComponentProps<typeof Requests>)).find(({ type }) =>
+    Object.is(type, Keys),
+  )
   expect(keys?.props.hot?.()).toBe(!early)
 })
 
@@ -25,9 +25,9 @@ test.each([
   ['L2', 'Your screen said'],
   ['L3', 'Your node’s last note'],
 ] as const)('of a customer who left at %s the reveal says: %s', (level, words) => {
-  const mission = scenarios['paxos']!,
-    hasty = { ...mission, workload: { ...mission.workload, deadlineMs: 5_000 } },
-    { recording } = sit(hasty, { seed: 1, level, seats: [0], durationMs: 60_000 }),
-    left = runThrough(revealSteps(hasty, recording, 0)).moments.find(({ kind }) => kind === 'left')
+  const mission = scenarios['paxos']!
+  const hasty = { ...mission, workload: { ...mission.workload, deadlineMs: 5_000 } }
+  const { recording } = sit(hasty, { seed: 1, level, seats: [0], durationMs: 60_000 })
+  const left = runThrough(revealSteps(hasty, recording, 0)).moments.find(({ kind }) => kind === 'left')
   expect(momentWords(left!, hasty)[1]).toContain(words)
 })

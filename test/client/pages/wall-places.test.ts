@@ -31,32 +31,32 @@ describe.each(['lobby', 'round'] as const)('[WALL-7] the wall in the %s', phase 
     const wrong: string[] = []
     for (let clusters = 1; clusters <= CLUSTERS_MAX; clusters++)
       for (let nodes = 3; nodes <= 7; nodes++) {
-        const places = islandPlaces(clusters, sea, phase === 'lobby' ? 1 : undefined),
-          named: { name: Spot; highPx: number; circles: Circle[] }[] = places.map((place: Place) => {
-            if (phase === 'lobby') {
-              const { spots, radiusPx, nameY } = ringOf(nodes, place)
-              return {
-                name: { x: place.x, y: place.y + nameY },
-                highPx: Math.max(15, 0.8 * radiusPx),
-                circles: spots.map(({ x, y }) => ({ x: place.x + x, y: place.y + y, radiusPx })),
-              }
-            }
-            const { spots, radiusPx, height } = rimOf(nodes, place),
-              highPx = Math.max(18, 28 * sizeIn(place)),
-              // All that an island says in a round stands in the middle of its place.
-              top = place.y - (height + 1.35 * (highPx + Math.max(32, 64 * sizeIn(place))) + 28 * sizeIn(place)) / 2
+        const places = islandPlaces(clusters, sea, phase === 'lobby' ? 1 : undefined)
+        const named: { name: Spot; highPx: number; circles: Circle[] }[] = places.map((place: Place) => {
+          if (phase === 'lobby') {
+            const { spots, radiusPx, nameY } = ringOf(nodes, place)
             return {
-              name: { x: place.x, y: top + height + 0.6 * highPx },
-              highPx,
-              circles: spots.map(({ x, y }) => ({ x: place.x + x, y: top + y, radiusPx })),
+              name: { x: place.x, y: place.y + nameY },
+              highPx: Math.max(15, 0.8 * radiusPx),
+              circles: spots.map(({ x, y }) => ({ x: place.x + x, y: place.y + y, radiusPx })),
             }
-          }),
-          all = named.flatMap(({ circles }) => circles)
+          }
+          const { spots, radiusPx, height } = rimOf(nodes, place)
+          const highPx = Math.max(18, 28 * sizeIn(place))
+          // All that an island says in a round stands in the middle of its place.
+          const top = place.y - (height + 1.35 * (highPx + Math.max(32, 64 * sizeIn(place))) + 28 * sizeIn(place)) / 2
+          return {
+            name: { x: place.x, y: top + height + 0.6 * highPx },
+            highPx,
+            circles: spots.map(({ x, y }) => ({ x: place.x + x, y: top + y, radiusPx })),
+          }
+        })
+        const all = named.flatMap(({ circles }) => circles)
         expect(all).toHaveLength(clusters * nodes)
-        const isOff = ({ x, y, radiusPx }: Circle): boolean => Math.min(x, y, sea.width - x, sea.height - y) < radiusPx,
-          covers = (one: Circle, at: number): boolean =>
-            all.some((other, its) => its > at && apart(one, other) <= 0) ||
-            named.some(({ name, highPx, circles }) => circles.includes(one) && touchesName(one, name, highPx))
+        const isOff = ({ x, y, radiusPx }: Circle): boolean => Math.min(x, y, sea.width - x, sea.height - y) < radiusPx
+        const covers = (one: Circle, at: number): boolean =>
+          all.some((other, its) => its > at && apart(one, other) <= 0) ||
+          named.some(({ name, highPx, circles }) => circles.includes(one) && touchesName(one, name, highPx))
         if (all.some((one, at) => isOff(one) || covers(one, at))) wrong.push(`${clusters} clusters of ${nodes}`)
       }
     expect(wrong).toEqual([])
@@ -64,9 +64,9 @@ describe.each(['lobby', 'round'] as const)('[WALL-7] the wall in the %s', phase 
 })
 
 test('[WALL-8] one cluster alone has room for seven promises that broke; one of twelve tells the worst, and how many more', () => {
-  const sentences = Array.from({ length: 7 }, () => 'B voted for A in term 1, and then for C in the same term.'),
-    told = (clusters: number): number =>
-      howManyFit(sentences, islandPlaces(clusters, { width: 1366, height: 580 })[0] ?? { width: 0, height: 0 })
+  const sentences = Array.from({ length: 7 }, () => 'B voted for A in term 1, and then for C in the same term.')
+  const told = (clusters: number): number =>
+    howManyFit(sentences, islandPlaces(clusters, { width: 1366, height: 580 })[0] ?? { width: 0, height: 0 })
   expect([told(1), told(12)]).toEqual([7, 1])
   expect(told(8)).toBeGreaterThan(1)
 })

@@ -6,13 +6,13 @@ import type { NamedSeat } from '#shared/report/names.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { WallCluster } from '#shared/wire/messages.ts'
 
-const place = { x: 300, y: 200, width: 600, height: 400 },
-  seats = [{ node: 'A', here: true, bot: false }]
+const place = { x: 300, y: 200, width: 600, height: 400 }
+const seats = [{ node: 'A', here: true, bot: false }]
 const told = (few: boolean, safety: number | null = 100) => ({ earned: 27, safety, inTime: 90, p99Ms: 2_500, few })
 /** What an island says when the round is over. */
 const said = (its: Partial<WallCluster>): string => {
-  const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, figures: null, broken: [], ...its },
-    given = { cluster, place, mission: undefined }
+  const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, figures: null, broken: [], ...its }
+  const given = { cluster, place, mission: undefined }
   return JSON.stringify([Island({ ...given, open: true, over: true }), Wrong(given)])
 }
 
@@ -41,14 +41,14 @@ test('[WALL-5] who asked in vain where nobody could answer has asked all the sam
 })
 
 test('[WALL-9] what is told of a round names each claim before one that broke again, and the objectives that were missed', () => {
-  const broke = (claim: string, atMs: number) => ({ claim, atMs, values: { node: 'B', term: 1, nodes: ['A', 'C'] } }),
-    said = wrongIn(
-      {
-        broken: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],
-        figures: { leaderless: 85, 'split-votes': 9 },
-      },
-      scenarios['election']!,
-    )
+  const broke = (claim: string, atMs: number) => ({ claim, atMs, values: { node: 'B', term: 1, nodes: ['A', 'C'] } })
+  const said = wrongIn(
+    {
+      broken: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],
+      figures: { leaderless: 85, 'split-votes': 9 },
+    },
+    scenarios['election']!,
+  )
   expect(said.map(({ kind }) => kind)).toEqual(['is-breach', 'is-breach', 'is-missed', 'is-breach'])
   expect(said[2]?.text).toBe('Without a leader: 85%, at most 80%')
 })

@@ -47,9 +47,9 @@ async function reloaded(solo: Solo): Promise<Solo> {
 /** Presses the first key that needs no form, whatever it warns of. */
 function press({ game: { student, hands }, choice }: Solo): void {
   if (student.crash.value !== null) return
-  const self = { ...student.seat.value!.self, clockMs: student.clockMs() },
-    { tickets, dock } = deskOf(choice.mission, self, choice.level, hands.picked.value, 'B'),
-    key = [...tickets.flatMap(({ choices }) => choices), ...dock].find(({ asks }) => asks.length === 0)
+  const self = { ...student.seat.value!.self, clockMs: student.clockMs() }
+  const { tickets, dock } = deskOf(choice.mission, self, choice.level, hands.picked.value, 'B')
+  const key = [...tickets.flatMap(({ choices }) => choices), ...dock].find(({ asks }) => asks.length === 0)
   if (key !== undefined) hands.press({ ...key, warning: null })
 }
 
@@ -87,8 +87,8 @@ test('[KEPT-2] a reload during a pause keeps its seconds and the key that is dow
 })
 
 test('[KEPT-3] nothing is taken up at another address, of another version, or from a damaged text', () => {
-  const choice = choiceOf('election', 1),
-    solo = startSolo(choice)
+  const choice = choiceOf('election', 1)
+  const solo = startSolo(choice)
   solo.game.close()
   keepRound(solo)
   expect(resumeRound(searchOf({ ...choice, seed: 2 }), scenarios)).toBeNull()

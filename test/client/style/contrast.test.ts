@@ -135,13 +135,13 @@ describe.each(['dark', 'light'] as const)('the %s theme', name => {
   test.each(Object.entries(SIGHTS))(
     '[CONTRAST-4] to %s eyes no two kinds of message, nor a fault, look alike, though shape and letter tell them apart as well',
     (_, sight) => {
-      const kinds = ['beat', 'ask', 'answer', 'order', 'fault'],
-        near: string[] = []
+      const kinds = ['beat', 'ask', 'answer', 'order', 'fault']
+      const near: string[] = []
       for (const [at, one] of kinds.entries()) {
         for (const other of kinds.slice(at + 1)) {
-          const a = lab(theme[one] ?? '', sight),
-            b = lab(theme[other] ?? '', sight),
-            apart = Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2])
+          const a = lab(theme[one] ?? '', sight)
+          const b = lab(theme[other] ?? '', sight)
+          const apart = Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2])
           if (apart < 10) near.push(`${one} and ${other}: ${apart.toFixed(1)}`)
         }
       }

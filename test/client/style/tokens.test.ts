@@ -5,8 +5,8 @@ import { top } from '../../tools/top.ts'
 
 /** One home for every colour, size of type and duration: `client/style/tokens.css`. */
 
-const client = join(top, 'client'),
-  home = join('style', 'tokens.css')
+const client = join(top, 'client')
+const home = join('style', 'tokens.css')
 const files = readdirSync(client, { recursive: true, encoding: 'utf8' }).filter(
   path => /\.(css|tsx)$/.test(path) && path !== home,
 )
@@ -74,8 +74,8 @@ describe('tokens', () => {
   test('[TOKENS-4] in a page too', () => expect(findings('a.tsx', '<path fill="#12ab34" />')).toHaveLength(1))
 
   test('[TOKENS-5] who wants no motion has durations of none', () => {
-    const tokens = readFileSync(join(client, home), 'utf8'),
-      [, reduced = ''] = /@media \(prefers-reduced-motion: reduce\) \{([\s\S]*?)\n\}/.exec(tokens) ?? []
+    const tokens = readFileSync(join(client, home), 'utf8')
+    const [, reduced = ''] = /@media \(prefers-reduced-motion: reduce\) \{([\s\S]*?)\n\}/.exec(tokens) ?? []
     const durations = [...new Set(tokens.match(/--m-\w+(?=:)/g) ?? [])]
     expect(durations.length).toBeGreaterThan(4)
     expect(durations.filter(name => !reduced.includes(`${name}: 0ms`))).toEqual([])

@@ -42,8 +42,8 @@ function takeAway(paths: string[][]): void {
  * Syntax is the build's business, and styles are not touched.
  */
 export async function age(context: BrowserContext): Promise<void> {
-  const { api, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData,
-    script = `(${String(takeAway)})(${JSON.stringify([api, javascript['builtins']!].flatMap(one => tooNewIn(one)))});`
+  const { api, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData
+  const script = `(${String(takeAway)})(${JSON.stringify([api, javascript['builtins']!].flatMap(one => tooNewIn(one)))});`
   await context.addInitScript(script)
   await context.route('**/assets/*-worker-*.js', async route => {
     const response = await route.fetch()

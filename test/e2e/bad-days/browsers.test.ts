@@ -22,12 +22,12 @@ function translate(): void {
 }
 
 describe.skipIf(needs('chromium'))('browsers that are old, broken or translating', () => {
-  const at = site('browsers'),
-    ann = annAt(at)
+  const at = site('browsers')
+  const ann = annAt(at)
 
   test('[OLD-1] a whole round with only what the oldest browsers have, without storage, below the path of a proxy', async () => {
-    const page = await ownLaptop(at.browser, blockStorage),
-      proxy = await BlockingProxy.before(at.served.url, 'open')
+    const page = await ownLaptop(at.browser, blockStorage)
+    const proxy = await BlockingProxy.before(at.served.url, 'open')
     onTestFinished(() => proxy.stop())
     // Six letters, as a code has.
     proxy.path = '/course'
@@ -53,9 +53,9 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
   })
 
   test('[OLD-3] what no list foresaw is told by the page that fails, and found by /preflight', async () => {
-    const { code } = await openAt(at.served.url),
-      page = await ownLaptop(at.browser),
-      spoil = (): void => void Reflect.deleteProperty(String.prototype, 'normalize')
+    const { code } = await openAt(at.served.url)
+    const page = await ownLaptop(at.browser)
+    const spoil = (): void => void Reflect.deleteProperty(String.prototype, 'normalize')
     await page.goto(`${at.served.url}/${code}`)
     await page.locator('.join-found b').waitFor()
     await page.evaluate(spoil)
@@ -70,10 +70,10 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
   })
 
   test('[OLD-4] in a browser without :has(), the twin of each rule finds the same elements', async () => {
-    const { opened, host } = await classOf(at.served.url, 1),
-      page = await ownLaptop(at.browser, () => {
-        CSS.supports = (asked: string) => !asked.includes(':has(')
-      })
+    const { opened, host } = await classOf(at.served.url, 1)
+    const page = await ownLaptop(at.browser, () => {
+      CSS.supports = (asked: string) => !asked.includes(':has(')
+    })
     const compared = (): Promise<string[]> =>
       page.evaluate(() => {
         const all = (rule: CSSRule | CSSStyleSheet): string[] =>
@@ -82,10 +82,10 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
             : 'cssRules' in rule
               ? [...rule.cssRules].flatMap(all)
               : []
-        const selectors = [...document.styleSheets].flatMap(all),
-          [native, twins] = [':has(', 'data-has'].map(part => selectors.filter(one => one.includes(part)).join())
-        const differ = document.querySelectorAll(`:is(${native}):not(${twins}), :is(${twins}):not(${native})`),
-          marks = document.querySelector('.active-faults')?.matches('[data-has~=".fault-chip"]')
+        const selectors = [...document.styleSheets].flatMap(all)
+        const [native, twins] = [':has(', 'data-has'].map(part => selectors.filter(one => one.includes(part)).join())
+        const differ = document.querySelectorAll(`:is(${native}):not(${twins}), :is(${twins}):not(${native})`)
+        const marks = document.querySelector('.active-faults')?.matches('[data-has~=".fault-chip"]')
         return [...[...differ].map(one => one.className), `a fault: ${marks}`]
       })
     await startRound(host)
@@ -101,8 +101,8 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
 
   test('[TRANSLATED-1] a translated round says what a fresh page says, and its rules are translated', async () => {
     // Slowly, so that she stands before any bot does.
-    const { page, host } = await ann('election', 0.25),
-      shown = (): Promise<string[]> => page.locator('.plate, .dock .key, .side h2').allTextContents()
+    const { page, host } = await ann('election', 0.25)
+    const shown = (): Promise<string[]> => page.locator('.plate, .dock .key, .side h2').allTextContents()
     await page.evaluate(translate)
     await page.getByRole('button', { name: /Start an election|Stand/ }).click()
     await page.locator('.plate').getByText('Candidate').waitFor()
@@ -125,8 +125,8 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
   })
 
   test('[TRANSLATED-2] a paragraph is translated, and so is each sentence that takes its place', async () => {
-    const page = await at.visit('/'),
-      error = page.locator('.join-error')
+    const page = await at.visit('/')
+    const error = page.locator('.join-error')
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.evaluate(translate)
     const sentence = await error.locator('font').innerText()
@@ -137,11 +137,11 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
   })
 
   test('[CODE-1] a code is put together by a Japanese keyboard; of a Russian one the page says so', async () => {
-    const { code } = await openAt(at.served.url),
-      page = await at.visit('/'),
-      field = page.getByLabel('Code on the wall'),
-      keyboard = await page.context().newCDPSession(page),
-      wide = code.toLowerCase().replace(/./g, one => String.fromCharCode(one.charCodeAt(0) + 0xfee0))
+    const { code } = await openAt(at.served.url)
+    const page = await at.visit('/')
+    const field = page.getByLabel('Code on the wall')
+    const keyboard = await page.context().newCDPSession(page)
+    const wide = code.toLowerCase().replace(/./g, one => String.fromCharCode(one.charCodeAt(0) + 0xfee0))
     await field.pressSequentially('ж')
     await page.getByText('Your keyboard writes another script (ж).').waitFor()
     for (let n = 1; n <= wide.length; n++)

@@ -45,12 +45,12 @@ export async function byMarionette(program: string): Promise<Driven & { close():
     90_000,
   )
   const parts = socket[Symbol.asyncIterator]()
-  let unread = Buffer.alloc(0),
-    sent = 0
+  let unread = Buffer.alloc(0)
+  let sent = 0
   async function next(): Promise<unknown> {
     for (;;) {
-      const start = unread.indexOf(':') + 1,
-        end = start + Number(unread.toString('ascii', 0, start - 1))
+      const start = unread.indexOf(':') + 1
+      const end = start + Number(unread.toString('ascii', 0, start - 1))
       if (start > 0 && unread.length >= end) {
         const text = unread.toString('utf8', start, end)
         unread = unread.subarray(end)

@@ -7,9 +7,9 @@ import { blockStorage, ownLaptop } from './own-laptop.ts'
 
 describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them', () => {
   const at = site('keys')
-  const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click(),
-    greeted = (page: Page, name: string): Promise<void> => page.getByText(`${name}, meet your node`).waitFor(),
-    inCockpit = (page: Page): Promise<void> => page.getByRole('button', { name: 'Brief the class' }).waitFor()
+  const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click()
+  const greeted = (page: Page, name: string): Promise<void> => page.getByText(`${name}, meet your node`).waitFor()
+  const inCockpit = (page: Page): Promise<void> => page.getByRole('button', { name: 'Brief the class' }).waitFor()
   async function sits(page: Page, code: string, name: string): Promise<Page> {
     await page.goto(`${at.served.url}/play?code=${code}#name=${name}`)
     await page.waitForURL(/seat=/)
@@ -17,9 +17,9 @@ describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them'
   }
 
   test('[SEAT-1] a pasted address asks first, puts nobody out, and leaves a browser its own seat', async () => {
-    const { code } = await openAt(at.served.url),
-      ana = await sits(await at.laptop(), code, 'Ana'),
-      ben = await at.laptop()
+    const { code } = await openAt(at.served.url)
+    const ana = await sits(await at.laptop(), code, 'Ana')
+    const ben = await at.laptop()
     await ben.goto(ana.url())
     await ben.getByRole('heading', { name: 'Are you Ana, on another laptop?' }).waitFor()
     await press(ben, 'Join with your own name')
@@ -53,10 +53,10 @@ describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them'
 
   test("[KEY-2] a link with a wrong key, or the co-instructor's, does not replace the host's", async () => {
     const {
-        opened: { code, secret },
-        host,
-      } = await classOf(at.served.url, 0),
-      page = await at.visit(`/host#${code}.${secret}`)
+      opened: { code, secret },
+      host,
+    } = await classOf(at.served.url, 0)
+    const page = await at.visit(`/host#${code}.${secret}`)
     await inCockpit(page)
     for (const key of ['x'.repeat(secret.length), 'x'.repeat(999), (await host.first('hostWelcome')).links?.co]) {
       await page.goto('about:blank')

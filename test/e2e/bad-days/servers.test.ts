@@ -25,12 +25,12 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
 
   test('[UPDATE-1] tabs that were open during an update load themselves anew, and keep seat and keys', async () => {
     const {
-        opened: { code, secret },
-        host,
-      } = await classOf(at.served.url, 0),
-      student = await at.visit(`/play?code=${code}#name=Ana`),
-      cockpit = await at.visit(`/host#${code}.${secret}`),
-      wall = await at.visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall}`)
+      opened: { code, secret },
+      host,
+    } = await classOf(at.served.url, 0)
+    const student = await at.visit(`/play?code=${code}#name=Ana`)
+    const cockpit = await at.visit(`/host#${code}.${secret}`)
+    const wall = await at.visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall}`)
     await student.waitForURL(/seat=/)
     await cockpit.locator('.join-code').waitFor()
     await wall.locator('.wall-join').waitFor()
@@ -56,11 +56,11 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
   })
 
   test('[UPDATE-3] the reveal is loaded ahead: if it is lost on its way, the round goes on undisturbed', async () => {
-    const { opened, host } = await classOf(at.served.url, 0),
-      page = await ownLaptop(at.browser, () => {
-        Math.random = () => 0.001234
-      }),
-      asked: string[] = []
+    const { opened, host } = await classOf(at.served.url, 0)
+    const page = await ownLaptop(at.browser, () => {
+      Math.random = () => 0.001234
+    })
+    const asked: string[] = []
     await page.goto(`${at.served.url}/play?code=${opened.code}#name=Ana`)
     await page.waitForURL(/seat=/)
     await page.route('**/assets/in-class-*', route => route.abort())
@@ -75,9 +75,9 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
   })
 
   test('[ADDRESS-1] a cockpit follows its laptop into another network, also after a reload in a round', async () => {
-    const { opened, host } = await classOf(at.served.url, 1),
-      page = await at.laptop(),
-      addresses = ['10.20.3.4']
+    const { opened, host } = await classOf(at.served.url, 1)
+    const page = await at.laptop()
+    const addresses = ['10.20.3.4']
     await startRound(host)
     await page.route('**/api/addresses', route => route.fulfill({ json: { addresses } }))
     await page.goto(`${at.served.url}/host#${opened.code}.${opened.secret}`)
@@ -90,9 +90,9 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
   })
 
   test("[PROXY-1] a proxy's fault is named as such, and costs no seat", async () => {
-    const { code } = await openAt(at.served.url),
-      page = await ownLaptop(at.browser),
-      proxy = await BlockingProxy.before(at.served.url, 'open')
+    const { code } = await openAt(at.served.url)
+    const page = await ownLaptop(at.browser)
+    const proxy = await BlockingProxy.before(at.served.url, 'open')
     onTestFinished(() => proxy.stop())
     await page.goto(`${proxy.url}/play?code=${code}#name=Ana`)
     await page.waitForURL(/seat=/)

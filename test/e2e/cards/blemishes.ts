@@ -17,14 +17,14 @@ export function blemishes(page: Page): Promise<string[]> {
       return new DOMRect(x, y + height * 0.15, width, height * 0.7)
     }
     for (const card of document.querySelectorAll<HTMLElement>('.concept-card')) {
-      const tell = (what: string): number => found.push(`${card.dataset['card']}: ${what}`),
-        all = [...card.querySelectorAll('.concept-idea span, .concept-ask, text, tbody :is(th, td)')]
-          .filter(words => words.textContent !== '')
-          .map(words => ({ words, said: `"${words.textContent}"`, ink: inkOf(words) }))
+      const tell = (what: string): number => found.push(`${card.dataset['card']}: ${what}`)
+      const all = [...card.querySelectorAll('.concept-idea span, .concept-ask, text, tbody :is(th, td)')]
+        .filter(words => words.textContent !== '')
+        .map(words => ({ words, said: `"${words.textContent}"`, ink: inkOf(words) }))
       for (const [index, { words, said, ink }] of all.entries()) {
-        const frame = words.closest('.concept-picture')?.getBoundingClientRect() ?? card.getBoundingClientRect(),
-          margin = frame.width / 100,
-          room = new DOMRect(frame.x + margin, frame.y, frame.width - 2 * margin, frame.height)
+        const frame = words.closest('.concept-picture')?.getBoundingClientRect() ?? card.getBoundingClientRect()
+        const margin = frame.width / 100
+        const room = new DOMRect(frame.x + margin, frame.y, frame.width - 2 * margin, frame.height)
         if (!isIn(ink, room)) tell(`${said} leaves its place`)
         const slipWidth = words.closest('.card-slip')?.querySelector('path')?.getBBox().width ?? Infinity
         if (words instanceof SVGTextElement && words.getComputedTextLength() > slipWidth - 24)

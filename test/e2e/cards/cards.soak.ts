@@ -7,8 +7,8 @@ describe('the page of the cards', () => {
   const here = site('cards-page')
 
   test('Space and arrows turn the cards, also after a click; the answer is there only with the notes', async () => {
-    const page = await here.visit('/cards#definition'),
-      shown = () => page.locator('.concept-card').getAttribute('data-card')
+    const page = await here.visit('/cards#definition')
+    const shown = () => page.locator('.concept-card').getAttribute('data-card')
     await page.getByText(`Card 1 of ${CARD_IDS.length}`).waitFor()
     await page.keyboard.press('ArrowLeft')
     expect(await shown()).toBe('definition')
@@ -50,10 +50,10 @@ describe('the page of the cards', () => {
   })
 
   test('a student comes to a card from a term of the round, and from the debrief', async () => {
-    const { url } = here.served,
-      { code, secret } = await openAt(url),
-      host = await joinAt(url, code, { role: 'host', secret, device: 'cards' }),
-      student = await here.visit(`/play?code=${code}#name=Ada`)
+    const { url } = here.served
+    const { code, secret } = await openAt(url)
+    const host = await joinAt(url, code, { role: 'host', secret, device: 'cards' })
+    const student = await here.visit(`/play?code=${code}#name=Ada`)
     await student.getByText('You are A.').waitFor()
     await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3, minutes: 10 }))
     await done(host.command({ kind: 'brief' }))

@@ -11,8 +11,8 @@ describe.skipIf(needs('chromium'))('homework', () => {
   const at = site('homework-soak')
 
   test('[HOMEWORK-5] round and worksheet outlive reloads; a later code replaces what came online only when asked', async () => {
-    const { path, tab } = await classWithHomework(at.served.url),
-      [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)])
+    const { path, tab } = await classWithHomework(at.served.url)
+    const [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)])
     await beginAndSuspect(ana, 'Ana')
     await ana.reload()
     await ana.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
@@ -44,13 +44,13 @@ describe.skipIf(needs('chromium'))('homework', () => {
   })
 
   test('[HOMEWORK-6] of forty codes pasted at once a copy is shown, and a second Ana takes nothing from the first', async () => {
-    const { exercise, tab } = await classWithHomework(at.served.url),
-      task = taskOf('heartbeat', exercise),
-      lecturer = await at.visit(tab),
-      { solution } = solve(task),
-      idle = solve(task, 'idle').solution
-    const codeAs = (name: string, tried = solution): string => codeOf(task, { ...tried, name, pass: null }),
-      others = Array.from({ length: 37 }, (_, n) => codeAs(`Student ${n}`, idle))
+    const { exercise, tab } = await classWithHomework(at.served.url)
+    const task = taskOf('heartbeat', exercise)
+    const lecturer = await at.visit(tab)
+    const { solution } = solve(task)
+    const idle = solve(task, 'idle').solution
+    const codeAs = (name: string, tried = solution): string => codeOf(task, { ...tried, name, pass: null })
+    const others = Array.from({ length: 37 }, (_, n) => codeAs(`Student ${n}`, idle))
     await paste(lecturer, [codeAs('Ana'), codeAs('Ben'), codeAs('Ana', idle), ...others].join('\n'))
     await lecturer.getByText('Put in: 39. Refused: 0. For you to decide: 1.', { exact: true }).waitFor()
     await press(lecturer, 'It is somebody else')
@@ -70,14 +70,14 @@ describe.skipIf(needs('chromium'))('homework', () => {
   test.each(['sharding', 'latency-budget'])(
     '[HOMEWORK-7] %s needs no file either, in Spanish, with its worksheets',
     async mission => {
-      const sheets = sheetsAfter(mission).slice(0, 3),
-        { exercise, path } = await classWithHomework(at.served.url, {
-          mission,
-          sheets,
-          level: taskOf(mission).exercise.level,
-        }),
-        ana = await at.visit(`${path}&lang=es`),
-        files: string[] = []
+      const sheets = sheetsAfter(mission).slice(0, 3)
+      const { exercise, path } = await classWithHomework(at.served.url, {
+        mission,
+        sheets,
+        level: taskOf(mission).exercise.level,
+      })
+      const ana = await at.visit(`${path}&lang=es`)
+      const files: string[] = []
       await ana.getByLabel('Tu nombre').fill('Ana')
       await ana.context().setOffline(true)
       ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))

@@ -9,9 +9,9 @@ describe.skipIf(needs('chromium'))('homework', () => {
   const at = site('homework')
 
   test('[HOMEWORK-4] it is solved with the network off and handed in by code; a changed code is refused, with the reason', async () => {
-    const { exercise, path, tab } = await classWithHomework(at.served.url),
-      [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)]),
-      files: string[] = []
+    const { exercise, path, tab } = await classWithHomework(at.served.url)
+    const [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)])
+    const files: string[] = []
     await ana.getByLabel('Your name').waitFor()
     await ana.context().setOffline(true)
     ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
@@ -19,8 +19,8 @@ describe.skipIf(needs('chromium'))('homework', () => {
     await endAndWrite(ana, 'Silence is not death.')
     await press(ana, 'Hand in')
     await ana.getByText('It is not handed in yet.').waitFor()
-    const code = await ana.getByLabel('Your code').inputValue(),
-      read = readSolution(code, [taskOf('heartbeat', exercise)])
+    const code = await ana.getByLabel('Your code').inputValue()
+    const read = readSolution(code, [taskOf('heartbeat', exercise)])
     expect(files).toEqual([])
     expect(read).toMatchObject({ solution: { name: 'Ana', moves: [{ action: { kind: 'suspect' } }] } })
 

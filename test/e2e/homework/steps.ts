@@ -22,9 +22,9 @@ export async function classWithHomework(url: string, differs: Partial<WantedExer
     if (!answer.ok) throw new Error(await answer.text())
     return (await answer.json()) as Exercise
   }
-  const wanted = { mission: 'heartbeat', level: 'L1', nodes: 5, minutes: 2, seed: 4711, sheets: ['reflection'] },
-    { id } = await send('POST', '', { ...wanted, dueAtMs: Date.now() + 86_400_000, ...differs }),
-    exercise = await send('PUT', `/${id}`, { par: { total: 20, low: 18, high: 22 } })
+  const wanted = { mission: 'heartbeat', level: 'L1', nodes: 5, minutes: 2, seed: 4711, sheets: ['reflection'] }
+  const { id } = await send('POST', '', { ...wanted, dueAtMs: Date.now() + 86_400_000, ...differs })
+  const exercise = await send('PUT', `/${id}`, { par: { total: 20, low: 18, high: 22 } })
   return { code, exercise, path: exercisePath(code, exercise), tab: `/marks?class=${code}&tab=homework#${secret}` }
 }
 

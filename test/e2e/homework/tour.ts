@@ -5,8 +5,8 @@ import { beginAndSuspect, classWithHomework, endAndWrite, paste, press, withTypo
 
 /** Homework for `npm run shots`: as a student solves it, and as the lecturer sets it and takes codes in. */
 export async function homework({ url, look, visit }: Walk): Promise<void> {
-  const { code, exercise, path, tab } = await classWithHomework(url),
-    ana = await visit(path)
+  const { code, exercise, path, tab } = await classWithHomework(url)
+  const ana = await visit(path)
   await ana.getByLabel('Your name').waitFor()
   await look('homework-brief', ana, true)
   await beginAndSuspect(ana, 'Ana')
@@ -21,10 +21,10 @@ export async function homework({ url, look, visit }: Walk): Promise<void> {
   await look('homework-in-lobby', ana, true)
   await ana.close()
 
-  const lecturer = await visit(tab),
-    task = taskOf('heartbeat', exercise),
-    { solution } = solve(task),
-    codeAs = (name: string, differs = {}): string => codeOf(task, { ...solution, name, pass: null, ...differs })
+  const lecturer = await visit(tab)
+  const task = taskOf('heartbeat', exercise)
+  const { solution } = solve(task)
+  const codeAs = (name: string, differs = {}): string => codeOf(task, { ...solution, name, pass: null, ...differs })
   const boast = codeAs('Dan', { claimed: { ...solution.claimed, earned: 99 } })
   await paste(lecturer, [codeAs('Ben'), codeAs('Cleo'), withTypo(codeAs('Eva')), boast, codeAs('Ana')].join('\n'))
   await lecturer.getByText('For you to decide: 1.').waitFor()

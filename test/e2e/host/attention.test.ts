@@ -20,9 +20,9 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
       [1, 3],
     ])
     await done(host.command({ kind: 'stand-in', afterS: 0 }))
-    const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`),
-      line = page.locator('.attention'),
-      names = [...host.lobby.clusters].map(({ name }) => name)
+    const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`)
+    const line = page.locator('.attention')
+    const names = [...host.lobby.clusters].map(({ name }) => name)
     await expect.poll(() => line.textContent()).toContain(`${names[2]}: nobody leads`)
     await expect.poll(() => line.textContent()).toContain(`${names[5]}: 2 idle`)
     const plan: ChaosPlan = {
@@ -49,9 +49,9 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
   })
 
   test('[IDLEPAGE-1] a student reads that a bot plays, and takes the node back with one key; par is there after the round', async () => {
-    const { opened, host } = await classOf(own.served.url, 0),
-      page = await own.visit(`/?code=${opened.code}`),
-      told = page.getByText('Your node plays by its rules.')
+    const { opened, host } = await classOf(own.served.url, 0)
+    const page = await own.visit(`/?code=${opened.code}`)
+    const told = page.getByText('Your node plays by its rules.')
     await page.getByRole('button', { name: 'Join' }).click()
     await page.locator('.meet-node').waitFor()
     await startRound(host, 3)
@@ -74,8 +74,8 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
     const { opened, host } = await classOf(own.served.url, 1)
     await startRound(host, 7, false, { scenario: 'heartbeat', level: 'L2' })
     await done(host.command({ kind: 'speed', speed: 1 }))
-    const page = await own.visit(`/host?renderer=canvas#${opened.code}.${opened.secret}`),
-      bar = page.getByRole('group', { name: 'A message in your hand' })
+    const page = await own.visit(`/host?renderer=canvas#${opened.code}.${opened.secret}`)
+    const bar = page.getByRole('group', { name: 'A message in your hand' })
     await expect
       .poll(async () => {
         await page.keyboard.press('m')

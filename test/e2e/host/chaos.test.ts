@@ -191,8 +191,8 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
   })
 
   test('what is planned is moved by arrows and by hand, taken off, added for later, and taken back; a link carries it to another class', async () => {
-    const page = await inRound('Its plan'),
-      planned = page.locator('.band-edit')
+    const page = await inRound('Its plan')
+    const planned = page.locator('.band-edit')
     await expect.poll(() => planned.count()).toBe(4)
     const lefts = async (): Promise<number[]> =>
       (await planned.all()).reduce(

@@ -15,8 +15,8 @@ import { joinAt } from '../../server/harness/classroom.ts'
  */
 
 /** As many students as nodes: a bot would stand for election when its time is up. */
-const studentCount = 5,
-  clusterSize = 5
+const studentCount = 5
+const clusterSize = 5
 const report = z.object({
   digest: z.string(),
   digestOk: z.boolean(),

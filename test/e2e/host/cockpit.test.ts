@@ -21,8 +21,8 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     page: Page
     students: TestPage[]
   }> {
-    const { code, secret } = await openAt(own.served.url),
-      host = await joinAt(own.served.url, code, { role: 'host', secret, device: 'eyes' })
+    const { code, secret } = await openAt(own.served.url)
+    const host = await joinAt(own.served.url, code, { role: 'host', secret, device: 'eyes' })
     const students: TestPage[] = []
     for (const name of ['Swift Lark', 'Quiet Fox', 'Calm Badger', 'Wry Heron', 'Brisk Otter', 'Daring Stoat'].slice(
       0,
@@ -184,8 +184,8 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
   })
 
   test("[COCKPIT-6] the wall opens from the lobby; the session's timer starts there and goes on in every phase; the runbook is read before the round and knows the plan", async () => {
-    const { code, secret } = await openAt(own.served.url),
-      host = await joinAt(own.served.url, code, { role: 'host', secret, device: 'lesson' })
+    const { code, secret } = await openAt(own.served.url)
+    const host = await joinAt(own.served.url, code, { role: 'host', secret, device: 'lesson' })
     const student = await own.visit(`/?code=${code}`)
     await student.getByRole('button', { name: 'Join the class' }).click()
     await done(host.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L3', clusterSize: 3 }))
@@ -197,11 +197,11 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     await wall.getByText('of 3 here').waitFor()
     await page.getByRole('button', { name: 'Session', exact: true }).click()
     await page.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
-    const strip = page.getByRole('region', { name: 'Session' }),
-      standsAt = async (step: string): Promise<void> => {
-        await strip.locator('[aria-current="step"]', { hasText: step }).waitFor()
-        await strip.getByText(/^\d:\d\d left$/).waitFor()
-      }
+    const strip = page.getByRole('region', { name: 'Session' })
+    const standsAt = async (step: string): Promise<void> => {
+      await strip.locator('[aria-current="step"]', { hasText: step }).waitFor()
+      await strip.getByText(/^\d:\d\d left$/).waitFor()
+    }
     await standsAt('Brief')
     await done(host.command({ kind: 'brief' }))
     const runbook = page.getByRole('region', { name: 'Runbook' })

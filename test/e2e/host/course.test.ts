@@ -14,8 +14,8 @@ describe.skipIf(needs('chromium'))('the map of the course', () => {
     const { opened, host } = await classOf(at.served.url, 0)
     await startRound(host, 5, false, { scenario: 'quorum-store' })
     await done(host.command({ kind: 'end' }))
-    const page = await at.visit(`/host#${opened.code}.${opened.secret}`),
-      opener = page.getByRole('button', { name: 'Map of the course' })
+    const page = await at.visit(`/host#${opened.code}.${opened.secret}`)
+    const opener = page.getByRole('button', { name: 'Map of the course' })
     await opener.click({ trial: true })
     await opener.press('Enter')
     await page.getByText('Next: Heartbeat.').waitFor()

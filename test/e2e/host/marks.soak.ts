@@ -35,8 +35,8 @@ describe.skipIf(needs('chromium'))('marking a whole class', () => {
 
   test('[MARKS-3] after the end of a class a seat is given back, and its new laptop finds the sheet and its mark', async () => {
     pagesAsk(() => at.served.url)
-    const { host, students } = await classAtWork(at.served.url, 1),
-      { code } = host
+    const { host, students } = await classAtWork(at.served.url, 1)
+    const { code } = host
     await sure(pieceWriter(students[0]!, ITEM, 0).handIn(aSheet('My text')))
     await (await joinAt(at.served.url, code, { role: 'host', secret: host.key })).command({ kind: 'close' })
     await sure(markPiece(host, { student: students[0]!.id, item: ITEM }, { of: 1, level: 'target', line: 'Well put' }))
@@ -46,8 +46,8 @@ describe.skipIf(needs('chromium'))('marking a whole class', () => {
     await page.getByRole('radio', { name: 'Students' }).click()
     await page.getByRole('button', { name: 'Give the seat back' }).click()
     await page.getByRole('button', { name: 'Make the link' }).click()
-    const link = await page.getByRole('textbox', { name: 'Link to the seat' }).inputValue(),
-      laptop = await at.visit(link.slice(link.indexOf('/play')))
+    const link = await page.getByRole('textbox', { name: 'Link to the seat' }).inputValue()
+    const laptop = await at.visit(link.slice(link.indexOf('/play')))
     await laptop.getByRole('button', { name: /Student 1/ }).click()
     await laptop.getByRole('link', { name: 'Worksheets' }).waitFor()
     await expect.poll(() => laptop.evaluate(key => localStorage.getItem(key), `netsplit-seat-${code}`)).not.toBeNull()
@@ -57,8 +57,8 @@ describe.skipIf(needs('chromium'))('marking a whole class', () => {
 
   test('[MARKS-4] a list that invented names have filled is cleared from the first of them on', async () => {
     pagesAsk(() => at.served.url)
-    const { host } = await classAtWork(at.served.url, STUDENTS_MAX),
-      page = await at.visit(`/marks?class=${host.code}&tab=students#${host.key}`)
+    const { host } = await classAtWork(at.served.url, STUDENTS_MAX)
+    const page = await at.visit(`/marks?class=${host.code}&tab=students#${host.key}`)
     await page.getByRole('checkbox', { name: 'Student 3', exact: true }).check()
     await page.getByRole('button', { name: 'Tick all who came later' }).click()
     await page.getByRole('button', { name: `Take ${STUDENTS_MAX - 2} off the list` }).click()

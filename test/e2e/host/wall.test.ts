@@ -8,19 +8,19 @@ describe.skipIf(needs('chromium'))('the wall', () => {
   const at = site('wall')
 
   test('[WALL-6] while the server is away, the bar that says so covers nothing of an open question', async () => {
-    const { opened, host } = await classOf(at.served.url, 2),
-      { links } = await host.first('hostWelcome')
+    const { opened, host } = await classOf(at.served.url, 2)
+    const { links } = await host.first('hostWelcome')
     await startRound(host, 3)
     await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
-    const page = await at.visit(`/wall#${opened.code}.${links?.wall}`),
-      count = page.getByText('0 of 2 have answered'),
-      bar = page.getByText('The server does not answer.')
+    const page = await at.visit(`/wall#${opened.code}.${links?.wall}`)
+    const count = page.getByText('0 of 2 have answered')
+    const bar = page.getByText('The server does not answer.')
     await count.waitFor()
     expect(await barriers(page)).toEqual([])
     await at.served.stop()
     await bar.waitFor()
-    const above = await count.boundingBox(),
-      below = await bar.boundingBox()
+    const above = await count.boundingBox()
+    const below = await bar.boundingBox()
     if (above === null || below === null) throw new Error('one of them is not drawn')
     expect(above.y + above.height).toBeLessThanOrEqual(below.y)
     expect(below.y + below.height).toBe(page.viewportSize()?.height)

@@ -7,8 +7,8 @@ import { takeUp } from '../student/played-so-far.ts'
 // Each round is simulated beforehand and loaded paused, so the page never waits for the clock. Rounds played in real
 // time are in test/e2e/missions/stories.
 
-const ROUND_MS = 120_000,
-  SHOWN_MS = 50_000
+const ROUND_MS = 120_000
+const SHOWN_MS = 50_000
 /** What a page shows of a value that nobody put into words. */
 const RAW = /undefined|NaN|\[object/
 
@@ -16,8 +16,8 @@ describe('the mission', () => {
   const at = site('every-mission')
 
   test.each(Object.values(scenarios))('$id is drawn, fits a low screen, and shows its debrief', async mission => {
-    const page = await at.visit('/healthz'),
-      { recording } = sit(mission, { seed: 1, seats: [0], durationMs: ROUND_MS })
+    const page = await at.visit('/healthz')
+    const { recording } = sit(mission, { seed: 1, seats: [0], durationMs: ROUND_MS })
     await page.setViewportSize(low)
     await takeUp(page, mission, recording, SHOWN_MS)
     await page.locator('.stage canvas, .drawing svg').first().waitFor()

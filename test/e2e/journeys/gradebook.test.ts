@@ -12,10 +12,10 @@ describe('the term table', () => {
   const at = site('term')
 
   test('exports grades for a learning platform without uploading its student list', async () => {
-    const { url } = at.served,
-      { opened, tokens, recordings } = await playedClass(url, 2),
-      { code, secret } = opened,
-      token = tokens[1] ?? ''
+    const { url } = at.served
+    const { opened, tokens, recordings } = await playedClass(url, 2)
+    const { code, secret } = opened
+    const token = tokens[1] ?? ''
     await joinAt(url, code, { role: 'student', name: 'Late Lia' })
     pagesAsk(() => url)
     await sure(pieceWriter({ code, key: tokens[0] ?? '' }, ITEM, 0).handIn(aSheet('This one waits for its mark.')))
@@ -24,10 +24,10 @@ describe('the term table', () => {
       markPiece({ code, key: secret }, { student: idOf(token), item: ITEM }, { of: 1, level: 'target', line: '' }),
     )
 
-    const page = await at.visit(`/marks?class=${code}&tab=term#${secret}`),
-      press = (name: string): Promise<void> => page.getByRole('button', { name }).press('Enter'),
-      rows = (): Promise<string[]> => page.locator('.term tbody tr').allInnerTexts(),
-      sent: string[] = []
+    const page = await at.visit(`/marks?class=${code}&tab=term#${secret}`)
+    const press = (name: string): Promise<void> => page.getByRole('button', { name }).press('Enter')
+    const rows = (): Promise<string[]> => page.locator('.term tbody tr').allInnerTexts()
+    const sent: string[] = []
     page.on('request', request => sent.push(request.url() + (request.postData() ?? '')))
     const saved = async (button: string): Promise<string> => {
       const [file] = await Promise.all([page.waitForEvent('download'), press(button)])

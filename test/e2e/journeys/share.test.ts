@@ -29,8 +29,8 @@ describe('a shared round', () => {
   test('opens from a gzip file, unless that unpacks to more than the limit', async () => {
     const played = await playedClass(own.served.url, 1)
     const { text } = await ask(own.served.url, `/api/recordings/${played.recordings[0]}`)
-    const file = join(own.folder, 'round.jsonl.gz'),
-      bomb = join(own.folder, 'bomb.jsonl.gz')
+    const file = join(own.folder, 'round.jsonl.gz')
+    const bomb = join(own.folder, 'bomb.jsonl.gz')
     writeFileSync(file, gzipSync(text))
     writeFileSync(bomb, gzipSync(Buffer.alloc(RECORDING_CHARS_MAX * 4)))
     const page = await own.visit('/replay/')
@@ -44,8 +44,8 @@ describe('a shared round', () => {
   })
 
   test('keeps its bookmarks when the file is opened in another browser', async () => {
-    const played = await playedClass(own.served.url, 1),
-      page = await own.visit(`/replay/${played.recordings[0]}`)
+    const played = await playedClass(own.served.url, 1)
+    const page = await own.visit(`/replay/${played.recordings[0]}`)
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
     await page.keyboard.press('m')
     await page.getByRole('button', { name: 'Bookmarks and questions' }).press('Enter')
@@ -98,8 +98,8 @@ describe('a shared round', () => {
     expect(await barriers(page)).toEqual([])
     const saved = page.waitForEvent('download')
     await sheet.getByRole('button', { name: 'Download as one file (gzip)' }).click()
-    const download = await saved,
-      path = join(own.folder, 'saved.gz')
+    const download = await saved
+    const path = join(own.folder, 'saved.gz')
     await download.saveAs(path)
     expect(download.suggestedFilename()).toBe(`${id}.jsonl.gz`)
     expect(gunzipSync(readFileSync(path)).toString('utf8')).toBe(

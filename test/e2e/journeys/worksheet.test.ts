@@ -8,11 +8,11 @@ describe('a worksheet in a class', () => {
   const at = site('sheet')
 
   test('is started on one laptop, handed in on another, and then shows its grade', async () => {
-    const { url } = at.served,
-      played = await cutClass(url),
-      { code, secret, token } = played,
-      address = `/sheet?class=${code}&sheet=partition-table`,
-      first = await at.visit(address)
+    const { url } = at.served
+    const played = await cutClass(url)
+    const { code, secret, token } = played
+    const address = `/sheet?class=${code}&sheet=partition-table`
+    const first = await at.visit(address)
     await first.getByText('This browser has no seat').waitFor()
     await holdSeat(first, played)
     await first.reload()
@@ -34,10 +34,10 @@ describe('a worksheet in a class', () => {
     await second.keyboard.press('Control+Enter')
     await second.getByText(/^Handed in .+\.$/).waitFor()
 
-    const work = `/api/classes/${code}/work`,
-      keys = [secret],
-      [piece] = (await ask<ClassWork>(url, work, { keys })).body.pieces,
-      path = `${work}/handed/sheet.partition-table.r1/${piece?.student}`
+    const work = `/api/classes/${code}/work`
+    const keys = [secret]
+    const [piece] = (await ask<ClassWork>(url, work, { keys })).body.pieces
+    const path = `${work}/handed/sheet.partition-table.r1/${piece?.student}`
     expect((await ask<ReadPiece>(url, path, { keys })).body.content).toMatchObject({
       from: { mission: 'quorum-store', node: 'A' },
       answers: { rows: [{ mark: 'safe', how: 'Reads ask 2 or 3.' }, {}, {}, { mark: 'repair', how: 'Finish it.' }] },

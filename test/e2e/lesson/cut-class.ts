@@ -21,10 +21,10 @@ export interface CutClass {
 
 /** A class that has played `quorum-store` through a cut. At L3 the rules play, ten times as fast. */
 export async function cutClass(url: string): Promise<CutClass> {
-  const { code, secret } = await openAt(url),
-    host = await joinAt(url, code, { role: 'host', secret }),
-    ana = await joinAt(url, code, { role: 'student', name: 'Ana' }),
-    { token } = await ana.first('welcome')
+  const { code, secret } = await openAt(url)
+  const host = await joinAt(url, code, { role: 'host', secret })
+  const ana = await joinAt(url, code, { role: 'student', name: 'Ana' })
+  const { token } = await ana.first('welcome')
   await done(host.command({ kind: 'plan', plan }))
   await startRound(host, 5, true, { scenario: 'quorum-store', level: 'L3' })
   await done(host.command({ kind: 'speed', speed: 10 }))

@@ -12,14 +12,14 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
   const at = site('sheet-days')
 
   test('[SHEET-PAGE-2] the debrief leads to a sheet; what is typed without a line outlives a reload, and is handed in when it is back', async () => {
-    const played = await cutClass(at.served.url),
-      play = await at.visit('/sheet')
+    const played = await cutClass(at.served.url)
+    const play = await at.visit('/sheet')
     await holdSeat(play, played)
     await play.goto(`${at.served.url}/play?code=${played.code}`)
     const opening = play.context().waitForEvent('page')
     await play.getByRole('link', { name: 'All sheets' }).click()
-    const page = await opening,
-      text = page.getByLabel('Your explanation')
+    const page = await opening
+    const text = page.getByLabel('Your explanation')
     await page.getByRole('link', { name: 'Replication or sharding?' }).click()
     expect(page.url()).not.toContain(played.token)
     let isDown = true
@@ -39,8 +39,8 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
   })
 
   test('[SHEET-PAGE-3] a round of practice fills a sheet, and a second tab follows what is typed in the first', async () => {
-    const mission = missionOf({ scenario: 'quorum-store' }),
-      solo = await at.visit('/solo')
+    const mission = missionOf({ scenario: 'quorum-store' })
+    const solo = await at.visit('/solo')
     await takeUp(solo, mission, sit(mission, { seed: 1, seats: [0], durationMs: 120_000 }).recording, 120_000)
     const opening = solo.context().waitForEvent('page')
     await solo.getByRole('link', { name: 'All sheets' }).click()
@@ -56,11 +56,11 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
   })
 
   test('[SHEET-PAGE-6] the debrief stays with the mission that was played when the next is chosen, and asks once for the work', async () => {
-    const { url } = at.served,
-      played = await cutClass(url),
-      host = await joinAt(url, played.code, { role: 'host', secret: played.secret }),
-      play = await at.visit('/sheet'),
-      asked: string[] = []
+    const { url } = at.served
+    const played = await cutClass(url)
+    const host = await joinAt(url, played.code, { role: 'host', secret: played.secret })
+    const play = await at.visit('/sheet')
+    const asked: string[] = []
     await done(host.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 5 }))
     await holdSeat(play, played)
     play.on('request', request => asked.push(request.url()))
@@ -71,12 +71,12 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
   })
 
   test('[SHEET-PAGE-5] a reload in the middle of a sentence comes back to its end, and one after Enter to the next row', async () => {
-    const page = await at.visit('/sheet?sheet=partition-table'),
-      reload = async (row: number): Promise<void> => {
-        await page.getByText('Saved in this browser only.').waitFor()
-        await page.reload()
-        await page.locator(`.is-hot[data-row="${row}"]`).waitFor()
-      }
+    const page = await at.visit('/sheet?sheet=partition-table')
+    const reload = async (row: number): Promise<void> => {
+      await page.getByText('Saved in this browser only.').waitFor()
+      await page.reload()
+      await page.locator(`.is-hot[data-row="${row}"]`).waitFor()
+    }
     await page.locator('.is-hot').waitFor()
     await page.keyboard.type('1Every read')
     await reload(0)

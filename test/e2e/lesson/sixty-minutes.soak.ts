@@ -47,15 +47,15 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
   const at = site('sixty-minutes')
 
   test('[LESSON-60] is walked with the space bar; each deliverable of two students is handed in, marked, and in the table of the term', async () => {
-    const { url } = at.served,
-      { code, secret } = await openAt(url),
-      cockpit = await at.visit(`/host?renderer=canvas#${code}.${secret}`)
+    const { url } = at.served
+    const { code, secret } = await openAt(url)
+    const cockpit = await at.visit(`/host?renderer=canvas#${code}.${secret}`)
     await cockpit.getByRole('button', { name: 'The lesson, 60 minutes' }).click()
     const wall = await at.visit(
-        (await cockpit.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
-      ),
-      students = [await at.visit(`/?code=${code}`), await at.visit(`/?code=${code}`)] as const,
-      [ada, ben] = students
+      (await cockpit.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
+    )
+    const students = [await at.visit(`/?code=${code}`), await at.visit(`/?code=${code}`)] as const
+    const [ada, ben] = students
     let shots = 0
 
     async function shoot(
@@ -106,8 +106,8 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
         const page = await openSheet(student, link)
         await WRITE[sheet](page)
         await page.keyboard.press('Control+Enter')
-        const anyway = page.getByRole('button', { name: /^Hand in anyway/ }),
-          handed = page.getByText(/^Handed in .+\.$/)
+        const anyway = page.getByRole('button', { name: /^Hand in anyway/ })
+        const handed = page.getByText(/^Handed in .+\.$/)
         await anyway.or(handed).waitFor()
         if (await anyway.isVisible()) await anyway.click()
         await handed.waitFor()

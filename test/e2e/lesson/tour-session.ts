@@ -3,10 +3,10 @@ import type { Walk } from '../../shots/tour-class.ts'
 
 /** Session plans: choosing and changing one, the presenter's view, the dock below other pages, and one screen. */
 export async function session({ url, look, visit }: Walk): Promise<void> {
-  const { code, secret } = await openAt(url),
-    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
-    cockpit = await visit(`/host?renderer=canvas#${code}.${secret}`),
-    go = (step: number, cue: number): Promise<void> => done(host.command({ kind: 'session-go', step, cue }))
+  const { code, secret } = await openAt(url)
+  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const cockpit = await visit(`/host?renderer=canvas#${code}.${secret}`)
+  const go = (step: number, cue: number): Promise<void> => done(host.command({ kind: 'session-go', step, cue }))
   await cockpit.getByRole('button', { name: 'Session', exact: true }).click()
   await cockpit.getByRole('button', { name: 'Change: The lesson, 60 minutes' }).click()
   await cockpit.getByRole('button', { name: 'Concepts 1, 10 min' }).click()

@@ -10,9 +10,9 @@ describe.skipIf(needs('chromium'))('a term of 40 students and 30 rounds of 8 clu
   const at = site('long-term')
 
   test('[TERM-23] is worked out once, can be used meanwhile, and prints with all its columns', async () => {
-    const page = await at.laptop(),
-      lastCell = page.locator('.term tr:last-child td:last-child'),
-      timesMs: { [what: string]: number } = {}
+    const page = await at.laptop()
+    const lastCell = page.locator('.term tr:last-child td:last-child')
+    const timesMs: { [what: string]: number } = {}
     await answerTerm(page, 30, 5)
     page.setDefaultTimeout(600_000)
     const timed = async (what: string, doing: () => Promise<unknown>): Promise<void> => {
@@ -43,8 +43,8 @@ describe.skipIf(needs('chromium'))('a term of 40 students and 30 rounds of 8 clu
     expect(await page.locator('.term-round a').count()).toBe(links)
     expect(links).toBeGreaterThan(1_000)
 
-    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1'),
-      printed = await page.locator('.term-paper thead th:not(:first-child)').count()
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
+    const printed = await page.locator('.term-paper thead th:not(:first-child)').count()
     expect([printed, pdf.split(/\/Type\s*\/Page\b(?!s)/).length - 1]).toEqual([4 + 3 + 30, 5])
     const keptChars = await page.evaluate(() => JSON.stringify(localStorage).length)
     process.stdout.write(`The term, in ms: ${JSON.stringify(timesMs)}; ${keptChars} characters kept.\n`)

@@ -9,8 +9,8 @@ import { exercise, homework, piece, sheet } from '../../shared/lesson/term/small
 
 /** A term of 40 students in eight clusters, as the server would answer for it. */
 
-const FIRST = ['Ana', 'Jürgen', 'Mei', 'Olu', 'Sofía', 'Tomasz', 'Priya', 'Jan'],
-  LAST = ['García López', 'Müller', 'Okafor', 'Nguyen', 'Lindqvist']
+const FIRST = ['Ana', 'Jürgen', 'Mei', 'Olu', 'Sofía', 'Tomasz', 'Priya', 'Jan']
+const LAST = ['García López', 'Müller', 'Okafor', 'Nguyen', 'Lindqvist']
 const PEOPLE = LAST.flatMap(last => FIRST.map(first => ({ first, last })))
 const CLUSTERS = ['Heron', 'Plover', 'Osprey', 'Tern', 'Wren', 'Swift', 'Crane', 'Finch']
 const MISSIONS = ['heartbeat', 'logical-clocks', 'quorum-store', 'election']
@@ -60,14 +60,14 @@ export async function answerTerm(page: Page, count: number, minutes: number): Pr
       encodeRecording(play(mission, { seed, level: 'L1', who, together: true, minutes }).recording),
     )
   })
-  const texts = new Map<string, string>(),
-    asked: string[] = []
+  const texts = new Map<string, string>()
+  const asked: string[] = []
   const rounds = Array.from({ length: count }, (_, n): SeatedRound => ({
     round: n + 1,
     scenario: MISSIONS[n % MISSIONS.length] ?? '',
     clusters: CLUSTERS.map((name, cluster) => {
-      const id = `${name}-${n + 1}`,
-        seated = students.slice(5 * cluster, 5 * cluster + 5)
+      const id = `${name}-${n + 1}`
+      const seated = students.slice(5 * cluster, 5 * cluster + 5)
       texts.set(id, recordings[n % MISSIONS.length]?.[(n + cluster) % 3 === 0 ? 1 : 0] ?? '')
       return { id, name, seats: seated.map((one, seat) => ((5 * cluster + seat + n) % 11 === 0 ? null : one.id)) }
     }),

@@ -3,8 +3,8 @@ import { answerTerm, MOODLE_LIST, TERM_PATH } from './long-term.ts'
 
 /** The table of the term, and the ways from it into other programs. */
 export async function term({ url, look, visit }: Walk): Promise<void> {
-  const page = await visit('/privacy'),
-    press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
+  const page = await visit('/privacy')
+  const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
   await answerTerm(page, 4, 1)
   await page.goto(url + TERM_PATH)
   await page.getByText('Working out par').waitFor()

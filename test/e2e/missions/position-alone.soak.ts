@@ -20,9 +20,9 @@ test('[POSITION-12] alone, a position is chosen, stands in the address, seats th
 })
 
 test('[POSITION-13] who committed the old entry of Figure 8 cuts it from the own log, and the end says so', async () => {
-  const { recording, cutAtMs } = countedInFigure8(),
-    page = await here.visit('/solo'),
-    cut = page.getByRole('button', { name: /Cut/ })
+  const { recording, cutAtMs } = countedInFigure8()
+  const page = await here.visit('/solo')
+  const cut = page.getByRole('button', { name: /Cut/ })
   await takeUp(page, mission, recording, cutAtMs - 1)
   await page.getByRole('button', { name: 'Go on' }).click()
   await cut.waitFor()

@@ -8,8 +8,8 @@ describe.skipIf(needs('chromium'))('a class plays a start position', () => {
   const at = site('position', () => ({ newSeed: () => 1 }))
 
   test('[POSITION-11] the cockpit chooses Figure 8, A commits by counting, and laptop and cockpit answer its question with that', async () => {
-    const { code, secret } = await openAt(at.served.url),
-      host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const { code, secret } = await openAt(at.served.url)
+    const host = await joinAt(at.served.url, code, { role: 'host', secret })
     await done(host.command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3 }))
     const [cockpit, ada] = await Promise.all([
       at.visit(`/host#${code}.${secret}`),

@@ -7,9 +7,9 @@ import { takeUp } from '../student/played-so-far.ts'
 const here = site('silent-till')
 
 test('[ONCE-BET] a till to which nothing at all has come is asked to bet, before its first customer', async () => {
-  const mission = scenarios['exactly-once']!,
-    { recording } = sit(mission, { seed: 1, seats: [0], durationMs: 120_000, slips: 'idle' }),
-    page = await here.visit('/solo')
+  const mission = scenarios['exactly-once']!
+  const { recording } = sit(mission, { seed: 1, seats: [0], durationMs: 120_000, slips: 'idle' })
+  const page = await here.visit('/solo')
   await takeUp(page, mission, recording, 0)
   await page.getByRole('button', { name: 'Go on' }).click()
   await page.locator('.bet .key').first().waitFor()

@@ -11,17 +11,17 @@ import { fitsAt, laptop, low, site } from '../browser.ts'
 
 /** Two clusters side by side, in a real browser. */
 describe.skipIf(needs('chromium'))('clusters are compared', () => {
-  const at = site('compare'),
-    small = { width: 1024, height: 600 },
-    wide = { width: 1920, height: 1080 }
+  const at = site('compare')
+  const small = { width: 1024, height: 600 }
+  const wide = { width: 1920, height: 1080 }
 
   test('[COMPAREPAGE-1] by keyboard alone: two recordings side by side, where they part, and back; what cannot be compared is said', async () => {
-    const page = await at.visit('/replay'),
-      { keyboard } = page,
-      election = scenarios['election']!
+    const page = await at.visit('/replay')
+    const { keyboard } = page
+    const election = scenarios['election']!
     const file = (name: string, mission: string, who: string, cluster = 'Heron'): string => {
-      const path = join(at.folder, name),
-        { header, entries } = play(scenarios[mission] ?? election, { seed: 1, level: 'L1', who }).recording
+      const path = join(at.folder, name)
+      const { header, entries } = play(scenarios[mission] ?? election, { seed: 1, level: 'L1', who }).recording
       writeFileSync(path, encodeRecording({ header: { ...header, cluster }, entries }))
       return path
     }
@@ -46,8 +46,8 @@ describe.skipIf(needs('chromium'))('clusters are compared', () => {
     await both.getByRole('row', { name: /^Claims broken 0 [1-9]/ }).waitFor()
     expect(await both.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
     await both.getByText('Heron breaks no claim.').waitFor()
-    const breach = both.getByRole('button', { name: /one-vote A voted for/ }),
-      clock = await breach.locator('time').innerText()
+    const breach = both.getByRole('button', { name: /one-vote A voted for/ })
+    const clock = await breach.locator('time').innerText()
     await breach.focus()
     await keyboard.press('Enter')
     await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clock)
@@ -69,8 +69,8 @@ describe.skipIf(needs('chromium'))('clusters are compared', () => {
     await startRound(host, 3, false, { sameLuck: true })
     await done(host.command({ kind: 'end' }))
     await until('the debrief', () => host.lobby.phase === 'debrief')
-    const { recordings } = await host.first('recordings'),
-      ids = recordings.map(({ id }) => id)
+    const { recordings } = await host.first('recordings')
+    const ids = recordings.map(({ id }) => id)
     const seeds = await Promise.all(
       ids.map(
         async id => /"seed":(\d+)/.exec(await (await fetch(`${at.served.url}/api/recordings/${id}`)).text())?.[1],

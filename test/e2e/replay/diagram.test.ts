@@ -30,17 +30,17 @@ const round = runThrough(
     ),
   ),
 )
-const chart = chartOf(round, 'true'),
-  logical = chartOf(round, 'logical'),
-  /** B goes to the first breach; the page opens at the worst. */
-  walk = round.breaches[0]!,
-  worst = round.breaches[byWorst(round)[0]!]!
+const chart = chartOf(round, 'true')
+const logical = chartOf(round, 'logical')
+/** B goes to the first breach; the page opens at the worst. */
+const walk = round.breaches[0]!
+const worst = round.breaches[byWorst(round)[0]!]!
 
 describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   const own = site('diagram')
   async function opened(recording = round.replayed.recording): Promise<Page> {
-    const path = join(own.folder, 'round.jsonl'),
-      page = await own.visit('/replay')
+    const path = join(own.folder, 'round.jsonl')
+    const page = await own.visit('/replay')
     writeFileSync(path, encodeRecording(recording))
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.locator('.diagram-plot').waitFor()
@@ -54,8 +54,8 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   const fact = (page: Page): Promise<string | null> => page.locator('.scrub-fact').textContent()
 
   test('[DIAGRAMPAGE-1] by keyboard alone it zooms, moves, shows the whole round and comes back to the breach; what is drawn is what the facts have there', async () => {
-    const page = await opened(),
-      view = fitted(chart.axis, walk, walk.atMs)
+    const page = await opened()
+    const view = fitted(chart.axis, walk, walk.atMs)
     await page.keyboard.press('b')
     await expect.poll(() => stretch(page)).toBe(said(view))
     expect(Number(await drawn(page, 'messages'))).toBe(chart.lines(view, NO_FILTER, Infinity)?.length)
@@ -99,8 +99,8 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     expect(await drawn(page, 'lit')).toBe('')
     await page.keyboard.press('l')
     await page.getByText(`Lit: the causal past and future of fact ${walk.n}`).waitFor()
-    const messages = Number(await drawn(page, 'messages')),
-      lit = Number(await drawn(page, 'lit'))
+    const messages = Number(await drawn(page, 'messages'))
+    const lit = Number(await drawn(page, 'lit'))
     expect(lit).toBeLessThan(messages)
     await page.keyboard.press('ArrowLeft')
     await page.getByText(`Lit: the causal past and future of fact ${walk.n - 1}`).waitFor()
@@ -109,8 +109,8 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   })
 
   test('[DIAGRAMPAGE-3] by keyboard alone it is filtered by node and by message, and searched', async () => {
-    const page = await opened(),
-      view = fitted(chart.axis, worst, 0)
+    const page = await opened()
+    const view = fitted(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(said(view))
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('Tab')
@@ -146,15 +146,15 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   })
 
   test('[DIAGRAMPAGE-4] with the mouse: the wheel zooms at the pointer, a drag moves, and a dot tells its fact and is chosen by a press', async () => {
-    const page = await opened(),
-      view = fitted(chart.axis, worst, 0)
+    const page = await opened()
+    const view = fitted(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(said(view))
-    const box = (await page.locator('.diagram-plot').boundingBox())!,
-      left = 52,
-      right = box.width - 14
+    const box = (await page.locator('.diagram-plot').boundingBox())!
+    const left = 52
+    const right = box.width - 14
     const x = (at: number): number => box.x + left + ((at - view.from) / (view.to - view.from)) * (right - left)
-    const step = walk.steps.at(-1)!.fact,
-      seat = chart.nodes.indexOf(step.node!)
+    const step = walk.steps.at(-1)!.fact
+    const seat = chart.nodes.indexOf(step.node!)
     await page.mouse.move(x(step.atMs), box.y + 62 + ((seat + 0.5) * (box.height - 92)) / chart.nodes.length)
     // Of several at one place the first is told.
     await expect.poll(() => page.locator('.diagram-tip').innerText()).toContain(clockText(step.atMs))
@@ -166,8 +166,8 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await expect
       .poll(async () => Number(await drawn(page, 'to')) - Number(await drawn(page, 'from')))
       .toBeCloseTo((view.to - view.from) / Math.E, -1)
-    const from = Number(await drawn(page, 'from')),
-      to = Number(await drawn(page, 'to'))
+    const from = Number(await drawn(page, 'from'))
+    const to = Number(await drawn(page, 'to'))
     expect((step.atMs - from) / (to - from)).toBeCloseTo((step.atMs - view.from) / (view.to - view.from), 2)
     const at = await page.locator('.scrub-clock time').innerText()
     await page.mouse.down()
@@ -208,10 +208,10 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   })
 
   test('[DIAGRAMPAGE-6] who cannot see it is told what the stretch holds', async () => {
-    const page = await opened(),
-      view = fitted(chart.axis, worst, 0)
-    const lines = chart.lines(view, NO_FILTER, Infinity) ?? [],
-      count = new Set(lines.map(({ line }) => `${line.sent} ${line.again}`)).size
+    const page = await opened()
+    const view = fitted(chart.axis, worst, 0)
+    const lines = chart.lines(view, NO_FILTER, Infinity) ?? []
+    const count = new Set(lines.map(({ line }) => `${line.sent} ${line.again}`)).size
     await expect
       .poll(() => page.locator('.diagram > .sr-only').first().textContent())
       .toContain(`${clockText(view.to)}. ${count} messages:`)

@@ -9,9 +9,9 @@ import { firstOf } from '../../draws.ts'
 
 /** A node's own screen in the replay, beside the truth. */
 describe.skipIf(needs('chromium'))("a node's screen", () => {
-  const at = site('eyes'),
-    small = { width: 1024, height: 600 },
-    wall = { width: 1920, height: 1080 }
+  const at = site('eyes')
+  const small = { width: 1024, height: 600 }
+  const wall = { width: 1920, height: 1080 }
 
   /** What a student reads on their page, part by part. */
   const read = async (page: Page, within = ''): Promise<Record<string, string[]>> =>
@@ -34,8 +34,8 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
    * ones; nothing where they are alike.
    */
   function alike(one: Record<string, string[]>, other: Record<string, string[]>): string {
-    const [a, b] = [one, other].map(texts => JSON.stringify(texts)) as [string, string],
-      figures = /\d+(?:\.\d+)?/g
+    const [a, b] = [one, other].map(texts => JSON.stringify(texts)) as [string, string]
+    const figures = /\d+(?:\.\d+)?/g
     if (a.replace(figures, '#') !== b.replace(figures, '#')) return `${a}\n${b}`
     const theirs = b.match(figures) ?? []
     return (a.match(figures) ?? [])
@@ -58,8 +58,8 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
     await ada.getByText('has stopped the world').first().waitFor()
     // Rings and ages are drawn a few times a second.
     await ada.waitForTimeout(800)
-    const had = await read(ada),
-      node = (had['.plate']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
+    const had = await read(ada)
+    const node = (had['.plate']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
     await done(host.command({ kind: 'end' }))
     const replay = ada
     await replay.goto(at.served.url + (await ada.getByRole('link', { name: /Watch/ }).getAttribute('href')))
@@ -83,8 +83,8 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
     }
     for (const size of firstOf([small, wall, laptop, low], 2)) {
       await fitsAt(replay, [size])
-      const screen = await replay.locator('.eyes-screen').boundingBox(),
-        place = await replay.locator('.eyes-place').boundingBox()
+      const screen = await replay.locator('.eyes-screen').boundingBox()
+      const place = await replay.locator('.eyes-place').boundingBox()
       expect((screen?.height ?? 0) - (place?.height ?? 0)).toBeLessThanOrEqual(2)
       expect((screen?.width ?? 0) - (place?.width ?? 0)).toBeLessThanOrEqual(2)
     }

@@ -15,9 +15,9 @@ const chaos = plan([{ do: 'fault', atMs: 40_000, type: 'pause', params: { nodes:
 
 /** The replay on a projector: large, bright, by keyboard alone. */
 describe.skipIf(needs('chromium'))('the replay on the wall', () => {
-  const at = site('replay-wall'),
-    wide = { width: 1920, height: 1080 },
-    small = { width: 1024, height: 600 }
+  const at = site('replay-wall')
+  const wide = { width: 1920, height: 1080 }
+  const small = { width: 1024, height: 600 }
 
   async function opened(): Promise<Page> {
     const { election } = scenarios
@@ -38,8 +38,8 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
   }
 
   test('[REPLAYWALL-1] by keyboard alone: to the breach, through its facts, a node, another view, what if, and back; all fits and is large', async () => {
-    const page = await opened(),
-      { keyboard } = page
+    const page = await opened()
+    const { keyboard } = page
     expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('light')
     const fact = page.locator('.wall-caption p')
     await keyboard.press('b')
@@ -75,10 +75,10 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
   })
 
   test('[REPLAYWALL-2] by keyboard alone through the facts of a breach, at another speed, and to a word that is searched for; what is typed there is no key of the page', async () => {
-    const page = await opened(),
-      { keyboard } = page,
-      fact = page.locator('.wall-caption p'),
-      field = page.locator('.diagram-search input')
+    const page = await opened()
+    const { keyboard } = page
+    const fact = page.locator('.wall-caption p')
+    const field = page.locator('.diagram-search input')
     await keyboard.press('b')
     await expect.poll(() => fact.textContent()).toContain('B led term 2 with 2 of 5 votes')
     const steps = await page.locator('.walk-steps ol li span').allInnerTexts()
@@ -113,9 +113,9 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
   })
 
   test("[REPLAYWALL-3] by keyboard alone from a node's screen to what if, to another history, to where it parts, and back; the keys that work are told", async () => {
-    const page = await opened(),
-      { keyboard } = page,
-      keys = page.getByRole('list', { name: 'Keys' })
+    const page = await opened()
+    const { keyboard } = page
+    const keys = page.getByRole('list', { name: 'Keys' })
     await keyboard.press('b')
     await keyboard.press('v')
     await keyboard.press('v')

@@ -43,8 +43,8 @@ const record = (plan: Partial<RoundPlan>): Recording =>
   recordRound(election, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default', ...plan })
 
 /** A mistaken bot, so that there is something to walk through; and one who plays well. */
-const eager = record({}),
-  good = record({ rules: 'good', chaos: 'none', durationMs: 60_000 })
+const eager = record({})
+const good = record({ rules: 'good', chaos: 'none', durationMs: 60_000 })
 
 describe.skipIf(needs('chromium'))('the replay page', () => {
   const own = site('replay', async () => {
@@ -236,12 +236,12 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('[REPLAYKEYS-1] a key a step: B goes to a breach, the full stop from there through each fact that shows it and round again, the comma back; < and > set the speed', async () => {
-    const page = await own.visit('/replay/recording-0'),
-      { keyboard } = page,
-      [breach] = replay(eager).breaches
+    const page = await own.visit('/replay/recording-0')
+    const { keyboard } = page
+    const [breach] = replay(eager).breaches
     if (breach === undefined) throw new Error('this round has no breach')
-    const fact = page.locator('.scrub-fact'),
-      current = page.locator('.walk-steps .is-current')
+    const fact = page.locator('.scrub-fact')
+    const current = page.locator('.walk-steps .is-current')
     await page.locator('.scrub').waitFor()
     await keyboard.press('b')
     await expect.poll(() => fact.textContent()).toBe(`fact ${breach.n}`)
@@ -336,8 +336,8 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('a recording of another version that replays to the same digest is shown like any other; what if names both versions, and is off', async () => {
-    const page = await own.visit('/replay/older-alike'),
-      { simVersion, scenarioVersion } = eager.header
+    const page = await own.visit('/replay/older-alike')
+    const { simVersion, scenarioVersion } = eager.header
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
     expect(await digestOf(page)).toBe(replay(eager).digest)
     expect(await page.locator('.replay-warnings').count()).toBe(0)
@@ -383,8 +383,8 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('the round can be saved: the recording as it was served, and each form that other tools read', async () => {
-    const page = await own.visit('/replay/recording-0'),
-      played = replay(eager)
+    const page = await own.visit('/replay/recording-0')
+    const played = replay(eager)
     await page.getByRole('button', { name: 'Export' }).click()
     expect(await barriers(page)).toEqual([])
     const saved = async (name: string): Promise<[string, string]> => {

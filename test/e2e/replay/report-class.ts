@@ -65,8 +65,8 @@ export async function answerFor(
 ): Promise<void> {
   await page.route('**/api/recordings/**', async route => {
     const [, id = '', what] =
-        /\/api\/recordings\/([^/]+)(?:\/(.+))?$/.exec(new URL(route.request().url()).pathname) ?? [],
-      text = texts[id]
+      /\/api\/recordings\/([^/]+)(?:\/(.+))?$/.exec(new URL(route.request().url()).pathname) ?? []
+    const text = texts[id]
     if (text === undefined || (what === 'about' && viewer === null))
       await route.fulfill({ status: 404, json: { code: 404, error: 'There is nothing here.' } })
     else if (what === 'about' && viewer !== null) await route.fulfill({ json: aboutOf(id, viewer) })

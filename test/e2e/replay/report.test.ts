@@ -23,8 +23,8 @@ function reportOn(id: string): Report {
   if (!read.ok) throw new Error(read.error)
   return reportOf(replay(read.recording), scenarios['election']!)
 }
-const heron = reportOn('heron'),
-  ada = NAMES['heron'] ?? ''
+const heron = reportOn('heron')
+const ada = NAMES['heron'] ?? ''
 
 describe.skipIf(needs('chromium'))('the report page', () => {
   const at = site('report')
@@ -55,9 +55,9 @@ describe.skipIf(needs('chromium'))('the report page', () => {
   const names = (page: Page): Promise<string[]> => page.locator('.report-name').allInnerTexts()
 
   test("[REPORT-30] shows the instructor the figures, the breach with the way into its replay, every name, and each node's report by keyboard; no barrier", async () => {
-    const page = await opened('instructor'),
-      line = (label: string): Promise<string> =>
-        page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
+    const page = await opened('instructor')
+    const line = (label: string): Promise<string> =>
+      page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
     expect(await line('Requests asked')).toBe(String(heron.figures.customers?.asked))
     // What bots earn in this round stands beside, and how it is reckoned below.
     const { right, wrong, total } = heron.figures.earned
@@ -73,8 +73,8 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(
       await page.getByRole('img', { name: 'How soon customers were answered.' }).getAttribute('aria-label'),
     ).toContain(`p50: ${valueText({ value: heron.figures.customers?.latencyMs['50'] ?? null, unit: 'ms' })}`)
-    const [breach] = heron.breaches,
-      link = page.getByRole('link', { name: `Watch it: ${breach?.claim}` })
+    const [breach] = heron.breaches
+    const link = page.getByRole('link', { name: `Watch it: ${breach?.claim}` })
     expect(await page.locator('.breach p').innerText()).toBe(breach?.sentence)
     expect(await link.getAttribute('href')).toBe(`/replay/heron#breach=${breach?.fact}`)
     expect(await names(page)).toEqual([ada, '', '', '', ''])
@@ -96,8 +96,8 @@ describe.skipIf(needs('chromium'))('the report page', () => {
   })
 
   test('[REPORT-31] saves a table in which names are text, and JSON that is the report', async () => {
-    const page = await opened('instructor'),
-      rows = readCsv(await savedSeats(page))
+    const page = await opened('instructor')
+    const rows = readCsv(await savedSeats(page))
     expect(rows.find(row => row[0] === 'Heron' && row[1] === 'A')?.[2]).toBe(`'${ada}`)
     expect(JSON.parse(await saved(page, 'JSON'))).toEqual(
       JSON.parse(
@@ -135,8 +135,8 @@ describe.skipIf(needs('chromium'))('the report page', () => {
   })
 
   test('[REPORT-33] the whole class: a row for each cluster, percentiles over all answers, every student; what cannot be loaded is named', async () => {
-    const page = await opened('instructor'),
-      together = classOf(['heron', 'osprey', 'plover'].map(reportOn))
+    const page = await opened('instructor')
+    const together = classOf(['heron', 'osprey', 'plover'].map(reportOn))
     await page.getByRole('radio', { name: 'The cluster' }).focus()
     await page.keyboard.press('ArrowRight')
     await expect
@@ -150,16 +150,16 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     )
     expect(await names(page)).toEqual(Object.values(NAMES))
     expect(await barriers(page)).toEqual([])
-    const { osprey: _lost, ...rest } = texts,
-      part = await opened('instructor', rest, page)
+    const { osprey: _lost, ...rest } = texts
+    const part = await opened('instructor', rest, page)
     await part.getByRole('radio', { name: 'Whole class' }).click()
     await part.getByText('Osprey is missing here.').waitFor()
     await expect.poll(() => part.locator('.report-class tbody th').allInnerTexts()).toEqual(['Heron', 'Plover'])
   })
 
   test('[REPORT-34] prints on white without bars, and each student on a page of their own when asked', async () => {
-    const page = await opened('instructor'),
-      plain = await printed(page)
+    const page = await opened('instructor')
+    const plain = await printed(page)
     expect(plain).toBe(2)
     await page.getByLabel('One page for each student').press('Space')
     expect(await printed(page)).toBe(plain + 1)
@@ -195,9 +195,9 @@ describe.skipIf(needs('chromium'))('the report page', () => {
   })
 
   test('[REPORT-35] reports on a file of this computer, which belongs to no class; what is no recording is refused in a sentence', async () => {
-    const page = await at.visit('/report'),
-      file = join(at.folder, 'osprey.jsonl'),
-      none = join(at.folder, 'none.jsonl')
+    const page = await at.visit('/report')
+    const file = join(at.folder, 'osprey.jsonl')
+    const none = join(at.folder, 'none.jsonl')
     writeFileSync(file, texts['osprey'] ?? '')
     writeFileSync(none, 'no recording')
     await page.locator('input[type=file]').setInputFiles(none)
@@ -211,11 +211,11 @@ describe.skipIf(needs('chromium'))('the report page', () => {
 
   test("[REPORT-36] [REPORT-37] both debriefs lead to it; a marked moment is on the cockpit's line and in the replay; what was played is found again in the lobby, in the next debrief, and when the class is over", async () => {
     const {
-        opened: { code, secret },
-        pages: [student],
-      } = await seatedIn(at, ['Ada'], { scenario: 'election', level: 'L2', clusterSize: 5, minutes: 5 }),
-      host = await at.visit(`/host#${code}.${secret}`),
-      sizes = firstOf([{ width: 1024, height: 600 }, laptop, low], 1)
+      opened: { code, secret },
+      pages: [student],
+    } = await seatedIn(at, ['Ada'], { scenario: 'election', level: 'L2', clusterSize: 5, minutes: 5 })
+    const host = await at.visit(`/host#${code}.${secret}`)
+    const sizes = firstOf([{ width: 1024, height: 600 }, laptop, low], 1)
     await host.locator('.stage canvas').waitFor()
     const fits = async (page: Page): Promise<void> => {
       await fitsAt(page, sizes, false)
@@ -232,9 +232,9 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await expect.poll(() => host.getByRole('img', { name: /^Marked at / }).count()).toBe(2)
     await fits(host)
     await end()
-    const link = student.getByRole('link', { name: 'Your report' }),
-      [way = '', seat] = ((await link.getAttribute('href')) ?? '').split('#'),
-      first = way.replace('/report/', '/replay/')
+    const link = student.getByRole('link', { name: 'Your report' })
+    const [way = '', seat] = ((await link.getAttribute('href')) ?? '').split('#')
+    const first = way.replace('/report/', '/replay/')
     expect(seat).toBe('own')
     expect(
       await host.locator('.debrief-figures').getByRole('link', { name: 'Report on' }).first().getAttribute('href'),

@@ -38,12 +38,12 @@ const long = recordRound(scenarios['quorum-store']!, {
 
 /** The line of time of the replay: bookmarks, questions, and the whole of a long round. */
 describe.skipIf(needs('chromium'))('the line of time', () => {
-  const at = site('timeline'),
-    small = { width: 1024, height: 600 },
-    wide = { width: 1920, height: 1080 }
+  const at = site('timeline')
+  const small = { width: 1024, height: 600 }
+  const wide = { width: 1920, height: 1080 }
   async function opened(name: string, recording: Recording): Promise<Page> {
-    const path = join(at.folder, name),
-      page = await at.visit('/replay')
+    const path = join(at.folder, name)
+    const page = await at.visit('/replay')
     writeFileSync(path, encodeRecording(recording))
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.locator('.scrub').waitFor()
@@ -52,8 +52,8 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
   const clock = (page: Page): Promise<string | null> => page.locator('.scrub-clock time').textContent()
 
   test('a key is heard from the moment at which the round is shown', async () => {
-    const path = join(at.folder, 'early.jsonl'),
-      page = await at.visit('/replay')
+    const path = join(at.folder, 'early.jsonl')
+    const page = await at.visit('/replay')
     writeFileSync(path, encodeRecording(short))
     await page.evaluate(() => {
       new MutationObserver((_, observer) => {
@@ -67,8 +67,8 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
   })
 
   test('[TIMELINE-1] by keyboard alone: a moment is marked, found again, named, and still there when the page is opened anew', async () => {
-    const page = await opened('short.jsonl', short),
-      { keyboard } = page
+    const page = await opened('short.jsonl', short)
+    const { keyboard } = page
     await page.getByRole('button', { name: 'Asked at 00:20.0: Who leads in ten seconds?' }).waitFor()
     await keyboard.press(']')
     await expect.poll(() => clock(page)).toBe('00:20.0')
@@ -101,8 +101,8 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
     const page = await opened('long.jsonl', long)
     const slider = page.getByRole('slider', { name: 'Time of the round' })
     await expect.poll(() => slider.getAttribute('aria-valuemax')).toBe('300')
-    const strip = page.getByRole('img', { name: /^The whole round/ }),
-      box = (await strip.boundingBox())!
+    const strip = page.getByRole('img', { name: /^The whole round/ })
+    const box = (await strip.boundingBox())!
     await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2)
     await expect.poll(() => clock(page)).toMatch(/^(14:5|15:0)/)
     await expect.poll(() => slider.getAttribute('aria-valuemin')).toMatch(/^(600|900)$/)

@@ -22,14 +22,14 @@ const election = scenarios['election']!
  */
 const voted = (minutes: number) =>
   replay(play(election, { seed: 68, minutes, level: 'L1', who: 'double-voter' }).recording)
-const played = voted(1),
-  breach = played.breaches[0]!
+const played = voted(1)
+const breach = played.breaches[0]!
 
 describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
   const own = site('what-if')
   async function opened({ recording } = played): Promise<Page> {
-    const path = join(own.folder, 'double-voter.jsonl'),
-      page = await own.visit('/replay')
+    const path = join(own.folder, 'double-voter.jsonl')
+    const page = await own.visit('/replay')
     writeFileSync(path, encodeRecording(recording))
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.getByRole('slider').first().waitFor()
@@ -71,8 +71,8 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
 
   test('[FORKPAGE-7] by keyboard alone a fault and a wrong idea are put together, weighed, shown, and saved as a recording that replays', async () => {
     // All faults are still to come at 00:30.
-    const page = await opened(voted(3.5)),
-      { keyboard } = page
+    const page = await opened(voted(3.5))
+    const { keyboard } = page
     await keyboard.press('w')
     await page.locator('.what-if').waitFor()
     await page.getByRole('slider').first().focus()
@@ -123,8 +123,8 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     const downloading = page.waitForEvent('download')
     await page.getByRole('button', { name: 'Save', exact: true }).focus()
     await keyboard.press('Enter')
-    const download = await downloading,
-      path = join(own.folder, 'saved.jsonl')
+    const download = await downloading
+    const path = join(own.folder, 'saved.jsonl')
     expect(download.suggestedFilename()).toBe('double-voter-what-if.jsonl')
     await download.saveAs(path)
     const other = await own.visit('/replay')
@@ -136,17 +136,17 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
   })
 
   test('[FORKPAGE-8] by keyboard alone: the curve is stopped and goes on, and the claim that is asked about is chosen, each with its share', async () => {
-    const page = await opened(),
-      { keyboard } = page,
-      button = page.locator('.what-if-stop')
+    const page = await opened()
+    const { keyboard } = page
+    const button = page.locator('.what-if-stop')
     await keyboard.press('w')
     await button.focus()
     await keyboard.press('Enter')
     await expect.poll(() => button.innerText()).toBe('Go on')
     const drawn = await page.locator('.future-path').getAttribute('d')
-    const claim = page.getByRole('combobox', { name: 'Futures that break' }),
-      broken = async (): Promise<number> =>
-        Number(/^(\d+) break/.exec(await page.locator('.what-if-grid p').innerText())?.[1] ?? -1)
+    const claim = page.getByRole('combobox', { name: 'Futures that break' })
+    const broken = async (): Promise<number> =>
+      Number(/^(\d+) break/.exec(await page.locator('.what-if-grid p').innerText())?.[1] ?? -1)
     const said = (): Promise<string> =>
       claim.evaluate((select: HTMLSelectElement) => select.selectedOptions[0]?.textContent ?? '')
     await expect
@@ -179,9 +179,9 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
 
   test("[FORKPAGE-9] by keyboard alone: a student's quorum is set to other values, refused in words where it cannot be, and the claim that then breaks is a way to its moment", async () => {
     const sets = { kind: 'act' as const, atMs: 20_000, seat: 0, action: { kind: 'set-quorum', read: 3, write: 3 } }
-    const page = await own.visit('/replay'),
-      { keyboard } = page,
-      path = join(own.folder, 'quorum.jsonl')
+    const page = await own.visit('/replay')
+    const { keyboard } = page
+    const path = join(own.folder, 'quorum.jsonl')
     writeFileSync(
       path,
       encodeRecording(play(scenarios['quorum-store']!, { seed: 5, level: 'L3', who: 'idle', more: [sets] }).recording),
@@ -222,23 +222,23 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await expect.poll(() => chosen(page).locator('span').innerText()).toMatch(/^A: Set R and W \(1, 1\)/)
     await page.getByRole('button', { name: 'Show this history' }).focus()
     await keyboard.press('Enter')
-    const first = page.locator('.branch-breaches button').first(),
-      clock = await first.locator('time').innerText()
+    const first = page.locator('.branch-breaches button').first()
+    const clock = await first.locator('time').innerText()
     await first.focus()
     await keyboard.press('Enter')
     await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clock)
   })
 
   test('[FORKPAGE-2] the hundred futures of the page are those of the simulation, and the curve fills in and names the point of no return', async () => {
-    const page = await opened(),
-      atMs = breach.atMs - 15_000
+    const page = await opened()
+    const atMs = breach.atMs - 15_000
     await page.keyboard.press('b')
     await page.keyboard.press('w')
     await page.locator('.what-if').waitFor()
     // Fifteen seconds before the breach, to the millisecond: by the line of time's own keys it is a matter of luck, by
     // the curve it is a press.
-    const box = (await page.locator('.future-curve svg').boundingBox())!,
-      share = atMs / played.endMs
+    const box = (await page.locator('.future-curve svg').boundingBox())!
+    const share = atMs / played.endMs
     await page.mouse.click(box.x + 30 + share * (box.width - 42), box.y + box.height / 2)
     const nowMs = async (): Promise<number> => {
       const [minutes = 0, seconds = 0] = (await page.locator('.scrub-clock time').innerText()).split(':').map(Number)
@@ -252,8 +252,8 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
         .map(Number) ?? []
     await expect.poll(async () => (await sums()).reduce((sum, one) => sum + one, 0)).toBe(100)
     // The cursor is between two milliseconds of the clock's tenth; no draw of this fork depends on which.
-    const [broken = -1] = await sums(),
-      near = await nowMs()
+    const [broken = -1] = await sums()
+    const near = await nowMs()
     const counts = new Set(
       [0, 30, 60, 99].map(more => {
         const ready = futuresOf(originOf(election, played, near + more), { atMs: near + more, changes: [] })
@@ -270,9 +270,9 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
   })
 
   test('[FORKPAGE-3] could this node have known: of the fact at the cursor, as the causes have it', async () => {
-    const page = await opened(),
-      knowledge = new Knowledge(played.facts, played.recording.header.nodes),
-      fact = played.facts[breach.because.at(-1)!]!
+    const page = await opened()
+    const knowledge = new Knowledge(played.facts, played.recording.header.nodes)
+    const fact = played.facts[breach.because.at(-1)!]!
     await page.keyboard.press('b')
     await page
       .getByRole('button', { name: /A votes for/ })
@@ -280,8 +280,8 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
       .click()
     for (const node of ['A', 'B', 'E']) {
       await page.getByRole('radio', { name: node, exact: true }).click()
-      const says = page.getByRole('region', { name: `Could ${node} have known?` }),
-        first = knowledge.firstKnew(node, fact.n)
+      const says = page.getByRole('region', { name: `Could ${node} have known?` })
+      const first = knowledge.firstKnew(node, fact.n)
       const expected =
         node === fact.node
           ? `It happened at ${node} itself.`
@@ -294,15 +294,15 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
   })
 
   test('[FORKPAGE-10] of a breach it is asked whether a node could have known every fact that shows it; the whole way of the last is listed, and lit in the diagram', async () => {
-    const page = await opened(),
-      { facts } = played,
-      knowledge = new Knowledge(facts, played.recording.header.nodes)
+    const page = await opened()
+    const { facts } = played
+    const knowledge = new Knowledge(facts, played.recording.header.nodes)
     await page.keyboard.press('b')
     for (const [seat, node] of ['A', 'B', 'C', 'D', 'E'].entries()) {
       await page.keyboard.press(String(seat + 1))
-      const says = page.getByRole('region', { name: `Could ${node} have known?` }),
-        all = knowledge.firstKnewAll(node, breach.because)!,
-        way = knowledge.wayTo(node, all.last)!
+      const says = page.getByRole('region', { name: `Could ${node} have known?` })
+      const all = knowledge.firstKnewAll(node, breach.because)!
+      const way = knowledge.wayTo(node, all.last)!
       await expect
         .poll(() => says.locator('p').innerText())
         .toContain(`every fact that shows it ${all.at <= breach.n ? 'from' : 'at'} ${clockText(facts[all.at]!.atMs)}`)
@@ -334,8 +334,8 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
   })
 
   test('[FORKPAGE-6] the rule that would have prevented it is tried: from before its first fact, with all who play by the rules, it holds', async () => {
-    const page = await opened(),
-      first = played.facts[breach.because[0]!]!
+    const page = await opened()
+    const first = played.facts[breach.because[0]!]!
     await page.keyboard.press('b')
     await page.getByRole('button', { name: 'Try this rule' }).click()
     await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clockText(first.atMs - 1))
@@ -346,11 +346,11 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
   })
 
   test('[FORKPAGE-5] a fork that was saved replays: what a fork puts in is a recording like any other', async () => {
-    const origin = originOf(election, played, 20_000),
-      changes = [{ kind: 'play' as const, seat: 1, belief: 'double-voter' }]
-    const path = join(own.folder, 'fork.jsonl'),
-      page = await own.visit('/replay'),
-      text = encodeRecording(recordingOf(origin, runFork(origin, { atMs: 20_000, changes })))
+    const origin = originOf(election, played, 20_000)
+    const changes = [{ kind: 'play' as const, seat: 1, belief: 'double-voter' }]
+    const path = join(own.folder, 'fork.jsonl')
+    const page = await own.visit('/replay')
+    const text = encodeRecording(recordingOf(origin, runFork(origin, { atMs: 20_000, changes })))
     writeFileSync(path, text)
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.locator('.replay-digest').waitFor()

@@ -17,15 +17,15 @@ export interface Ann {
 
 /** Starts rounds that Ann plays in, for the tests of the `describe` that calls this; her pages go with their tests. */
 export function annAt(at: Site): (scenario?: string, speed?: 0.25) => Promise<Ann> {
-  const airs: Air[] = [],
-    open: Page[] = []
+  const airs: Air[] = []
+  const open: Page[] = []
   afterEach(async () => {
     for (const page of open.splice(0)) await page.context().close()
     for (const air of airs.splice(0)) air.close()
   })
   return async (scenario = 'election', speed) => {
-    const { code, secret } = await openAt(at.served.url),
-      host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const { code, secret } = await openAt(at.served.url)
+    const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const air = await Air.to(() => at.served.running.port)
     airs.push(air)
     const page = await visit(at.browser, `${air.url}/play?code=${code}#name=Ann`)

@@ -10,17 +10,17 @@ import { annAt, back, inRound, seatOf } from './ann.ts'
 const sleep = (page: Page): Promise<void> => page.clock.fastForward('10:00')
 
 describe.skipIf(needs('chromium'))('a node that stands still', () => {
-  const at = site('asleep', () => ({ newSeed: () => 1, dropMs: 1_000 })),
-    ann = annAt(at)
+  const at = site('asleep', () => ({ newSeed: () => 1, dropMs: 1_000 }))
+  const ann = annAt(at)
 
   test('[ASLEEP-1] a key stays down through a lost network and a reload, and acts once on waking', async () => {
-    const { page, host } = await ann(),
-      words = page.locator('.asleep'),
-      screen = (): Promise<string[]> => page.locator('.own-clock time, .now').allTextContents()
+    const { page, host } = await ann()
+    const words = page.locator('.asleep')
+    const screen = (): Promise<string[]> => page.locator('.own-clock time, .now').allTextContents()
     await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 25_000 }))
     await words.getByText('A stands still, and does not know it.').waitFor()
-    const last = await screen(),
-      soFar = await words.locator('.asleep-time b').innerText()
+    const last = await screen()
+    const soFar = await words.locator('.asleep-time b').innerText()
     await expect.poll(() => words.locator('.asleep-time b').innerText()).not.toBe(soFar)
     expect(await screen()).toEqual(last)
     await done(host.command({ kind: 'speed', speed: 0.25 }))
@@ -50,8 +50,8 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
   })
 
   test('[ASLEEP-2] a practice round is there after a reload, and waits', async () => {
-    const page = await at.visit('/solo?mission=election&seed=1'),
-      role = page.locator('.plate').getByText('Candidate')
+    const page = await at.visit('/solo?mission=election&seed=1')
+    const role = page.locator('.plate').getByText('Candidate')
     await page.locator('button[type=submit]').click()
     await page.locator('.stage canvas').waitFor()
     await page.keyboard.press('5')
@@ -62,8 +62,8 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
   })
 
   test('[ASLEEP-3] a key stays down while the laptop sleeps and a bot has the seat, and acts once', async () => {
-    const { page, air, host } = await ann(),
-      facts = () => host.all('facts').flatMap(told => told.facts)
+    const { page, air, host } = await ann()
+    const facts = () => host.all('facts').flatMap(told => told.facts)
     await page.clock.install()
     await page.reload()
     await inRound(page)
@@ -90,9 +90,9 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
 
   test('[ASLEEP-4] a practice round waits while the laptop sleeps, and the key acts once', async () => {
     // A faked clock stays with its laptop, so this one is not used again.
-    const page = await visit(at.browser, 'about:blank'),
-      words = page.locator('.asleep'),
-      beats = page.locator('.plate > div', { hasText: 'Beats sent' }).locator('dd b')
+    const page = await visit(at.browser, 'about:blank')
+    const words = page.locator('.asleep')
+    const beats = page.locator('.plate > div', { hasText: 'Beats sent' }).locator('dd b')
     onTestFinished(() => page.context().close())
     const hurryUntil = async (isAsleep: boolean): Promise<void> => {
       while ((await words.isVisible()) !== isAsleep) await page.clock.fastForward(3_000)

@@ -14,8 +14,8 @@ import { firstOf } from '../../draws.ts'
 const SILENT_MS = 12_000
 
 describe.skipIf(needs('chromium'))('a page is away', () => {
-  const all = site('away', () => ({ dropMs: 1_000 })),
-    playing = annAt(all)
+  const all = site('away', () => ({ dropMs: 1_000 }))
+  const playing = annAt(all)
   const isGone = (page: Page): Promise<void> => page.getByText('Your network is gone', { exact: true }).waitFor()
 
   test('[BACK-11] a page in the background keeps its seat even when none of its timers runs', async () => {
@@ -24,8 +24,8 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
     await done(host.command({ kind: 'speed', speed: 0.25 }))
     const browser = await page.context().newCDPSession(page)
     await browser.send('Page.setWebLifecycleState', { state: 'frozen' })
-    const seen = new Set<string>(),
-      untilMs = performance.now() + SILENT_MS
+    const seen = new Set<string>()
+    const untilMs = performance.now() + SILENT_MS
     await until(
       'the time to pass',
       () => {

@@ -9,8 +9,8 @@ import { site, visit } from '../browser.ts'
  * The page must say what is wrong within this, in ms, its own loading included. A line that hangs is given up after
  * eight seconds, and only the second one tells a blocked network from a slow one.
  */
-const SAID_MS_MAX = 8_000,
-  HANGS_MS_MAX = 16_000
+const SAID_MS_MAX = 8_000
+const HANGS_MS_MAX = 16_000
 
 describe.skipIf(needs('chromium'))('a network that blocks the line', () => {
   const at = site('blocked')
@@ -22,8 +22,8 @@ describe.skipIf(needs('chromium'))('a network that blocks the line', () => {
   test.each(['refused', 'swallowed'] as const)(
     '[BLOCK-1] %s at first: the student reads what to ask for, and comes in when it ends',
     async lines => {
-      const { code, secret } = await openAt(at.served.url),
-        host = await joinAt(at.served.url, code, { role: 'host', secret })
+      const { code, secret } = await openAt(at.served.url)
+      const host = await joinAt(at.served.url, code, { role: 'host', secret })
       proxy = await BlockingProxy.before(at.served.url, lines)
       const page = await visit(at.browser, `${proxy.url}/play?code=${code}#name=Ada`)
       await page

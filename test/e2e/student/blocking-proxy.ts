@@ -25,9 +25,9 @@ export class BlockingProxy {
     this.#port = port
     this.lines = lines
     this.#server.on('request', (request, response) => {
-      const { method, url = '' } = request,
-        path = url.slice(this.path.length),
-        headers = { ...request.headers, host: this.saysHost ?? request.headers.host }
+      const { method, url = '' } = request
+      const path = url.slice(this.path.length)
+      const headers = { ...request.headers, host: this.saysHost ?? request.headers.host }
       if (!url.startsWith(`${this.path}/`)) {
         this.astray.push(url)
         return void response.writeHead(404).end()

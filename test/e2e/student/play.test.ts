@@ -45,8 +45,8 @@ describe.skipIf(needs('chromium'))('a student', () => {
     page.evaluate(() =>
       [...document.querySelectorAll(':not(.after-round)')]
         .filter(element => {
-          const style = getComputedStyle(element),
-            scrolls = element === document.documentElement || /auto|scroll/.test(style.overflowY + style.overflowX)
+          const style = getComputedStyle(element)
+          const scrolls = element === document.documentElement || /auto|scroll/.test(style.overflowY + style.overflowX)
           return (
             scrolls &&
             (element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1)
@@ -132,8 +132,8 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await done(host.command({ kind: 'speed', speed: 0.25 }))
     await page.getByRole('button', { name: 'Redirect' }).click()
     // Which of the two comes depends on whether a leader is known by now: wait for either.
-    const asks = page.getByRole('group', { name: 'To whom?' }),
-      sent = page.locator('.answers').getByText(/sent on to [ABC]/)
+    const asks = page.getByRole('group', { name: 'To whom?' })
+    const sent = page.locator('.answers').getByText(/sent on to [ABC]/)
     await asks.or(sent).first().waitFor()
     if ((await asks.count()) > 0) await page.keyboard.press('c')
     await sent.waitFor()
@@ -166,8 +166,8 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('without a seat there is something to do: for who comes back into a full round, and for who comes anew', async () => {
     const { code, host } = await classWithHost()
-    const page = await joined(code),
-      back = page.url()
+    const page = await joined(code)
+    const back = page.url()
     await page.goto('about:blank')
     await expect.poll(() => host.lobby.here).toBe(0)
     for (const name of ['Ada', 'Bo', 'Cy']) await joinAt(at.served.url, code, { role: 'student', name })
@@ -191,8 +191,8 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('a network that dies without a word is noticed, and its return too', async () => {
     const { code, host } = await classWithHost()
-    const air = await Air.to(() => at.served.running.port),
-      page = await joinFromStart(await at.laptop(), code, 'Brisk Otter', air.url)
+    const air = await Air.to(() => at.served.running.port)
+    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter', air.url)
     await toRound(host, page)
     await page.locator('.stage-host canvas').waitFor()
     air.leaveRange()
@@ -275,8 +275,8 @@ describe.skipIf(needs('chromium'))('a student', () => {
   })
 
   test('whoever presses Join before the class is found goes in as soon as it is', async () => {
-    const page = await at.laptop(),
-      { code } = await openAt(at.served.url)
+    const page = await at.laptop()
+    const { code } = await openAt(at.served.url)
     let answer = (): void => undefined
     const answered = new Promise<void>(wake => {
       answer = wake

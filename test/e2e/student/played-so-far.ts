@@ -14,14 +14,14 @@ export async function takeUp(
   hidden = false,
 ): Promise<void> {
   const {
-      seed,
-      settings: { level, nodes, durationMs, position },
-    } = header,
-    search = searchOf({ mission, seed, level, nodes, minutes: durationMs / 60_000, chaos: true, hidden, position }),
-    text = encodeRecording({
-      header,
-      entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),
-    })
+    seed,
+    settings: { level, nodes, durationMs, position },
+  } = header
+  const search = searchOf({ mission, seed, level, nodes, minutes: durationMs / 60_000, chaos: true, hidden, position })
+  const text = encodeRecording({
+    header,
+    entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),
+  })
   await page.evaluate(kept => sessionStorage.setItem('netsplit-practice', kept), [search, untilMs, text].join('\n'))
   await page.goto(new URL(`/solo${search}`, page.url()).href)
 }

@@ -34,8 +34,8 @@ describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
     const least = (await wait.getAttribute('aria-valuetext')) ?? ''
     await plate(ada, 'Timeouts').getByText(least, { exact: true }).waitFor()
     // Bo beats more seldom than Ada waits: she doubts him again and again, whatever the network does.
-    const mistakes = now(ada, 'False alarms a minute'),
-      before = await mistakes.textContent()
+    const mistakes = now(ada, 'False alarms a minute')
+    const before = await mistakes.textContent()
     await bo.getByRole('slider', { name: 'Beat every' }).focus()
     await bo.keyboard.press('End')
     await plate(bo, 'You beat every').getByText('12 s').waitFor()

@@ -10,8 +10,8 @@ import { sit } from '../../shared/reveal/students.ts'
 import { takeUp } from './played-so-far.ts'
 
 describe.skipIf(needs('chromium'))('the fog lifts', () => {
-  const at = site('reveal', () => ({ newSeed: () => 1 })),
-    ann = annAt(at)
+  const at = site('reveal', () => ({ newSeed: () => 1 }))
+  const ann = annAt(at)
 
   test('[FOG-1] in a class: a bet outlives a reload and is settled; a question ends the second try', async () => {
     const { page, host } = await ann('heartbeat')
@@ -40,16 +40,16 @@ describe.skipIf(needs('chromium'))('the fog lifts', () => {
   })
 
   test('[FOG-2] in practice: what if opens at the slip, and the second try stands beside the first', async () => {
-    const mission = scenarios['heartbeat']!,
-      page = await at.visit('/solo')
+    const mission = scenarios['heartbeat']!
+    const page = await at.visit('/solo')
     await takeUp(page, mission, sit(mission, { seed: 1, seats: [0], slips: 4, durationMs: 120_000 }).recording, 120_000)
     await page
       .locator('.reveal:not(.is-lifting)')
       .getByText(/\d+ of 100 tries/)
       .waitFor()
     expect(await page.locator('.reveal .moment-list li').count()).toBe(3)
-    const earned = await page.locator('.result strong').innerText(),
-      opened = page.context().waitForEvent('page')
+    const earned = await page.locator('.result strong').innerText()
+    const opened = page.context().waitForEvent('page')
     await page.keyboard.press('3')
     await (await opened).locator('.what-if').waitFor()
     await (await opened).close()

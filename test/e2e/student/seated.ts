@@ -12,8 +12,8 @@ export async function seatedIn<const Names extends readonly string[]>(
   names: Names,
   setUp: { scenario: string; level: Level; clusterSize: number; minutes?: number },
 ) {
-  const { opened, host } = await classOf(at.served.url, 0),
-    pages: Page[] = []
+  const { opened, host } = await classOf(at.served.url, 0)
+  const pages: Page[] = []
   for (const name of names) {
     pages.push(await at.visit(`/play?code=${opened.code}#name=${name}`))
     await until(name, () => host.lobby.here === pages.length)

@@ -9,8 +9,8 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
   const at = site('solo')
 
   test('[SOLO-1] the first ninety seconds, by clicks: send, wait, doubt, trust again, answer; the slow one is not lost', async () => {
-    const page = await at.visit('/solo#tutorial'),
-      coach = page.locator('.coach')
+    const page = await at.visit('/solo#tutorial')
+    const coach = page.locator('.coach')
     const step = (n: number) => coach.getByText(`${n} of 10`, { exact: true }).waitFor()
     const began = Date.now()
     await step(1)
@@ -90,8 +90,8 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
   })
 
   test('[SOLO-3] in the lobby it is the first thing to do; the class does not wait, and takes the student along', async () => {
-    const { code, secret } = await openAt(at.served.url, 'A class'),
-      host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const { code, secret } = await openAt(at.served.url, 'A class')
+    const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const page = await at.visit(`/?code=${code}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByRole('button', { name: 'Play the 90 seconds' }).click()

@@ -4,7 +4,9 @@ import { seatOf } from '#shared/classroom/seats.ts'
 import { REFUSED } from '#shared/wire/messages.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
 
-let session: ClassSession, host: Visitor, eve: Visitor
+let session: ClassSession
+let host: Visitor
+let eve: Visitor
 beforeEach(async () => {
   session = await sessionOf({ now: () => 0 })
   host = await Visitor.host(session)

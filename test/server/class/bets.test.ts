@@ -19,8 +19,8 @@ afterAll(async () => {
   await served.stop()
 })
 
-const PLACED: PlacedBet = { bet: 'term', values: [0], answer: 1, agoMs: 0 },
-  CLOSED = { ok: false, reason: 'This question is closed.' }
+const PLACED: PlacedBet = { bet: 'term', values: [0], answer: 1, agoMs: 0 }
+const CLOSED = { ok: false, reason: 'This question is closed.' }
 
 function bet(page: TestPage, seq: number, changed: Partial<PlacedBet> = {}) {
   page.room.send('bet', { seq, ...PLACED, ...changed })
@@ -40,8 +40,8 @@ async function pausedRound() {
 /** Ends the round, and reads its recording, which must still replay. */
 async function recorded(host: TestPage) {
   await done(host.command({ kind: 'end' }))
-  const { recordings } = await host.first('recordings'),
-    read = readRecording((await ask(served.url, `/api/recordings/${recordings[0]!.id}`)).text)
+  const { recordings } = await host.first('recordings')
+  const read = readRecording((await ask(served.url, `/api/recordings/${recordings[0]!.id}`)).text)
   if (!read.ok) throw new Error(read.error)
   expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, closed: true, damage: null })
   return { bets: inputsOf(read.recording).filter(input => input.kind === 'bet'), endMs: endOf(read.recording) }
@@ -71,8 +71,8 @@ test('[BET-6] of a flood only so many bets count as could have been asked, and a
   // A page may say twenty things a second.
   const answers = await Promise.all(Array.from({ length: 15 }, (_, n) => bet(ann, n + 1)))
   expect(await bet(bob, 1)).toEqual({ ok: true })
-  const { bets, endMs } = await recorded(host),
-    allowed = 1 + Math.floor(endMs / QUIET_MS)
+  const { bets, endMs } = await recorded(host)
+  const allowed = 1 + Math.floor(endMs / QUIET_MS)
   expect(answers.filter(({ ok }) => ok)).toHaveLength(allowed)
   expect(answers.at(-1)).toEqual(CLOSED)
   expect(bets).toHaveLength(allowed + 1)

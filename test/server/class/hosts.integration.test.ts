@@ -16,8 +16,8 @@ const wallAt = async (
   code: string,
   key: string,
 ): Promise<{ status: number; body: WallView & { error?: string }; text: string }> => {
-  const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${key}` } }),
-    text = await answer.text()
+  const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${key}` } })
+  const text = await answer.text()
   return { status: answer.status, body: JSON.parse(text) as WallView, text }
 }
 
@@ -87,8 +87,8 @@ describe('several pages of instructors', () => {
     } = await classOf(served.url, 1)
     await startRound(host, 3)
     await wait(700)
-    const { lobby } = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'late' }),
-      { elapsedMs } = lobby
+    const { lobby } = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'late' })
+    const { elapsedMs } = lobby
     expect(elapsedMs).toBeGreaterThan(0)
     await until("the same time at the student's page", () => student?.lobby.elapsedMs === elapsedMs, 500)
     await done(host.command({ kind: 'end' }))

@@ -6,7 +6,8 @@ import { sessionOf, Visitor } from '../harness/session.ts'
 /** Students who let things wait: who sees it, when their node plays by its rules, and how they take it back. */
 
 describe('idle students', () => {
-  let session: ClassSession, host: Visitor
+  let session: ClassSession
+  let host: Visitor
   beforeEach(async () => {
     vi.useFakeTimers()
     session = await sessionOf({ newSeed: () => 7 })
@@ -177,8 +178,8 @@ describe('idle students', () => {
       const five = await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
       if (way === 'leave') for (const one of five) one.leave()
       await pass(302)
-      const { earned = 0, sum } = session.scores.wall(0).score ?? {},
-        forfeited = sum?.forfeited ?? 0
+      const { earned = 0, sum } = session.scores.wall(0).score ?? {}
+      const forfeited = sum?.forfeited ?? 0
       expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
       expect(forfeited).toBeGreaterThan(2 * earned)
     },
@@ -218,8 +219,8 @@ describe('idle students', () => {
   })
 
   test('[IDLE-14] a latecomer does not inherit the mistakes of the seat, and the instructor is told', async () => {
-    const [ann] = await play(['Ann', 'Ben', 'Cho']),
-      offered = (): number => session.round?.clusters[0]?.quality.result()[0]?.offered ?? 0
+    const [ann] = await play(['Ann', 'Ben', 'Cho'])
+    const offered = (): number => session.round?.clusters[0]?.quality.result()[0]?.offered ?? 0
     await until('a decision', () => offered() > 0)
     ann?.leave()
     await pass(11)

@@ -145,8 +145,8 @@ describe('the life of a class', () => {
   })
 
   test('[ROOM-13] a laptop that wakes up does not take the seat back from the one that its student plays on now', async () => {
-    const { opened, students } = await classOf(served.url, 1),
-      { token } = await students[0]!.first('welcome')
+    const { opened, students } = await classOf(served.url, 1)
+    const { token } = await students[0]!.first('welcome')
     const come = (load: string, returns?: true): Promise<TestPage> =>
       joinAt(served.url, opened.code, {
         role: 'student',

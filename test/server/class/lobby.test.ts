@@ -14,9 +14,9 @@ import { until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('[LOBBY-1] time that merely passes is told every ten seconds; whatever else changes, and whoever is new, has it to the second', () => {
-  const lobby = new Lobby(),
-    round = { running: true, speed: 2, elapsedMs: 0, durationMs: 600_000, playedBy: () => 'bot' },
-    here = new Set<string>()
+  const lobby = new Lobby()
+  const round = { running: true, speed: 2, elapsedMs: 0, durationMs: 600_000, playedBy: () => 'bot' }
+  const here = new Set<string>()
   const record = { ...newClass('Title', { coHash: '', wallHash: '' }), phase: 'round' }
   const at = (elapsedMs: number, isRead = false): number => {
     round.elapsedMs = elapsedMs
@@ -40,11 +40,11 @@ async function roundOf(
   playedBy: 'student' | 'bot',
   ports: { changed(): void; passed?: () => void; over?: () => void },
 ): Promise<Round> {
-  const store = memoryStore(),
-    { ownerEpoch } = await store.createClass({ classId: 'K7QX2M', createdAtMs: 1, hostSecretHash: '', body: {} })
-  const mission = scenarios['election']!,
-    settings = settingsFor(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy]),
-    beganMs = performance.now()
+  const store = memoryStore()
+  const { ownerEpoch } = await store.createClass({ classId: 'K7QX2M', createdAtMs: 1, hostSecretHash: '', body: {} })
+  const mission = scenarios['election']!
+  const settings = settingsFor(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy])
+  const beganMs = performance.now()
   return new Round([{ header: headerOf(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_PLAN, {
     log: new ClassLog(store, 'K7QX2M', ownerEpoch, { failed() {}, recovered() {}, lost() {} }),
     now: () => performance.now() - beganMs,
@@ -89,8 +89,8 @@ test('[LOBBY-3] that a round is over is told at once, however long it takes to k
     },
     gone() {},
   }
-  const page = { close() {}, send() {} },
-    who = await session.join({ role: 'host', secret: 'secret' }, page)
+  const page = { close() {}, send() {} }
+  const who = await session.join({ role: 'host', secret: 'secret' }, page)
   try {
     for (const [seq, kind] of (['brief', 'start', 'end'] as const).entries())
       await session.receive(who, page, {
@@ -105,18 +105,18 @@ test('[LOBBY-3] that a round is over is told at once, however long it takes to k
 })
 
 test('[LOBBY-4] once a round is over, nobody is told the time any more', async () => {
-  let told = 0,
-    isOver = false
+  let told = 0
+  let isOver = false
   const tell = (): void => {
-      told++
+    told++
+  }
+  const round = await roundOf('bot', {
+    changed: tell,
+    passed: tell,
+    over: () => {
+      isOver = true
     },
-    round = await roundOf('bot', {
-      changed: tell,
-      passed: tell,
-      over: () => {
-        isOver = true
-      },
-    })
+  })
   try {
     await round.run(null)
     await round.end(null)

@@ -13,13 +13,14 @@ import { sessionOf } from '../harness/session.ts'
  * door.
  */
 
-const SCHOOL = '10.0.0.1',
-  EVE = '10.0.0.66'
+const SCHOOL = '10.0.0.1'
+const EVE = '10.0.0.66'
 
 describe('a class that is full of names', () => {
-  let session: ClassSession, nowMs: number
-  const here = new Map<string, { who: Who; page: Page }>(),
-    closed = new Map<string, number>()
+  let session: ClassSession
+  let nowMs: number
+  const here = new Map<string, { who: Who; page: Page }>()
+  const closed = new Map<string, number>()
   beforeEach(async () => {
     nowMs = 0
     here.clear()
@@ -104,8 +105,8 @@ describe('a class that is full of names', () => {
     await join('Late', EVE)
     await join('Later', EVE)
     await expect(join('Last', EVE)).rejects.toThrow('This class is full')
-    const seated = session.record.clusters.flatMap(({ seats }) => seats),
-      all = session.record.students.filter(({ id }) => seated.includes(id)).map(({ name }) => name)
+    const seated = session.record.clusters.flatMap(({ seats }) => seats)
+    const all = session.record.students.filter(({ id }) => seated.includes(id)).map(({ name }) => name)
     expect(all).toEqual([...Array.from({ length: 12 }, (_, n) => `Name ${n}`), 'Late', 'Later'])
   })
 

@@ -149,14 +149,14 @@ test("a cluster that is killed anywhere in the mission's plan takes back nothing
 })
 
 test("in a round of twelve minutes the mission's plan begins again, and goes on where it was in a room that is taken up again", () => {
-  const durationMs = 720_000,
-    own = ownPlanOf({
-      round: 1,
-      setUp: { scenario: mission.id, level: 'L2', clusterSize: 5 },
-      durationMs,
-      chaos: true,
-      clusters: [],
-    })
+  const durationMs = 720_000
+  const own = ownPlanOf({
+    round: 1,
+    setUp: { scenario: mission.id, level: 'L2', clusterSize: 5 },
+    durationMs,
+    chaos: true,
+    clusters: [],
+  })
   const live = (life: Life, untilMs: number): void => {
     while (!life.cluster.ended && life.wallMs < untilMs) {
       life.sync()

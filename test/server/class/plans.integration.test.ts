@@ -220,8 +220,8 @@ describe("the mission's plan", () => {
     const { host } = await classOf(served.url, 6)
     // Nine drawn times: two seeds agree in all of them once in thirty million rounds.
     await startRound(host, 3, true, { scenario: 'heartbeat', level: 'L2', sameLuck })
-    const { clusters } = await host.first('cockpit'),
-      times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
+    const { clusters } = await host.first('cockpit')
+    const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
     expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.chaos.length))
     expect(new Set(times.map(String)).size).toBe(sets)
     await done(host.command({ kind: 'end' }))

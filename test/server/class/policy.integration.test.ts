@@ -45,8 +45,8 @@ describe('policy', () => {
     },
   )
   test('[POLICY-2] at L3 each student is told the figures of their own cluster, about twice a second, and their last values when the world stops', async () => {
-    const { host, students } = await classOf(served.url, 4),
-      scenario = scenarios['quorum-store'] as Scenario
+    const { host, students } = await classOf(served.url, 4)
+    const scenario = scenarios['quorum-store'] as Scenario
     await startRound(host, 3, true, { scenario: scenario.id, level: 'L3' })
     await done(host.command({ kind: 'speed', speed: 10 }))
     expect(host.lobby.clusters.length).toBe(2)
@@ -57,8 +57,8 @@ describe('policy', () => {
       () => students.every(page => Number.isFinite(page.all('figures').at(-1)?.values['read-time'] ?? Number.NaN)),
       60_000,
     )
-    const fromMs = performance.now(),
-      before = students[0]!.all('figures').length
+    const fromMs = performance.now()
+    const before = students[0]!.all('figures').length
     await until('more of them', () => students[0]!.all('figures').length >= before + 4)
     expect(performance.now() - fromMs).toBeGreaterThan(1_000)
     await done(host.command({ kind: 'pause' }))
@@ -69,8 +69,8 @@ describe('policy', () => {
     const told = students.map(page => page.all('figures').at(-1)?.values)
     expect(new Set(told.map(one => JSON.stringify(one))).size).toBe(2)
     for (const [index, values] of told.entries()) {
-      const cluster = seatOf(`Student ${index + 1}`),
-        folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' }))
+      const cluster = seatOf(`Student ${index + 1}`)
+      const folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' }))
       for (const fact of factsOf(host, cluster)) for (const { figure, state } of folds) figure.fold(state, fact)
       // But for the one that goes on with the time.
       const known = folds
@@ -82,13 +82,13 @@ describe('policy', () => {
   })
 
   test('[POLICY-3] who comes back is told them anew; at any other level no student is sent one before the round is over, and then everybody has them', async () => {
-    const { opened, host, students } = await classOf(served.url, 1),
-      page = students[0]!
+    const { opened, host, students } = await classOf(served.url, 1)
+    const page = students[0]!
     const { token } = await page.first('welcome')
     const ids = Object.keys(scenarios['heartbeat']?.figures ?? {})
     for (const level of ['L0', 'L1', 'L2'] as const) {
-      const from = framesOf(page.room.sessionId).length,
-        told = page.all('figures').length
+      const from = framesOf(page.room.sessionId).length
+      const told = page.all('figures').length
       await startRound(host, 3, false, { scenario: 'heartbeat', level })
       const times = host.all('times').length
       await until('some time', () => host.all('times').length > times + 4)

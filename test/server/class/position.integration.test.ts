@@ -7,17 +7,23 @@ import { begunIn, endedIn, passed, refused } from '../harness/chaos.ts'
 import { classOf, done, joinAt, until } from '../harness/classroom.ts'
 import { Programs } from '../harness/program.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-')),
-  programs = new Programs(folder)
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
+const programs = new Programs(folder)
 afterAll(() => {
   programs.killAll()
   rmSync(folder, { recursive: true, force: true })
 })
 
 test('[POSITION-9] a class begins at a position of its size, with students at its best seats, and its plan goes on after a kill -9', async () => {
-  const first = await programs.serve(),
-    { opened, host } = await classOf(first.url, 7),
-    wish = { kind: 'set-up', scenario: 'replicated-log', level: 'L3', clusterSize: 5, position: 'figure-8' } as const
+  const first = await programs.serve()
+  const { opened, host } = await classOf(first.url, 7)
+  const wish = {
+    kind: 'set-up',
+    scenario: 'replicated-log',
+    level: 'L3',
+    clusterSize: 5,
+    position: 'figure-8',
+  } as const
   expect(await host.command({ ...wish, position: 'figure-9' })).toEqual(
     refused('It has figure-7, figure-8, figure-8e.'),
   )
@@ -34,16 +40,16 @@ test('[POSITION-9] a class begins at a position of its size, with students at it
   first.child.kill('SIGKILL')
   await first.exited
 
-  const second = await programs.serve(),
-    again = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
+  const second = await programs.serve()
+  const again = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
   await again.first('cockpit')
   expect(begunIn(again).map(({ fault }) => fault)).toEqual(['a-is-gone', 'e-is-away', 'only-e'])
   expect(endedIn(again)).not.toContain('a-is-gone')
   await done(again.command({ kind: 'resume' }))
   await until('the network to heal at its milestone', () => endedIn(again).includes('a-is-gone'))
   await done(again.command({ kind: 'end' }))
-  const { position, recordings } = await again.first('recordings'),
-    read = readRecording(await (await fetch(`${second.url}/api/recordings/${recordings[0]?.id}`)).text())
+  const { position, recordings } = await again.first('recordings')
+  const read = readRecording(await (await fetch(`${second.url}/api/recordings/${recordings[0]?.id}`)).text())
   expect(position).toBe('figure-8')
   if (!read.ok) throw new Error('the recording cannot be read')
   expect(read.recording.header.settings.position).toBe('figure-8')

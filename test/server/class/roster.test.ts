@@ -61,8 +61,8 @@ describe('what the instructor does with students', () => {
 
   test('[ROSTER-3] a bot plays for a student who is here until the seat is given back, or they touch a key', async () => {
     const { host, students } = await classOf(served.url, 1)
-    const page = students[0]!,
-      student = await idOf(page)
+    const page = students[0]!
+    const student = await idOf(page)
     expect(await host.command({ kind: 'bot', student, on: true })).toMatchObject({ ok: false })
     await startRound(host, 3)
     for (const takeBack of [

@@ -6,10 +6,10 @@ import { expect, onTestFinished, test } from 'vitest'
 import { top } from '../../tools/top.ts'
 
 test('[FOLDER-1] a folder of any name builds the same pages, and what cannot run there names the character', () => {
-  const outer = mkdtempSync(join(tmpdir(), 'netsplit-folder-')),
-    folder = join(outer, "#1 Año 100% (Ana's) [a] $&", 'net'),
-    run = (verb: string) =>
-      spawnSync(process.execPath, [join(folder, 'server/tools/run.mjs'), verb], { encoding: 'utf8' })
+  const outer = mkdtempSync(join(tmpdir(), 'netsplit-folder-'))
+  const folder = join(outer, "#1 Año 100% (Ana's) [a] $&", 'net')
+  const run = (verb: string) =>
+    spawnSync(process.execPath, [join(folder, 'server/tools/run.mjs'), verb], { encoding: 'utf8' })
   onTestFinished(() => rmSync(outer, { recursive: true }))
   for (const part of [
     'client',

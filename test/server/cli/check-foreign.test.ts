@@ -15,8 +15,8 @@ async function told(text: string, ...options: string[]): Promise<string> {
   const { out, err } = await netsplit(['check', 'h', ...options], folder)
   return (out + err).replace(/\s+/g, ' ')
 }
-const FINE = 'h: fine.',
-  VIOLATED = 'h: violated.'
+const FINE = 'h: fine.'
+const VIOLATED = 'h: violated.'
 
 /** An operation of Jepsen's that is invoked and completed at once. */
 const did = (process: number, f: string, asked = 'nil', answered = asked, type = 'ok'): string =>
@@ -222,8 +222,8 @@ describe('what failed is in the witness', () => {
 
 describe('models', () => {
   test('a queue is taken to keep order, and says how to take it otherwise', async () => {
-    const take = did(1, 'dequeue', 'nil', ':b'),
-      text = did(0, 'enqueue', ':a') + did(0, 'enqueue', ':b') + take
+    const take = did(1, 'dequeue', 'nil', ':b')
+    const text = did(0, 'enqueue', ':a') + did(0, 'enqueue', ':b') + take
     expect(await told(text)).toMatch(/violated.*first in, first out; with --model unordered-queue/)
     expect(await told(text, '--model', 'unordered-queue')).toContain(FINE)
     expect(await told(text + take, '--model', 'unordered-queue')).toContain(':b was dequeued twice')
@@ -242,8 +242,8 @@ describe('models', () => {
   })
 
   test('of a large set the lost element is shown, and not the others', async () => {
-    const all = Array.from({ length: 300 }, (_, n) => String(n)),
-      text = await told(all.map(n => did(0, 'add', n)).join('') + read(`#{${all.toSpliced(250, 1).join(' ')}}`))
+    const all = Array.from({ length: 300 }, (_, n) => String(n))
+    const text = await told(all.map(n => did(0, 'add', n)).join('') + read(`#{${all.toSpliced(250, 1).join(' ')}}`))
     expect(text).toContain("Client 9 read the set without 250, but client 0's add of 250 was over by then.")
     expect(text).toContain('to 251 0 add 250 500 501 line 501 301 9 read 299 elements 600 601 line 601 And 299 more')
   })
@@ -294,10 +294,10 @@ describe('forms', () => {
     [1, 'invoke', 'read', ['k', null]],
     [1, 'ok', 'read', ['k', 'c']],
   ] as const
-  const objects = events.map(([process, type, f, value]) => JSON.stringify({ process, type, f, value, time: 17e17 })),
-    lines = events.map(([process, type, f, value]) =>
-      `${process}\t:${type}\t:${f}\t${JSON.stringify(value)}`.replace('null', 'nil').replace('nemesis', ':$&'),
-    )
+  const objects = events.map(([process, type, f, value]) => JSON.stringify({ process, type, f, value, time: 17e17 }))
+  const lines = events.map(([process, type, f, value]) =>
+    `${process}\t:${type}\t:${f}\t${JSON.stringify(value)}`.replace('null', 'nil').replace('nemesis', ':$&'),
+  )
   const logged = (lead: string): string => lines.map(line => lead + line).join('\n')
 
   test.each([

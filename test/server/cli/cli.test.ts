@@ -234,10 +234,10 @@ describe('netsplit replay', () => {
   test('a recording of another version: both versions are named, and what its digests do not vouch for is doubted', async () => {
     const read = readRecording(readFileSync(file, 'utf8'))
     if (!read.ok) throw new Error(read.error)
-    const { header, entries } = read.recording,
-      older = { ...header, simVersion: 2 },
-      path = join(folder, 'older.jsonl'),
-      bare = join(folder, 'older-bare.jsonl')
+    const { header, entries } = read.recording
+    const older = { ...header, simVersion: 2 }
+    const path = join(folder, 'older.jsonl')
+    const bare = join(folder, 'older-bare.jsonl')
     writeFileSync(path, encodeRecording({ header: older, entries }))
     writeFileSync(bare, encodeRecording({ header: older, entries: entries.filter(({ t }) => t === 'input') }))
     const versions = `Recorded with simulation 2 and election ${header.scenarioVersion}; this program has simulation ${header.simVersion} and election ${header.scenarioVersion}.`
@@ -267,8 +267,8 @@ describe('netsplit replay', () => {
   })
 
   test('[SHARE-30] a recording packed with gzip is read like any other; a bomb and a damaged one are refused in one line', async () => {
-    const packed = gzipSync(readFileSync(file)),
-      bent = Uint8Array.from(packed)
+    const packed = gzipSync(readFileSync(file))
+    const bent = Uint8Array.from(packed)
     bent[packed.length >> 1]! ^= 0xff
     const written = (name: string, bytes: Uint8Array): string => {
       writeFileSync(join(folder, name), bytes)

@@ -76,8 +76,8 @@ describe('netsplit plan', () => {
 
   test('takes a file as Windows writes it: with a byte order mark, or as its shell pipes it', async () => {
     const text = encodePlan(plan)
-    const marked = join(folder, 'marked.json'),
-      piped = join(folder, 'piped.json')
+    const marked = join(folder, 'marked.json')
+    const piped = join(folder, 'piped.json')
     writeFileSync(marked, `\uFEFF${text}`)
     writeFileSync(piped, `\uFEFF${text}`, 'utf16le')
     for (const file of [marked, piped])

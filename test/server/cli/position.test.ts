@@ -5,16 +5,16 @@ import { afterAll, expect, test } from 'vitest'
 import { commandFor, requestOf } from '#server/cli/sim-request.ts'
 import { netsplit } from './run.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-')),
-  LOG = ['--scenario', 'replicated-log']
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
+const LOG = ['--scenario', 'replicated-log']
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test('[POSITION-10] a failure from a position is shrunk there, and its file replays and is exported', async () => {
-  const wrong = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1'],
-    found = await netsplit(
-      ['sim', ...LOG, ...wrong, '--seeds', '2', '--jobs', '1', '--quiet', '--out', 'f.jsonl'],
-      folder,
-    )
+  const wrong = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1']
+  const found = await netsplit(
+    ['sim', ...LOG, ...wrong, '--seeds', '2', '--jobs', '1', '--quiet', '--out', 'f.jsonl'],
+    folder,
+  )
   expect(found).toMatchObject({ status: 1, out: expect.stringContaining('--position figure-8') })
   expect(readFileSync(join(folder, 'f.jsonl'), 'utf8')).toContain('"position":"figure-8"')
   expect((await netsplit(['replay', 'f.jsonl'], folder)).out).toContain('committed entry 2 of term 2')

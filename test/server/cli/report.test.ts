@@ -9,8 +9,8 @@ import { scenarios } from '#shared/missions/index.ts'
 import { readCsv } from '../../shared/export/csv-reader.ts'
 import { netsplit } from './run.ts'
 
-let folder = '',
-  text = ''
+let folder = ''
+let text = ''
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-report-'))
   await netsplit(
@@ -32,8 +32,8 @@ function own(): Report {
 
 describe('netsplit report', () => {
   test('[REPORT-20] tables for people: every figure with its value, every node, every breach; exit 0 though a claim broke', async () => {
-    const { status, out, err } = await reported('round.jsonl'),
-      { figures, seats, breaches } = own()
+    const { status, out, err } = await reported('round.jsonl')
+    const { figures, seats, breaches } = own()
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
     expect(out).toMatch(new RegExp(`Requests asked +${figures.customers?.asked}\n`))
@@ -57,8 +57,8 @@ describe('netsplit report', () => {
   test('csv for a Spanish spreadsheet has the same cells between semicolons, with decimal commas', async () => {
     const table = async (locale: string, separator: string): Promise<string[]> =>
       readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', locale)).out, separator).flat()
-    const english = await table('en', ','),
-      spanish = await table('es', ';')
+    const english = await table('en', ',')
+    const spanish = await table('es', ';')
     expect(spanish).not.toEqual(english)
     expect(spanish).toEqual(english.map(cell => cell.replace(/^(-?[\d:]+)\.(\d+)$/, '$1,$2')))
   })

@@ -41,8 +41,8 @@ export async function netsplit(args: readonly string[], folder = ''): Promise<Ra
 export function program(args: readonly string[], folder = '', until?: number): Promise<Ran> {
   const child = started(args, folder)
   return new Promise((settle, fail) => {
-    let out = '',
-      err = ''
+    let out = ''
+    let err = ''
     child.stdout.on('data', (part: Buffer) => {
       out += part.toString()
       if (until !== undefined && out.length >= until) child.stdout.destroy()
@@ -59,8 +59,8 @@ export function program(args: readonly string[], folder = '', until?: number): P
 export function going(args: readonly string[], folder: string): Going {
   const child = started(args, folder)
   if (child.pid === undefined) throw new Error('the program did not start')
-  let out = '',
-    err = ''
+  let out = ''
+  let err = ''
   child.stdout.on('data', (part: Buffer) => {
     out += part.toString()
   })

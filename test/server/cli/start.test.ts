@@ -7,8 +7,8 @@ import { top } from '../../tools/top.ts'
 
 /** All files that Node reads before the first line of one runs. */
 function readFirst(entry: string): string[] {
-  const read = new Set<string>(),
-    open = [join(top, entry)]
+  const read = new Set<string>()
+  const open = [join(top, entry)]
   for (let path = open.pop(); path !== undefined; path = open.pop()) {
     if (read.has(path)) continue
     read.add(path)

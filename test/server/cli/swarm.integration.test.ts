@@ -87,16 +87,16 @@ describe('the results', () => {
   })
 
   test('of a range are those of as many seeds counted up from its first', async () => {
-    const range = await swarm('--seeds', '11..25', '--minutes', '2', '--no-out'),
-      counted = await swarm('--seed', '11', '--seeds', '15', '--minutes', '2', '--no-out')
+    const range = await swarm('--seeds', '11..25', '--minutes', '2', '--no-out')
+    const counted = await swarm('--seed', '11', '--seeds', '15', '--minutes', '2', '--no-out')
     expect({ ...parsed(range.out), elapsedMs: 0 }).toEqual({ ...parsed(counted.out), elapsedMs: 0 })
     expect(parsed(range.out).seeds).toBe(15)
   })
 
   test('are those of each seed played alone', async () => {
     const { out } = await swarm('--seeds', '1..9', '--rules', 'eager', '--no-out')
-    let facts = 0,
-      failing = 0
+    let facts = 0
+    let failing = 0
     for (let seed = 1; seed <= 9; seed++) {
       const tally = tallyOf(election, planOf('eager', seed))
       facts += tally.facts

@@ -24,11 +24,11 @@ export class Air {
 
   /** `port`: where the server is; asked for each line anew, as it may have moved. */
   static async to(port: () => number): Promise<Air> {
-    const server = createServer(),
-      air = new Air(server)
+    const server = createServer()
+    const air = new Air(server)
     server.on('connection', near => {
-      const far = connect(port(), '127.0.0.1'),
-        line: Line = { near, far, mute: false, late: [] }
+      const far = connect(port(), '127.0.0.1')
+      const line: Line = { near, far, mute: false, late: [] }
       air.#lines.add(line)
       for (const [from, into] of [
         [near, far],

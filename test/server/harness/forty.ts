@@ -12,17 +12,17 @@ export interface Forty {
   bots(students: readonly TestPage[], on: boolean): Promise<void>
 }
 
-const CLUSTERS = 8,
-  SIZE = 5
+const CLUSTERS = 8
+const SIZE = 5
 
 /** A class of forty in a round of `election`, four times as fast as usual. `idle`: who plays by hand, by cluster. */
 export async function fortyAt(url: string, idle: readonly (readonly number[])[] = []): Promise<Forty> {
   const { opened, host, students: all } = await classOf(url, CLUSTERS * SIZE)
   await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: SIZE }))
   await done(host.command({ kind: 'brief' }))
-  const seats = [...host.lobby.clusters].map(({ seats: own }) => [...own].map(({ student }) => student)),
-    byId = new Map(await Promise.all(all.map(async page => [(await page.first('welcome')).student, page] as const))),
-    students = seats.map(own => own.flatMap(id => byId.get(id) ?? []))
+  const seats = [...host.lobby.clusters].map(({ seats: own }) => [...own].map(({ student }) => student))
+  const byId = new Map(await Promise.all(all.map(async page => [(await page.first('welcome')).student, page] as const)))
+  const students = seats.map(own => own.flatMap(id => byId.get(id) ?? []))
   const bots = async (some: readonly TestPage[], on: boolean): Promise<void> => {
     for (const page of some)
       await done(host.command({ kind: 'bot', student: (await page.first('welcome')).student, on }))

@@ -36,9 +36,9 @@ export interface Told {
 }
 type Order = { ask: 'tell' } | { ask: 'leave'; who: number; how: Leaving; awayMs: number }
 
-const PLAY = '--laptops',
-  FIRST_VALUE = 10_000,
-  VALUES_EACH = 1_700
+const PLAY = '--laptops'
+const FIRST_VALUE = 10_000
+const VALUES_EACH = 1_700
 
 export class Laptops {
   readonly #child: ChildProcess

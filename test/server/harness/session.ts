@@ -11,13 +11,13 @@ import { memoryStore } from '../store/memory.ts'
 
 /** A class without sockets and without a disk, for the tests of what is decided in it. */
 
-const CODE = 'K7QX2M',
-  SECRET = 'secret'
+const CODE = 'K7QX2M'
+const SECRET = 'secret'
 
 /** A new class in this process. `parts`: what is not as usual. */
 export async function sessionOf(parts: Partial<ClassParts> = {}): Promise<ClassSession> {
-  const store = parts.store ?? memoryStore(),
-    record = newClass('Thursday group')
+  const store = parts.store ?? memoryStore()
+  const record = newClass('Thursday group')
   const { ownerEpoch } = await store.createClass({
     classId: CODE,
     createdAtMs: 1,

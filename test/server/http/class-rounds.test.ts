@@ -58,8 +58,8 @@ describe('the rounds of a class', () => {
   })
 
   test('[ROUNDS-2] a student finds the clusters in which they had a seat, and learns of no other', async () => {
-    const first = await rounds(one.opened.code, one.tokens[0]!),
-      second = await rounds(one.opened.code, one.tokens[1]!)
+    const first = await rounds(one.opened.code, one.tokens[0]!)
+    const second = await rounds(one.opened.code, one.tokens[1]!)
     expect([told(first), told(second)]).toEqual([
       ['2: Heron', '1: Heron'],
       ['2: Plover', '1: Plover'],
@@ -73,8 +73,8 @@ describe('the rounds of a class', () => {
   test('[TERM-1] who sat where is told to instructors alone, the first round first', async () => {
     const seatings = (...keys: string[]): Promise<Answered<SeatedRounds>> =>
       ask(served.url, `/api/classes/${one.opened.code}/seatings`, { keys })
-    const [a, b, c, d] = one.tokens.map(idOf),
-      { rounds: all } = (await seatings(one.co)).body
+    const [a, b, c, d] = one.tokens.map(idOf)
+    const { rounds: all } = (await seatings(one.co)).body
     expect(all.map(({ round }) => round)).toEqual([1, 2])
     expect(all[0]?.clusters.map(({ id, seats }) => [id, seats])).toEqual([
       [one.recordings[0], [a, c, null]],

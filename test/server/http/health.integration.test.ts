@@ -54,8 +54,8 @@ describe('the figures', () => {
     await startRound(host, 3)
     await done(students[0]!.act({ kind: 'stand' }))
     expect((await students[0]!.act({ kind: 'nonsense' })).ok).toBe(false)
-    const now = await figures(),
-      more = (name: string): number => now.of(name) - before.of(name)
+    const now = await figures()
+    const more = (name: string): number => now.of(name) - before.of(name)
     expect([
       more('netsplit_classes'),
       more('netsplit_students'),
@@ -111,8 +111,8 @@ describe('whether it lives, and may be given work', () => {
     operationRoutes(web, new Classes(memory, { now: () => 0, dropMs: 1 }), memory, 'a-token-of-the-test')
     const http = web.listen(0, '127.0.0.1')
     await once(http, 'listening')
-    const address = http.address(),
-      url = `http://127.0.0.1:${typeof address === 'object' && address !== null ? address.port : 0}`
+    const address = http.address()
+    const url = `http://127.0.0.1:${typeof address === 'object' && address !== null ? address.port : 0}`
     const status = async (path: string, authorization = ''): Promise<number> =>
       (await fetch(url + path, { headers: { authorization } })).status
     expect([await status('/healthz'), await status('/readyz')]).toEqual([200, 503])

@@ -39,8 +39,8 @@ test('[PROXY-3] a changed Host is named, to the asker and once to the journal; X
   // The cases above have been told already.
   await served.stop()
   served = await serve({ basePath: '/cs/netsplit' })
-  const warn = vi.spyOn(journal, 'warn').mockImplementation(() => {}),
-    headers = { host: 'inner:2567', origin: 'https://school.example' }
+  const warn = vi.spyOn(journal, 'warn').mockImplementation(() => {})
+  const headers = { host: 'inner:2567', origin: 'https://school.example' }
   for (let n = 0; n < 2; n++) expect(await open(headers)).toMatch(/^403 .*school\.example.*inner:2567.*proxy.*Host/)
   expect(warn.mock.calls).toEqual([[{}, expect.stringContaining('change the Host header')]])
   warn.mockRestore()
@@ -64,8 +64,8 @@ test.each([
 test('[PROXY-4] below BASE_PATH a class is joined and pages find their files, with the path taken off or not', async () => {
   expect((await classOf(`${served.url}/cs/netsplit`, 1)).students).toHaveLength(1)
   for (const path of ['/cs/netsplit', '/cs/netsplit?code=ABC234', '/cs/netsplit/replay/x/', '/replay/x']) {
-    const html = await (await fetch(served.url + path)).text(),
-      files = [...html.matchAll(/(?:src|href)="(?!data:)([^"]*)"/g)].map(found => found[1] ?? '')
+    const html = await (await fetch(served.url + path)).text()
+    const files = [...html.matchAll(/(?:src|href)="(?!data:)([^"]*)"/g)].map(found => found[1] ?? '')
     expect(files.filter(file => !file.startsWith('/cs/netsplit/'))).toEqual([])
     expect((await fetch(served.url + files[0])).headers.get('content-type')).toContain('javascript')
   }

@@ -116,9 +116,9 @@ describe('what is told of a recording', () => {
   })
 
   test('[ABOUT-4] of several keys the strongest counts, with or without their class, and too many are refused', async () => {
-    const foreign = `${other.opened.code}.${other.opened.secret}`,
-      seat = `${one.opened.code}.${one.tokens[0]!}`,
-      host = `${one.opened.code}.${one.opened.secret}`
+    const foreign = `${other.opened.code}.${other.opened.secret}`
+    const seat = `${one.opened.code}.${one.tokens[0]!}`
+    const host = `${one.opened.code}.${one.opened.secret}`
     expect((await about(served.url, one.recordings[0]!, foreign, seat)).body.viewer).toBe('student')
     expect((await about(served.url, one.recordings[0]!, foreign, host, seat)).body.viewer).toBe('instructor')
     expect((await about(served.url, one.recordings[0]!, one.tokens[0]!, one.co)).body.viewer).toBe('instructor')
@@ -150,8 +150,8 @@ describe('what is told of a recording', () => {
       ...ids,
     ]
     const names = ['Student 1', 'Student 2', 'Student 3', 'Student 4']
-    const toStranger = await allAnswers(served.url, one.recordings[0]!),
-      toStudent = await allAnswers(served.url, one.recordings[0]!, one.tokens[0]!)
+    const toStranger = await allAnswers(served.url, one.recordings[0]!)
+    const toStudent = await allAnswers(served.url, one.recordings[0]!, one.tokens[0]!)
     for (const hidden of [...secrets, ...names]) expect(toStranger).not.toContain(hidden)
     for (const hidden of [...secrets, ...names.slice(1)]) expect(toStudent).not.toContain(hidden)
     expect(toStudent).toContain('Student 1')

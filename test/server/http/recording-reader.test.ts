@@ -4,8 +4,8 @@ import { memoryStore } from '../store/memory.ts'
 
 test("[READ-1] recordings are read one at a time, and once for all who ask meanwhile; a failure is nobody else's", async () => {
   const asked: string[] = []
-  let reading = 0,
-    most = 0
+  let reading = 0
+  let most = 0
   const reader = new RecordingReader({
     ...memoryStore(),
     readRecording: async id => {
@@ -25,8 +25,8 @@ test("[READ-1] recordings are read one at a time, and once for all who ask meanw
 })
 
 test('[READ-2] whoever asks for one recording too many is told to come back', async () => {
-  const reader = new RecordingReader(memoryStore()),
-    first = Array.from({ length: 1_000 }, (_, n) => reader.read(`made up ${n}`))
+  const reader = new RecordingReader(memoryStore())
+  const first = Array.from({ length: 1_000 }, (_, n) => reader.read(`made up ${n}`))
   await expect(reader.read('one more')).rejects.toMatchObject({ code: 'overloaded' })
   await Promise.all(first)
   expect(await reader.read('one more')).toBeNull()

@@ -33,8 +33,9 @@ describe('how long a class is kept', () => {
   })
 
   test('[KEEP-1] the host is told the day on which it is deleted, and may move it by a year, or take it away', async () => {
-    const { code, secret } = await openAt(served.url),
-      daysTo = ({ body }: Answered<ClassKeeping>): number => Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)
+    const { code, secret } = await openAt(served.url)
+    const daysTo = ({ body }: Answered<ClassKeeping>): number =>
+      Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)
     expect((await ask<{ keepDays: number }>(served.url, '/api/privacy')).body).toEqual({
       keepDays: 12,
       keepWorkDays: 12,
@@ -65,13 +66,13 @@ describe('how long a class is kept', () => {
 
   test('[KEEP-5] a link to a round lasts as long as it says: the class is kept until then, and no shorter than its host chose', async () => {
     const {
-        opened: { code, secret },
-        recordings,
-      } = await playedClass(served.url, 1),
-      days = async (answer: Promise<Answered<ClassKeeping>>): Promise<[Keep, number]> => {
-        const { body } = await answer
-        return [body.keep, Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)]
-      }
+      opened: { code, secret },
+      recordings,
+    } = await playedClass(served.url, 1)
+    const days = async (answer: Promise<Answered<ClassKeeping>>): Promise<[Keep, number]> => {
+      const { body } = await answer
+      return [body.keep, Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)]
+    }
     for (const link of [30, 7])
       expect((await share(served.url, recordings[0]!, secret, { names: true, days: link })).status).toBe(201)
     expect(await days(keeping(served.url, code, secret))).toEqual(['usual', 30])
@@ -87,20 +88,20 @@ describe('how long a class is kept', () => {
     ['a day of their own', { keep: 'year', untilMs: 9e15 }],
     ['a text', '"year"'],
   ])('[KEEP-2] asked for with %s is refused', async (_name, body) => {
-    const { code, secret } = await openAt(served.url),
-      refused = await ask(served.url, `/api/classes/${code}/keeping`, {
-        keys: [secret],
-        method: 'PUT',
-        ...(body === undefined ? {} : { body }),
-      })
+    const { code, secret } = await openAt(served.url)
+    const refused = await ask(served.url, `/api/classes/${code}/keeping`, {
+      keys: [secret],
+      method: 'PUT',
+      ...(body === undefined ? {} : { body }),
+    })
     expect(refused.status).toBe(400)
     expect((await keeping(served.url, code, secret)).body.keep).toBe('usual')
   })
 })
 
 test('[KEEP-3] a server that starts deletes what was not used for long, and nothing else', async () => {
-  const store = memoryStore(),
-    now = Date.now()
+  const store = memoryStore()
+  const now = Date.now()
   for (const [id, days] of [
     ['AGED22', 31],
     ['FRESH2', 29],
@@ -118,8 +119,8 @@ test('[KEEP-3] a server that starts deletes what was not used for long, and noth
     if (id !== 'LEFT22') await store.closeClass(id, 1, now - days * DAY_MS)
   }
   await store.keepClass('KEPT22', now + DAY_MS)
-  const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true),
-    served = await serve({ store })
+  const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  const served = await serve({ store })
   written.mockRestore()
   // Nobody waits for it: the server serves meanwhile.
   await expect
@@ -131,15 +132,15 @@ test('[KEEP-3] a server that starts deletes what was not used for long, and noth
 })
 
 test('[KEEP-6] a class that is brought back several times at once is back, and nobody is told otherwise', async () => {
-  const store = memoryStore(),
-    secret = 'a secret of a host',
-    usedAtMs = Date.now() - 40 * DAY_MS
+  const store = memoryStore()
+  const secret = 'a secret of a host'
+  const usedAtMs = Date.now() - 40 * DAY_MS
   await store.createClass({ classId: 'AGED22', createdAtMs: usedAtMs, hostSecretHash: hashOf(secret), body: {} })
   await store.updateBody('AGED22', 1, {}, usedAtMs)
   await store.closeClass('AGED22', 1, usedAtMs)
   // All have found it in the bin before the first takes it out.
-  let waiting = 0,
-    go = (): void => {}
+  let waiting = 0
+  let go = (): void => {}
   const allHere = new Promise<void>(resolve => {
     go = resolve
   })
@@ -158,16 +159,16 @@ test('[KEEP-6] a class that is brought back several times at once is back, and n
 })
 
 test('[KEEP-4] a class that somebody is in is in use, though nothing changes; one that all have left is not', async () => {
-  const hourly = vi.spyOn(globalThis, 'setInterval'),
-    store = memoryStore(),
-    served = await serve({ store })
+  const hourly = vi.spyOn(globalThis, 'setInterval')
+  const store = memoryStore()
+  const served = await serve({ store })
   const sweep = hourly.mock.calls.find(([, everyMs]) => everyMs === 3_600_000)?.[0] as () => void
   hourly.mockRestore()
   const [stays, left] = [await classOf(served.url, 1), await classOf(served.url, 1)]
   for (const page of [left.host, ...left.students]) await page.leave()
   const usedAtMs = async (code: string): Promise<number> => (await store.readKeeping(code))?.usedAtMs ?? 0
-  const before = await usedAtMs(left.opened.code),
-    from = Date.now()
+  const before = await usedAtMs(left.opened.code)
+  const from = Date.now()
   await new Promise(wake => {
     setTimeout(wake, 20)
   })
@@ -236,8 +237,8 @@ describe('who may delete a class', () => {
   })
 
   test('[ERASE-2] not while a round is played; after it the class is gone for everybody, with its rounds and links, and its lines end', async () => {
-    const { opened, host, students, recordings, tokens } = other,
-      link = (await share(served.url, recordings[0]!, opened.secret)).body
+    const { opened, host, students, recordings, tokens } = other
+    const link = (await share(served.url, recordings[0]!, opened.secret)).body
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos: false }))
     for (const path of [opened.code, `${opened.code}/names`]) {
@@ -340,8 +341,10 @@ describe('names that are taken out of a class', () => {
     // Once more changes nothing, and the host can still delete the rest.
     expect((await erase(served.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
     await served.running.close()
-    const db = new DatabaseSync(join(served.folder, 'netsplit.sqlite')),
-      rows = ['classes', 'records', 'recordings', 'shares'].flatMap(table => db.prepare(`SELECT * FROM ${table}`).all())
+    const db = new DatabaseSync(join(served.folder, 'netsplit.sqlite'))
+    const rows = ['classes', 'records', 'recordings', 'shares'].flatMap(table =>
+      db.prepare(`SELECT * FROM ${table}`).all(),
+    )
     db.close()
     expect(rows.length).toBeGreaterThan(10)
     const facts = rows.flatMap(row => (row['facts'] instanceof Uint8Array ? [gunzipSync(row['facts']).toString()] : []))

@@ -26,8 +26,8 @@ describe('links to recordings, killed', () => {
       co,
       tokens,
     } = await playedClass(first.url, 2)
-    const kept = (await share(first.url, id, opened.secret)).body,
-      revoked = (await share(first.url, id, co)).body
+    const kept = (await share(first.url, id, opened.secret)).body
+    const revoked = (await share(first.url, id, co)).body
     expect(
       (await ask(first.url, `/api/recordings/${id}/shares/${revoked.id}`, { keys: [co], method: 'DELETE' })).status,
     ).toBe(204)

@@ -54,11 +54,11 @@ describe('a link to a recording', () => {
 
   test('[SHARE-2] with names tells all of them to everybody, without names none to anybody, whatever key is shown', async () => {
     const [id] = one.recordings as [string]
-    const withNames = (await share(served.url, id, one.co, { names: true, days: 1 })).body,
-      without = (await share(served.url, id, one.co, { names: false, days: 1 })).body
+    const withNames = (await share(served.url, id, one.co, { names: true, days: 1 })).body
+    const without = (await share(served.url, id, one.co, { names: false, days: 1 })).body
     for (const keys of [[], [one.tokens[0]!], [other.tokens[0]!], [one.opened.secret], ['guess']]) {
-      const named = await about(served.url, withNames.id, ...keys),
-        bare = await about(served.url, without.id, ...keys)
+      const named = await about(served.url, withNames.id, ...keys)
+      const bare = await about(served.url, without.id, ...keys)
       expect([named.body.viewer, ...namesIn(named)]).toEqual(['link with names', 'Student 1', 'Student 3', null])
       expect([bare.body.viewer, ...namesIn(bare)]).toEqual(['anyone', null, null, null])
       for (const [told, { id: own }] of [
@@ -73,8 +73,8 @@ describe('a link to a recording', () => {
 
   test("[SHARE-3] leads no further: the recording's own id, other recordings and links, keys, tokens and hashes are in no answer through it", async () => {
     const [id] = one.recordings as [string]
-    const withNames = (await share(served.url, id, one.co)).body,
-      without = (await share(served.url, id, one.co, { names: false, days: 7 })).body
+    const withNames = (await share(served.url, id, one.co)).body
+    const without = (await share(served.url, id, one.co, { names: false, days: 7 })).body
     const ids = one.tokens.map(token => token.split('.')[0]!)
     const secrets = [
       ...one.recordings,
@@ -90,8 +90,8 @@ describe('a link to a recording', () => {
       ...ids,
     ]
     for (const keys of [[], [one.tokens[0]!], [one.opened.secret]]) {
-      const named = await allAnswers(served.url, withNames.id, ...keys),
-        bare = await allAnswers(served.url, without.id, ...keys)
+      const named = await allAnswers(served.url, withNames.id, ...keys)
+      const bare = await allAnswers(served.url, without.id, ...keys)
       for (const hidden of [...secrets, without.id, 'Student 2', 'Student 4']) expect(named).not.toContain(hidden)
       for (const hidden of [...secrets, withNames.id, 'Student']) expect(bare).not.toContain(hidden)
       expect(named).toContain('Student 1')
@@ -147,8 +147,8 @@ describe('a link to a recording', () => {
 
   test('[SHARE-5] ends when its days are over and says so, is listed no more, and another one lives on', async () => {
     const [id] = other.recordings as [string]
-    const short = (await share(served.url, id, other.opened.secret, { names: true, days: 1 })).body,
-      long = (await share(served.url, id, other.opened.secret, { names: true, days: 30 })).body
+    const short = (await share(served.url, id, other.opened.secret, { names: true, days: 1 })).body
+    const long = (await share(served.url, id, other.opened.secret, { names: true, days: 30 })).body
     nowMs += DAY_MS - 1
     expect((await about(served.url, short.id)).status).toBe(200)
     nowMs += 1

@@ -35,8 +35,8 @@ afterEach(() => {
 
 /** A line, and its other end. */
 async function line(): Promise<{ near: Socket; far: Socket }> {
-  const met = once(server, 'connection'),
-    near = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {})
+  const met = once(server, 'connection')
+  const near = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {})
   lines.push(near)
   return { near, far: (await met)[0] as Socket }
 }

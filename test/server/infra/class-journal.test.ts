@@ -5,21 +5,21 @@ import { afterAll, expect, test } from 'vitest'
 import { done, joinAt, openAt, startRound, until } from '../harness/classroom.ts'
 import { Programs } from '../harness/program.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-journal-')),
-  programs = new Programs(folder)
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-journal-'))
+const programs = new Programs(folder)
 afterAll(() => {
   programs.killAll()
   rmSync(folder, { recursive: true, force: true })
 })
 
 test('[OPS-5] a whole class in the journal, with its seats: no key, no token, no recording and no name', async () => {
-  const program = await programs.serve({ LOG_LEVEL: 'debug' }),
-    { url } = program
-  const { code, secret } = await openAt(url, 'Lamport and friends'),
-    host = await joinAt(url, code, { role: 'host', secret })
+  const program = await programs.serve({ LOG_LEVEL: 'debug' })
+  const { url } = program
+  const { code, secret } = await openAt(url, 'Lamport and friends')
+  const host = await joinAt(url, code, { role: 'host', secret })
   const { links } = await host.first('hostWelcome')
-  const ada = await joinAt(url, code, { role: 'student', name: 'Ada Lovelace' }),
-    { token } = await ada.first('welcome')
+  const ada = await joinAt(url, code, { role: 'student', name: 'Ada Lovelace' })
+  const { token } = await ada.first('welcome')
   await startRound(host, 3)
   await done(host.command({ kind: 'bot', student: (await ada.first('welcome')).student, on: true }))
   // What goes wrong with a key in it is what gets into logs.

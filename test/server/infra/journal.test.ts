@@ -30,9 +30,9 @@ describe('the journal', () => {
   })
 
   test('no key, token or recording gets into it, in whatever it is wrapped', () => {
-    const secret = newSecret(),
-      { token } = newSeatToken(),
-      password = 'hunter2'
+    const secret = newSecret()
+    const { token } = newSeatToken()
+    const password = 'hunter2'
     const error = Object.assign(new Error(`There is a recording ${secret} already`), {
       body: { name: 'Ada' },
       cause: token,

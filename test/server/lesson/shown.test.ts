@@ -6,11 +6,11 @@ import { ask } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('[SESSION-14] what is shown and where the session stands are the same for all, also after a restart; students hear nothing of the plan', async () => {
-  const store = memoryStore(),
-    first = await serve({ store: { ...store, close: () => Promise.resolve() } }),
-    { opened, host, students } = await classOf(first.url, 1),
-    { code, secret } = opened,
-    co = (await host.first('hostWelcome')).links?.co ?? ''
+  const store = memoryStore()
+  const first = await serve({ store: { ...store, close: () => Promise.resolve() } })
+  const { opened, host, students } = await classOf(first.url, 1)
+  const { code, secret } = opened
+  const co = (await host.first('hostWelcome')).links?.co ?? ''
   await done(host.command({ kind: 'session', plan: readyPlans.lesson }))
   await done(host.command({ kind: 'session-go', step: 2, cue: 0 }))
   await host.first('plan', ({ plan }) => plan?.steps.length === 1)
@@ -23,8 +23,8 @@ test('[SESSION-14] what is shown and where the session stands are the same for a
   expect(students[0]?.all('session')).toEqual([])
   await first.stop()
 
-  const second = await serve({ store }),
-    helper = await joinAt(second.url, code, { role: 'host', secret: co })
+  const second = await serve({ store })
+  const helper = await joinAt(second.url, code, { role: 'host', secret: co })
   expect((await helper.first('session')).running).toEqual(running)
   expect((await ask<WallView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.shown).toMatchObject({
     slide: { kind: 'sheet', sheet: 'partition-table', minutes: 5 },

@@ -5,10 +5,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { survive } from './kills.ts'
 import { Programs } from '../harness/program.ts'
 
-const KILLS = 100,
-  SERVING_MS_MAX = 3_000
+const KILLS = 100
+const SERVING_MS_MAX = 3_000
 
-let folder: string, programs: Programs
+let folder: string
+let programs: Programs
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-kills-'))
   programs = new Programs(folder)
@@ -28,8 +29,8 @@ function draws(): (most: number) => number {
 }
 
 test(`[KILLS-1] ${KILLS} SIGKILLs: no acknowledged click is lost or done twice, nobody loses their seat, and it serves again within three seconds`, async () => {
-  const { servingMs, backMs, ...result } = await survive(programs, KILLS, draws()),
-    most = (times: readonly number[]): number => Math.round(Math.max(...times))
+  const { servingMs, backMs, ...result } = await survive(programs, KILLS, draws())
+  const most = (times: readonly number[]): number => Math.round(Math.max(...times))
   const median = (times: readonly number[]): number =>
     Math.round(times.toSorted((a, b) => a - b)[times.length >> 1] ?? NaN)
   console.log(

@@ -12,13 +12,13 @@ import type { Programs } from '../harness/program.ts'
  * own, so that every one can be found again in the recordings.
  */
 
-const STUDENTS = 6,
-  CLUSTER_SIZE = 3
+const STUDENTS = 6
+const CLUSTER_SIZE = 3
 /** A value that was never sent before, for each click. */
 const FIRST_VALUE = 20_000
 /** How long the server is left alone at the most, in ms, and how often it is killed before anybody is back. */
-const LEFT_ALONE_MS = 1_200,
-  EARLY_PERCENT = 15
+const LEFT_ALONE_MS = 1_200
+const EARLY_PERCENT = 15
 
 /**
  * What came of it. `lost`, `twice`: values that were acknowledged and are in no recording, and such as are there more
@@ -109,9 +109,9 @@ export class Clicker {
 
 /** Kills the server `kills` times. `draw`: whole numbers from 0, below what it is given, from a seed. */
 export async function survive(programs: Programs, kills: number, draw: (most: number) => number): Promise<Survived> {
-  let value = FIRST_VALUE,
-    opened: OpenedClass | null = null,
-    rounds = 0
+  let value = FIRST_VALUE
+  let opened: OpenedClass | null = null
+  let rounds = 0
   const students = Array.from({ length: STUDENTS }, (_, n) => new Clicker(`Student ${n + 1}`, () => ++value))
   const result: Survived = {
     kills,
@@ -177,8 +177,8 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
     result.servingMs.push(performance.now() - beganMs)
     const host = await comeBack(program.url)
     result.backMs.push(performance.now() - beganMs)
-    const now = seatsIn(host),
-      inRound = host.lobby.phase === 'round'
+    const now = seatsIn(host)
+    const inRound = host.lobby.phase === 'round'
     if (inRound && seats !== null && seats !== now) result.moved.push(`before kill ${kill + 1}: ${seats}, then ${now}`)
     const commands: HostCommand[] = [
       {
@@ -223,8 +223,8 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
   }
 
   // Once more, to the end: every acknowledged value is in one recording, once.
-  const last = await programs.serve(),
-    host = await comeBack(last.url)
+  const last = await programs.serve()
+  const host = await comeBack(last.url)
   if ((host.lobby.phase as string) === 'round') await done(host.command({ kind: 'end' }))
   await until('the debrief', () => (host.lobby.phase as string) === 'debrief')
   await host.first('recordings')

@@ -35,9 +35,9 @@ export function judgeOwnership(journals: readonly string[]): Ownership {
     .filter(({ server }) => server !== undefined)
     .toSorted((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0))
   const held = new Map<string, { server: string; epoch: number }>()
-  const firstMs = Date.parse(lines[0]?.time ?? ''),
-    events: { atMs: number; holding: Holding }[] = [],
-    broken: string[] = []
+  const firstMs = Date.parse(lines[0]?.time ?? '')
+  const events: { atMs: number; holding: Holding }[] = []
+  const broken: string[] = []
   let moves = 0
   for (const { time, server = '', class: lock, epoch = 0, untilMs = 0 } of lines) {
     const atMs = Date.parse(time) - firstMs

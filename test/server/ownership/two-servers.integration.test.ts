@@ -15,7 +15,9 @@ import { surviveTwo } from './two-servers.ts'
 const BACK_MS_MAX = 10_000
 
 describe.skipIf(needs('postgres'))('two servers on one database', () => {
-  let database: DatabaseServer, folder: string, programs: Programs
+  let database: DatabaseServer
+  let folder: string
+  let programs: Programs
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'netsplit-two-'))
     programs = new Programs(folder)

@@ -6,10 +6,12 @@ import { DatabaseServer } from '../store/database.ts'
 import { Programs } from '../harness/program.ts'
 import { surviveTwo } from './two-servers.ts'
 
-const KILLS = 20,
-  BACK_MS_MAX = 10_000
+const KILLS = 20
+const BACK_MS_MAX = 10_000
 
-let database: DatabaseServer, folder: string, programs: Programs
+let database: DatabaseServer
+let folder: string
+let programs: Programs
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-two-'))
   programs = new Programs(folder)

@@ -16,12 +16,12 @@ import type { Program, Programs } from '../harness/program.ts'
  * its own, so that it can be found again.
  */
 
-const CLASSES = 3,
-  STUDENTS = 3,
-  CLUSTER_SIZE = 3
+const CLASSES = 3
+const STUDENTS = 3
+const CLUSTER_SIZE = 3
 /** Every so many times a server stands still instead, for so long: longer than its lease. */
-const STILL_EVERY = 4,
-  STILL_MS = 9_000
+const STILL_EVERY = 4
+const STILL_MS = 9_000
 /** A health check takes a server that does not answer out of the proxy's list after so long. */
 const NOTICED_MS = 1_000
 const FIRST_VALUE = 20_000
@@ -63,8 +63,8 @@ export async function surviveTwo(
   draw: (most: number) => number,
 ): Promise<SurvivedTwo> {
   const env = { DATABASE_URL: databaseUrl, LOG_LEVEL: 'debug' }
-  const address = new Address(),
-    journals: Program[] = []
+  const address = new Address()
+  const journals: Program[] = []
   const run = async (): Promise<Program & { url: string }> => {
     const program = await programs.serve(env)
     journals.push(program)
@@ -102,10 +102,10 @@ export async function surviveTwo(
     await new Promise(wake => {
       setTimeout(wake, 500 + draw(1_500))
     })
-    const at = kill % 2,
-      victim = servers[at]!,
-      other = servers[1 - at]!,
-      standsStill = kill % STILL_EVERY === STILL_EVERY - 1
+    const at = kill % 2
+    const victim = servers[at]!
+    const other = servers[1 - at]!
+    const standsStill = kill % STILL_EVERY === STILL_EVERY - 1
     const beganMs = performance.now()
     victim.child.kill(standsStill ? 'SIGSTOP' : 'SIGKILL')
     if (standsStill)
@@ -129,8 +129,8 @@ export async function surviveTwo(
   }
 
   // To the end: every acknowledged value is in one recording, once.
-  const found = new Map<number, number>(),
-    damaged: string[] = []
+  const found = new Map<number, number>()
+  const damaged: string[] = []
   for (const { host } of rooms) {
     if (host === null) continue
     await done(host.command({ kind: 'end' }))

@@ -66,10 +66,10 @@ describe('a date is', () => {
 test('[CLOCK-3] no clock that is wrong on one day gets ahead of what is sure, nor is a right one doubted after it', () => {
   fc.assert(
     fc.property(fc.integer({ min: -500 * 24, max: 500 * 24 }), fc.integer({ min: 1, max: 24 }), (hours, looks) => {
-      const before = runs(1_000, 1_040),
-        wrong = runs(1_040, 1_041)
-          .slice(0, looks)
-          .map(day => day + hours / 24)
+      const before = runs(1_000, 1_040)
+      const wrong = runs(1_040, 1_041)
+        .slice(0, looks)
+        .map(day => day + hours / 24)
       expect(after([...before, ...wrong]).dates.sureMs).toBeLessThanOrEqual(1_040 * DAY_MS)
       expect(after([...before, ...wrong, 1_040.5]).doubted).not.toContain(1_040.5)
     }),
@@ -77,8 +77,8 @@ test('[CLOCK-3] no clock that is wrong on one day gets ahead of what is sure, no
 })
 
 test('[CLOCK-4] a clock that goes back while the server runs is doubted at once, and what is written meanwhile is not too old', async () => {
-  const store = memoryStore(),
-    ranMs = Date.UTC(2026, 9, 8)
+  const store = memoryStore()
+  const ranMs = Date.UTC(2026, 9, 8)
   let nowMs = ranMs
   const clock = new WallClock(store, () => nowMs)
   await clock.look()

@@ -48,8 +48,8 @@ describe('a server that starts with a wrong date', () => {
 
   /** One class that is open, and one that is over. */
   async function twoClasses(url: string): Promise<OpenedClass[]> {
-    const opened = [await openAt(url), await openAt(url)] as const,
-      host = await joinAt(url, opened[1].code, { role: 'host', secret: opened[1].secret })
+    const opened = [await openAt(url), await openAt(url)] as const
+    const host = await joinAt(url, opened[1].code, { role: 'host', secret: opened[1].secret })
     await done(host.command({ kind: 'close' }))
     return [...opened]
   }
@@ -57,8 +57,8 @@ describe('a server that starts with a wrong date', () => {
   const found = (url: string, opened: readonly OpenedClass[]): Promise<unknown[][]> =>
     Promise.all(
       opened.map(async ({ code, secret }) => {
-        const { phase } = (await ask<ClassGlance>(url, `/api/classes/${code}`)).body,
-          { named, doubt } = (await ask<ClassKeeping>(url, `/api/classes/${code}/keeping`, { keys: [secret] })).body
+        const { phase } = (await ask<ClassGlance>(url, `/api/classes/${code}`)).body
+        const { named, doubt } = (await ask<ClassKeeping>(url, `/api/classes/${code}/keeping`, { keys: [secret] })).body
         return [phase, named, typeof doubt?.saysMs]
       }),
     )
@@ -72,8 +72,8 @@ describe('a server that starts with a wrong date', () => {
       child.kill('SIGTERM')
       await exited
     }
-    const first = await programs.serve(),
-      opened = await twoClasses(first.url)
+    const first = await programs.serve()
+    const opened = await twoClasses(first.url)
     await stop(first)
     for (const days of [400, -40]) {
       const server = await serveAhead(days)
@@ -90,9 +90,9 @@ describe('a server that starts with a wrong date', () => {
 
   test('[CLOCK-13] by 40 or 400 days, ahead or back, one after the other, loses no class', async () => {
     let days = 0
-    const start = (): Promise<Served> => serve({ folder, wallMs: () => Date.now() + days * DAY_MS }),
-      first = await start(),
-      opened = await twoClasses(first.url)
+    const start = (): Promise<Served> => serve({ folder, wallMs: () => Date.now() + days * DAY_MS })
+    const first = await start()
+    const opened = await twoClasses(first.url)
     await first.stop()
     for (days of [40, 400, -40, -400]) {
       const served = await start()
@@ -215,8 +215,8 @@ describe('what is deleted by date', () => {
   })
 
   test('[CLOCK-14] no link and no year that was chosen ends sooner because a clock was believed that was years behind', async () => {
-    const linkMs = startMs + 200 * DAY_MS,
-      yearMs = startMs + 365 * DAY_MS
+    const linkMs = startMs + 200 * DAY_MS
+    const yearMs = startMs + 365 * DAY_MS
     await store.createClass({ classId: 'KEPT22', createdAtMs: startMs, hostSecretHash: 'hash', body: {} })
     await store.createRecording({ recordingId: 'R', classId: 'KEPT22', round: 1, cluster: 0, header: {} }, 1)
     await store.closeClass('KEPT22', 1, startMs)
@@ -258,8 +258,8 @@ test.each([30, 1])(
   '[CLOCK-17] a class stays open when a server starts once with a date that is ahead by days, and ends by the right one (KEEP_DAYS=%i)',
   async keepDays => {
     const store = memoryStore()
-    let days = 0,
-      sweeps = 0
+    let days = 0
+    let sweeps = 0
     const options = {
       keepDays,
       wallMs: () => Date.now() + days * DAY_MS,
@@ -275,8 +275,8 @@ test.each([30, 1])(
       },
     }
     let served = await serve(options)
-    const { code } = await openAt(served.url),
-      isOpen: boolean[] = []
+    const { code } = await openAt(served.url)
+    const isOpen: boolean[] = []
     await store.updateBody(code, 1, (await store.readClass(code))?.body ?? null, Date.now())
     for (days of [5, 1, 2, 3]) {
       await served.stop()
@@ -295,13 +295,13 @@ test('[CLOCK-12] whoever opened a class brings it back with its names and rounds
   let aheadMs = 0
   const options = { store: { ...store, close: async () => {} }, wallMs: () => Date.now() + aheadMs }
   let served = await serve(options)
-  const { opened, host, recordings, co, tokens } = await playedClass(served.url, 2),
-    [id = ''] = recordings
+  const { opened, host, recordings, co, tokens } = await playedClass(served.url, 2)
+  const [id = ''] = recordings
   await done(host.command({ kind: 'close' }))
   await until('the line to end', () => host.closed)
-  const keeping = `/api/classes/${opened.code}/keeping`,
-    back = (...keys: string[]) =>
-      ask<ClassKeeping>(served.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })
+  const keeping = `/api/classes/${opened.code}/keeping`
+  const back = (...keys: string[]) =>
+    ask<ClassKeeping>(served.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })
   // A lesson a week, with other classes.
   for (const day of [7, 14, 21, 28, 35]) {
     await served.stop()

@@ -8,18 +8,18 @@ test('[DEBRIEF-1] after a restart cockpit, wall and student are told what broke,
   let served = await serve({ store })
   onTestFinished(() => served.stop())
   const {
-      opened: { code, secret },
-      host,
-      students,
-    } = await classOf(served.url, 1),
-    ana = students[0]!
+    opened: { code, secret },
+    host,
+    students,
+  } = await classOf(served.url, 1)
+  const ana = students[0]!
   await startRound(host, 5, false, { level: 'L2' })
   await done(ana.act({ kind: 'stand' }))
   await done(ana.act({ kind: 'lead' }))
   await until('the breach', () => factsOf(host, 0).some(({ kind }) => kind === 'breached'))
   await done(host.command({ kind: 'end' }))
-  const score = await ana.first('score'),
-    { token } = await ana.first('welcome')
+  const score = await ana.first('score')
+  const { token } = await ana.first('welcome')
   await done(host.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5 }))
   const textOf = async (encoding: string): Promise<string> => {
     const { recordings } = await host.first('recordings')
@@ -31,11 +31,11 @@ test('[DEBRIEF-1] after a restart cockpit, wall and student are told what broke,
   await served.stop()
 
   served = await serve({ store })
-  const back = await joinAt(served.url, code, { role: 'student', name: 'Ana', token }),
-    cockpit = await joinAt(served.url, code, { role: 'host', secret })
+  const back = await joinAt(served.url, code, { role: 'student', name: 'Ana', token })
+  const cockpit = await joinAt(served.url, code, { role: 'host', secret })
   await until('the end of the reading', () => cockpit.lobby.phase === 'debrief' && cockpit.lobby.readback !== 'reading')
-  const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${secret}` } }),
-    wall = (await answer.json()) as WallView
+  const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${secret}` } })
+  const wall = (await answer.json()) as WallView
   expect(wall.clusters[0]?.broken.map(({ claim }) => claim)).toContain('quorum-to-lead')
   expect([wall.scenario, (await cockpit.first('cockpit')).scenario]).toEqual(['election', 'election'])
   expect(factsOf(cockpit, 0)).toEqual(factsOf(host, 0))

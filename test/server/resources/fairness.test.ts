@@ -7,9 +7,15 @@ import { whoGivesWay } from '#server/ownership/giving-way.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('[QUOTA-2] plans have a quota by class and by network, which leaves each class its first MB and its play', () => {
-  const limits = diskLimits(),
-    record = (input: object) => ({ round: 1, cluster: 0, author: null, clientSeq: null, body: { t: 'input', input } }),
-    halfMb = record({ kind: 'plan', id: 'p'.repeat(500_000) })
+  const limits = diskLimits()
+  const record = (input: object) => ({
+    round: 1,
+    cluster: 0,
+    author: null,
+    clientSeq: null,
+    body: { t: 'input', input },
+  })
+  const halfMb = record({ kind: 'plan', id: 'p'.repeat(500_000) })
   const admittedMb = (network: string): number => {
     const quota = new DiskQuota(limits, { low() {}, exceeded() {} })
     let mb = 0
@@ -21,11 +27,11 @@ test('[QUOTA-2] plans have a quota by class and by network, which leaves each cl
 })
 
 test('[PLACE-1] on a full server an idle class gives way, then the largest network, and no lesson to its neighbour', () => {
-  const lesson = { network: 'school', isIdle: false, isAskedFor: false, hasPlayed: true, students: 40 },
-    over = { ...lesson, isIdle: true, students: 0 },
-    unplayed = { ...over, hasPlayed: false },
-    heldOpen = { ...unplayed, isIdle: false },
-    greedy = { ...lesson, network: 'greedy' }
+  const lesson = { network: 'school', isIdle: false, isAskedFor: false, hasPlayed: true, students: 40 }
+  const over = { ...lesson, isIdle: true, students: 0 }
+  const unplayed = { ...over, hasPlayed: false }
+  const heldOpen = { ...unplayed, isIdle: false }
+  const greedy = { ...lesson, network: 'greedy' }
   expect(whoGivesWay([lesson, heldOpen, over, unplayed], 'school')).toBe(unplayed)
   expect(whoGivesWay([lesson, heldOpen, over], 'school')).toBe(over)
   expect(whoGivesWay([lesson, heldOpen], 'school')).toBe(heldOpen)
@@ -35,19 +41,19 @@ test('[PLACE-1] on a full server an idle class gives way, then the largest netwo
 })
 
 test('[PLACE-2] a class that is asked for gives way only within the largest network, and after those that are not', () => {
-  const knockedAt = { network: 'school', isIdle: true, isAskedFor: true, hasPlayed: false, students: 0 },
-    forgotten = { ...knockedAt, isAskedFor: false, hasPlayed: true },
-    polled = { ...knockedAt, network: 'greedy', hasPlayed: true },
-    heldOpen = { ...polled, isIdle: false }
+  const knockedAt = { network: 'school', isIdle: true, isAskedFor: true, hasPlayed: false, students: 0 }
+  const forgotten = { ...knockedAt, isAskedFor: false, hasPlayed: true }
+  const polled = { ...knockedAt, network: 'greedy', hasPlayed: true }
+  const heldOpen = { ...polled, isIdle: false }
   expect(whoGivesWay([knockedAt, polled, polled, forgotten], 'greedy')).toBe(forgotten)
   expect(whoGivesWay([knockedAt, heldOpen, polled], 'greedy')).toBe(polled)
   expect(whoGivesWay([knockedAt, heldOpen, heldOpen], 'greedy')).toBeNull()
 })
 
 test('[READ-3] a download is read once for all, not for who hung up, and a class that holds much holds up no other', async () => {
-  const read: string[] = [],
-    slow = new PassThrough(),
-    gone = new PassThrough()
+  const read: string[] = []
+  const slow = new PassThrough()
+  const gone = new PassThrough()
   const readFacts = async (id: string): Promise<Uint8Array> => {
     read.push(id)
     return new Uint8Array(10)

@@ -17,11 +17,11 @@ test('[DEBRIEF-2] a round that nobody ended can be replayed once its class is cl
   await store.closeClass(opened.code, (await store.claim(opened.code)).ownerEpoch, Date.now())
 
   served = await serve({ store })
-  const keys = [opened.secret],
-    { rounds } = (await ask<PlayedRounds>(served.url, `/api/classes/${opened.code}/recordings`, { keys })).body
+  const keys = [opened.secret]
+  const { rounds } = (await ask<PlayedRounds>(served.url, `/api/classes/${opened.code}/recordings`, { keys })).body
   expect(rounds).toHaveLength(1)
-  const { text } = await ask(served.url, `/api/recordings/${rounds[0]?.clusters[0]?.id}`, { keys }),
-    replayed = replay(playableIn(text)!)
+  const { text } = await ask(served.url, `/api/recordings/${rounds[0]?.clusters[0]?.id}`, { keys })
+  const replayed = replay(playableIn(text)!)
   expect(replayed).toMatchObject({ digestOk: true, damage: null })
   expect(replayed.facts.map(({ kind }) => kind)).toContain('sent')
 })

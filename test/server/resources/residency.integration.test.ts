@@ -19,11 +19,11 @@ const BUDGET_BYTES = 10_000_000
 /** A class whose round has some facts and runs, on a clock that the test moves. */
 async function playing(disk = diskLimits()) {
   let nowMs = 0
-  const memory = new MemoryBudget(BUDGET_BYTES),
-    parts = { memory, disk, now: () => nowMs, dropMs: 10_000 },
-    session = await sessionOf(parts),
-    host = await Visitor.host(session),
-    ana = await Visitor.student(session, 'Ana')
+  const memory = new MemoryBudget(BUDGET_BYTES)
+  const parts = { memory, disk, now: () => nowMs, dropMs: 10_000 }
+  const session = await sessionOf(parts)
+  const host = await Visitor.host(session)
+  const ana = await Visitor.student(session, 'Ana')
   onTestFinished(() => session.dispose())
   await host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 })
   await host.command({ kind: 'brief' })
@@ -62,8 +62,8 @@ function tenant(network: string, heapBytes: number, isInUse = true): Tenant {
 const factsIn = ({ round }: ClassSession) => [...round!.clusters[0]!.facts]
 
 test('[MEMORY-1] a round outlasts a minute without wifi; a deserted one leaves the memory, and comes back paused', async () => {
-  const { session, host, ana, memory, pass } = await playing(),
-    shown = factsIn(session)
+  const { session, host, ana, memory, pass } = await playing()
+  const shown = factsIn(session)
   host.leave()
   pass(2 * DESERTED_MS)
   ana.leave()
@@ -81,8 +81,8 @@ test('[MEMORY-1] a round outlasts a minute without wifi; a deserted one leaves t
 test('[MEMORY-2] a round that is over leaves the memory; its scores stay, and a cockpit has it read again', async () => {
   const { session, ana, pass, end } = await playing()
   await end()
-  const wall = wallOf(session).clusters,
-    facts = factsIn(session)
+  const wall = wallOf(session).clusters
+  const facts = factsIn(session)
   const clustersInHeap = queryObjects(Cluster, { format: 'count' })
   pass(LINGER_MS)
   expect(queryObjects(Cluster, { format: 'count' })).toBeLessThan(clustersInHeap)
@@ -96,14 +96,14 @@ test('[MEMORY-2] a round that is over leaves the memory; its scores stay, and a 
 })
 
 test('[MEMORY-3] the network that has the most gives way: what nobody misses first, then its largest round', () => {
-  const memory = new MemoryBudget(100),
-    all = [
-      tenant('school', 45),
-      tenant('school', 2, false),
-      tenant('greedy', 30),
-      tenant('greedy', 40),
-      tenant('greedy', 5, false),
-    ]
+  const memory = new MemoryBudget(100)
+  const all = [
+    tenant('school', 45),
+    tenant('school', 2, false),
+    tenant('greedy', 30),
+    tenant('greedy', 40),
+    tenant('greedy', 5, false),
+  ]
   for (const one of all) memory.add(one)
   memory.look()
   expect(all.map(({ heapBytes }) => heapBytes)).toEqual([45, 2, 30, 0, 0])
@@ -112,8 +112,8 @@ test('[MEMORY-3] the network that has the most gives way: what nobody misses fir
 test.each(['waits', 'is ended'])(
   '[MEMORY-4] a round without room says so, %s, and is back when there is some',
   async how => {
-    const { session, host, memory, pass } = await playing(),
-      other = tenant('other', BUDGET_BYTES)
+    const { session, host, memory, pass } = await playing()
+    const other = tenant('other', BUDGET_BYTES)
     session.residency.evict()
     memory.add(other)
     pass(1)
@@ -131,9 +131,9 @@ test('[MEMORY-5] a start reads no log; a round is read in parts, says so, and ou
   const { session, host, pass, end, restart } = await playing()
   for (let n = 0; n < RECORDS_READ; n++) await host.command({ kind: 'speed', speed: 1 })
   await end()
-  const read = vi.spyOn(session.store, 'read'),
-    facts = factsIn(session),
-    again = await restart()
+  const read = vi.spyOn(session.store, 'read')
+  const facts = factsIn(session)
+  const again = await restart()
   expect(read).not.toHaveBeenCalled()
   read.mockRejectedValueOnce(refusals.overloaded())
   expect(wallOf(again).readback).toBe('reading')

@@ -10,8 +10,8 @@ function paceAt(speed: number): Pace {
 }
 
 test('what was sent 20 ms late arrives 19.5 ms late, and the world waits just before it', () => {
-  const delays = new ArrivalDelays(),
-    pace = paceAt(1)
+  const delays = new ArrivalDelays()
+  const pace = paceAt(1)
   delays.add(20, [500])
   expect(delays.wallAt(499, pace)).toBe(1_499)
   expect(delays.wallAt(500, pace)).toBe(1_519.5)
@@ -23,15 +23,15 @@ test('what was sent 20 ms late arrives 19.5 ms late, and the world waits just be
 })
 
 test('what was sent in time is not held', () => {
-  const delays = new ArrivalDelays(),
-    pace = paceAt(1)
+  const delays = new ArrivalDelays()
+  const pace = paceAt(1)
   delays.add(0.5, [500])
   expect(delays.limit(500, 1_500, pace)).toBe(500)
 })
 
 test('lateness is wall time: at twice the speed the world waits twice as far', () => {
-  const delays = new ArrivalDelays(),
-    pace = paceAt(2)
+  const delays = new ArrivalDelays()
+  const pace = paceAt(2)
   delays.add(11, [1_000])
   expect(delays.wallAt(1_000, pace)).toBe(1_510.5)
   expect(delays.limit(1_018, 1_509, pace)).toBe(999)
@@ -39,8 +39,8 @@ test('lateness is wall time: at twice the speed the world waits twice as far', (
 })
 
 test('copies are held in the order in which they arrive, whatever the order in which they were sent', () => {
-  const delays = new ArrivalDelays(),
-    pace = paceAt(1)
+  const delays = new ArrivalDelays()
+  const pace = paceAt(1)
   delays.add(5, [700, 300])
   delays.add(31, [500])
   expect([300, 500, 510, 700].map(atMs => delays.wallAt(atMs, pace))).toEqual([1_304.5, 1_530.5, 1_530.5, 1_704.5])
@@ -50,8 +50,8 @@ test('copies are held in the order in which they arrive, whatever the order in w
 })
 
 test('a pause lets go of what is held, and a stall of seconds is not made good', () => {
-  const delays = new ArrivalDelays(),
-    pace = paceAt(1)
+  const delays = new ArrivalDelays()
+  const pace = paceAt(1)
   delays.add(5_000, [500])
   expect(delays.wallAt(500, pace)).toBe(1_799.5)
   delays.clear()

@@ -10,15 +10,15 @@ afterEach(() => {
 })
 
 test('[COCKPIT-1] a page that asks for everything again and again has it every five seconds; one that left has nothing more', () => {
-  const view = new CockpitView([], { round: 1, scenario: 'election', level: 'L2' }),
-    shown: number[] = []
+  const view = new CockpitView([], { round: 1, scenario: 'election', level: 'L2' })
+  const shown: number[] = []
   const page = {
     send: (kind: string) => {
       if (kind === 'cockpit') shown.push(performance.now())
     },
   } as unknown as Page
-  const beganMs = performance.now(),
-    ask = (): void => view.show(page, performance.now())
+  const beganMs = performance.now()
+  const ask = (): void => view.show(page, performance.now())
   for (let n = 0; n < 60; n++) {
     ask()
     vi.advanceTimersByTime(200)

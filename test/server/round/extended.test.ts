@@ -25,8 +25,8 @@ const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
 
 /** A round of two clusters that stands still at its start. */
 async function pausedRound(minutes: number): Promise<{ session: ClassSession; host: Visitor; round: Round }> {
-  const session = await sessionOf({ newSeed: () => 1, now: () => 0 }),
-    host = await Visitor.host(session)
+  const session = await sessionOf({ newSeed: () => 1, now: () => 0 })
+  const host = await Visitor.host(session)
   for (const name of ['Ada', 'Ben', 'Cy', 'Di']) await Visitor.student(session, name)
   await host.command({ kind: 'set-up', scenario: mission.id, level: 'L2', clusterSize: 3, minutes })
   for (const kind of ['brief', 'start', 'pause'] as const)
@@ -40,9 +40,9 @@ async function stepTo(host: Visitor, round: Round, atMs: number): Promise<void> 
 
 /** A cluster that is taken up from these entries, and what it puts in by itself. */
 function restored(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
-  const due: Input[] = [],
-    events = { fact() {}, entry() {}, due: (input: Input) => void due.push(input) },
-    cluster = new Cluster(0, headerOf(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, events)
+  const due: Input[] = []
+  const events = { fact() {}, entry() {}, due: (input: Input) => void due.push(input) }
+  const cluster = new Cluster(0, headerOf(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, events)
   cluster.advance(0)
   return { cluster, due }
 }
@@ -68,8 +68,8 @@ test('[EXTEND-1] one more minute moves the end of every cluster, stands in its r
 })
 
 test('[EXTEND-2] after a kill the round goes on in its extra minute, and ends at the new end', () => {
-  const extended: Entry = { t: 'input', input: EXTENDED },
-    within = restored(extended, { t: 'watermark', toMs: 90_000 })
+  const extended: Entry = { t: 'input', input: EXTENDED }
+  const within = restored(extended, { t: 'watermark', toMs: 90_000 })
   expect([within.cluster.nowMs, within.cluster.durationMs, within.due]).toEqual([90_000, 120_000, []])
   expect(restored(extended, { t: 'watermark', toMs: 120_000 }).due).toEqual([{ kind: 'end', atMs: 120_000 }])
   expect(restored({ t: 'watermark', toMs: 60_000 }).due).toEqual([{ kind: 'end', atMs: 60_000 }])
@@ -77,8 +77,8 @@ test('[EXTEND-2] after a kill the round goes on in its extra minute, and ends at
 
 test('[EXTEND-3] a minute that is given at the last millisecond counts if the disk takes it, and only then', () => {
   for (const isDurable of [true, false]) {
-    const { cluster, due } = restored({ t: 'watermark', toMs: 59_999 }),
-      place = cluster.prepare({ ...EXTENDED, atMs: 60_000 })
+    const { cluster, due } = restored({ t: 'watermark', toMs: 59_999 })
+    const place = cluster.prepare({ ...EXTENDED, atMs: 60_000 })
     cluster.durableMs = 60_000
     cluster.pace.set(60_000, 0)
     cluster.advance(0)
@@ -90,15 +90,15 @@ test('[EXTEND-3] a minute that is given at the last millisecond counts if the di
 })
 
 test('[EXTEND-4] facts, forks and par are those of a round that was as long from its start', () => {
-  const end: Input = { kind: 'end', atMs: 120_000 },
-    outcome = (recording: Recording) => {
-      const played = replay(recording)
-      return {
-        digest: played.digest,
-        forkEndMs: runFork(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] }).inputs.at(-1)?.atMs,
-        par: parRounds(originOf(mission, played, 0))(1),
-      }
+  const end: Input = { kind: 'end', atMs: 120_000 }
+  const outcome = (recording: Recording) => {
+    const played = replay(recording)
+    return {
+      digest: played.digest,
+      forkEndMs: runFork(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] }).inputs.at(-1)?.atMs,
+      par: parRounds(originOf(mission, played, 0))(1),
     }
+  }
   const extended = outcome(recordInputs(mission, 1, settings, [EXTENDED, end]))
   expect(extended).toEqual(outcome(recordInputs(mission, 1, { ...settings, durationMs: 120_000 }, [end])))
   expect(extended.par).not.toEqual(outcome(recordInputs(mission, 1, settings, [{ ...end, atMs: 60_000 }])).par)
@@ -115,9 +115,9 @@ test('[EXTEND-6] no round grows beyond the longest, beyond its replay, or when a
   expect(await longest.host.command({ kind: 'extend' })).toBe('At L2 a round of this mission cannot last longer.')
   await longest.session.dispose()
 
-  const { session, round } = await pausedRound(1),
-    second = round.clusters[1] as Cluster,
-    { length } = second.facts
+  const { session, round } = await pausedRound(1)
+  const second = round.clusters[1] as Cluster
+  const { length } = second.facts
   second.facts.length = REPLAY_FACTS_MAX - 1_000
   expect(await extend(round, null)).toBe('The replay of this round has no room for one more minute.')
   second.facts.length = length

@@ -8,8 +8,8 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 const mission = scenarios['election'] as Scenario
-const SECONDS = 240,
-  STALL_EVERY = 40
+const SECONDS = 240
+const STALL_EVERY = 40
 
 interface Shown {
   fact: Fact
@@ -24,8 +24,8 @@ function played(seed: number, speed: number, tells: boolean, stallMsMax = 60): S
   const settings = settingsFor(mission, seed, 5, SECONDS * 1_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
   const shown: Shown[] = []
   const fresh: Fact[] = []
-  let wallMs = 0,
-    stalls = 0
+  let wallMs = 0
+  let stalls = 0
   const cluster = new Cluster(0, headerOf(mission, seed, settings, 'Heron', 1), [], speed, NO_PLAN, {
     fact: fact => {
       fresh.push(fact)

@@ -17,11 +17,11 @@ import { Programs } from '../harness/program.ts'
  * puts to sleep.
  */
 
-const STUDENTS = 40,
-  CLUSTER_SIZE = 5
+const STUDENTS = 40
+const CLUSTER_SIZE = 5
 /** What is promised: everybody in their seat again within so long, the instructor within so long, in ms. */
-const SEAT_MS = 5_000,
-  HOST_MS = 3_000
+const SEAT_MS = 5_000
+const HOST_MS = 3_000
 /**
  * The machine of the tests has two cores for the server and forty laptops, and may do other things too: it is given
  * this many times as long.
@@ -66,8 +66,8 @@ async function handsIn(url: string, host: TestPage): Promise<string[]> {
 }
 
 describe('a class comes back', () => {
-  let served: Served,
-    laptops: Laptops | null = null
+  let served: Served
+  let laptops: Laptops | null = null
   beforeAll(async () => {
     served = await serve({ dropMs: 1_000 })
   })
@@ -80,8 +80,8 @@ describe('a class comes back', () => {
   async function playing(
     students: number,
   ): Promise<{ host: TestPage; laptops: Laptops; code: string; secret: string }> {
-    const { code, secret } = await openAt(served.url),
-      host = await joinAt(served.url, code, { role: 'host', secret })
+    const { code, secret } = await openAt(served.url)
+    const host = await joinAt(served.url, code, { role: 'host', secret })
     laptops = await Laptops.join(served.url, code, students)
     await startRound(host, CLUSTER_SIZE)
     await done(host.command({ kind: 'speed', speed: 1 }))
@@ -94,8 +94,8 @@ describe('a class comes back', () => {
 
   test('[BACK-1] forty laptops that slept wake up at once: each is in its own seat within five seconds, which a bot held meanwhile', async () => {
     const { host, laptops: forty } = await playing(STUDENTS)
-    const seats = seatsOf(host.lobby),
-      places = placesOf(await forty.seated())
+    const seats = seatsOf(host.lobby)
+    const places = placesOf(await forty.seated())
     forty.sleep()
     await until(
       'the bots',
@@ -123,8 +123,8 @@ describe('a class comes back', () => {
     await until('the bot of who closed the tab', () => seatsOf(host.lobby)[2]?.endsWith('away bot'))
     // The instructor's page is loaded again meanwhile.
     await host.leave()
-    const reloadedMs = performance.now(),
-      again = await joinAt(served.url, code, { role: 'host', secret })
+    const reloadedMs = performance.now()
+    const again = await joinAt(served.url, code, { role: 'host', secret })
     await again.first('cockpit')
     expect(performance.now() - reloadedMs).toBeLessThan(HOST_MS * SLACK)
     await until('everybody in their seat', () => seatsOf(again.lobby).every(seat => seat.endsWith('here student')))
@@ -146,10 +146,10 @@ describe('a class comes back', () => {
 })
 
 describe('a class comes back after its server was killed', () => {
-  let folder: string,
-    programs: Programs,
-    laptops: Laptops | null = null,
-    host: Link | null = null
+  let folder: string
+  let programs: Programs
+  let laptops: Laptops | null = null
+  let host: Link | null = null
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'netsplit-back-'))
     programs = new Programs(folder)
@@ -162,9 +162,9 @@ describe('a class comes back after its server was killed', () => {
   })
 
   test('[BACK-3] forty students are in their seats within five seconds and the instructor within three, those too who slept through it and wake at once', async () => {
-    const first = await programs.serve(),
-      { url } = first,
-      PORT = new URL(url).port
+    const first = await programs.serve()
+    const { url } = first
+    const PORT = new URL(url).port
     const { code, secret } = await openAt(url)
     const link = (host = connect(
       code,

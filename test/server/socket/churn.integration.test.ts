@@ -8,7 +8,8 @@ import { Programs } from '../harness/program.ts'
 /** Somebody leaves every second and a half: within the half minute as many as in two and a half minutes of the soak. */
 const PLAN = { forMs: 30_000, everyMs: 1_500, clickMs: 500 }
 
-let folder: string, programs: Programs
+let folder: string
+let programs: Programs
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-churn-'))
   programs = new Programs(folder)

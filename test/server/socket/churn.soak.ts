@@ -8,10 +8,11 @@ import { Programs } from '../harness/program.ts'
 /** How long, in minutes; `NETSPLIT_CHURN_MINUTES` sets another time, of 25 at most: then the round is over. */
 const MINUTES = Number(process.env['NETSPLIT_CHURN_MINUTES'] ?? 10)
 /** Eight of forty students in a minute: 20%. */
-const EVERY_MS = 7_500,
-  CLICK_MS = 2_000
+const EVERY_MS = 7_500
+const CLICK_MS = 2_000
 
-let folder: string, programs: Programs
+let folder: string
+let programs: Programs
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-churn-'))
   programs = new Programs(folder)

@@ -8,12 +8,12 @@ import type { Programs } from '../harness/program.ts'
 
 /** A class in which somebody is always on the way out or back in, while all others play on. */
 
-const STUDENTS = 40,
-  CLUSTER_SIZE = 5,
-  MINUTES = 30
+const STUDENTS = 40
+const CLUSTER_SIZE = 5
+const MINUTES = 30
 /** Some are back before a bot plays for them, after ten seconds, and some are not. */
-const AWAY_MS_MIN = 1_000,
-  AWAY_MS_MAX = 16_000
+const AWAY_MS_MIN = 1_000
+const AWAY_MS_MAX = 16_000
 /** Nobody is this long on the way back, in ms; whoever is has lost their seat. */
 const RETURN_MS_MAX = 30_000
 
@@ -55,10 +55,10 @@ export async function churn(
   { forMs, everyMs, clickMs }: { forMs: number; everyMs: number; clickMs: number },
 ): Promise<Churned> {
   const draw = draws()
-  const { url, err } = await programs.serve({ LOG_LEVEL: 'warn' }),
-    { code, secret } = await openAt(url)
-  const host = await joinAt(url, code, { role: 'host', secret }),
-    laptops = await Laptops.join(url, code, STUDENTS, clickMs)
+  const { url, err } = await programs.serve({ LOG_LEVEL: 'warn' })
+  const { code, secret } = await openAt(url)
+  const host = await joinAt(url, code, { role: 'host', secret })
+  const laptops = await Laptops.join(url, code, STUDENTS, clickMs)
   try {
     await done(
       host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: CLUSTER_SIZE, minutes: MINUTES }),

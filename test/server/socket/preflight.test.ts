@@ -19,8 +19,8 @@ interface Tried {
 }
 
 function open(headers: { [name: string]: string } = {}): Tried {
-  const line = new WebSocket(served.url.replace('http', 'ws') + PREFLIGHT_PATH, { headers }),
-    tried: Tried = { line, answers: [], opened: false, ended: null }
+  const line = new WebSocket(served.url.replace('http', 'ws') + PREFLIGHT_PATH, { headers })
+  const tried: Tried = { line, answers: [], opened: false, ended: null }
   line.binaryType = 'arraybuffer'
   line.on('open', () => {
     tried.opened = true

@@ -4,8 +4,8 @@ import { openAt, serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 
 /** How often a line is asked whether it still stands, in ms, and how long one that never answers may last. */
-const PING_MS = 3_000,
-  BROKEN_AFTER_MS = 9_500
+const PING_MS = 3_000
+const BROKEN_AFTER_MS = 9_500
 const LINES = 12
 
 let served: Served

@@ -125,8 +125,8 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
   })
 
   test('[STORE-63] two servers that want one class all the time never both hold its lease, by what each of them may believe', async () => {
-    const leaseMs = 40,
-      stores = [await openPostgresStore({ url }), await openPostgresStore({ url })]
+    const leaseMs = 40
+    const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })]
     await stores[0]!.createClass(aClass('C'))
     const endMs = performance.now() + 6_000
     const held: { server: number; fromMs: number; untilMs: number }[] = []
@@ -134,8 +134,8 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
       stores.map(async (store, server) => {
         const holder = { serverId: `${server}`, address: '' }
         while (performance.now() < endMs) {
-          const sentMs = performance.now(),
-            owned = await store.renewLease(holder, leaseMs)
+          const sentMs = performance.now()
+          const owned = await store.renewLease(holder, leaseMs)
           const isOurs =
             owned.length > 0 ||
             (await store.claim('C', holder.serverId).then(

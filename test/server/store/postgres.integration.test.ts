@@ -85,8 +85,8 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
   })
 
   test('[STORE-57] two servers that delete old classes at the same moment do not keep each other from it, and leave the others', async () => {
-    const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })] as const,
-      [first, second] = stores
+    const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })] as const
+    const [first, second] = stores
     let nowMs = 100 * DAY_MS
     const ids = Array.from({ length: 12 }, (_, n) => `CLASS${n}`)
     for (const [n, id] of ids.entries()) {
@@ -100,11 +100,11 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
       await first.updateBody(id, 1, {}, n < 10 ? DAY_MS : 99 * DAY_MS)
       await first.closeClass(id, 1, DAY_MS)
     }
-    const clocks = stores.map(store => new WallClock(store, () => nowMs)),
-      sweep = async (): Promise<void> => {
-        for (const clock of clocks) await clock.look()
-        await Promise.all(stores.map((store, n) => forgetOldClasses(store, 30, clocks[n]!)))
-      }
+    const clocks = stores.map(store => new WallClock(store, () => nowMs))
+    const sweep = async (): Promise<void> => {
+      for (const clock of clocks) await clock.look()
+      await Promise.all(stores.map((store, n) => forgetOldClasses(store, 30, clocks[n]!)))
+    }
     await sweep()
     expect(await Promise.all(ids.map(async id => (await second.readBinned(id)) !== null))).toEqual(
       ids.map((_, n) => n < 10),

@@ -27,8 +27,8 @@ export function workPromises(promise: (title: string, check: () => Promise<void>
   promise(
     '[STORE-70] a piece is kept as it was put, in its class alone, and lists have none of its texts',
     async () => {
-      const store = await withClasses('C', 'D'),
-        draft = aPiece('ada', { item: 'sheet.a.r1', handedIn: 0, draft: '1', content: null })
+      const store = await withClasses('C', 'D')
+      const draft = aPiece('ada', { item: 'sheet.a.r1', handedIn: 0, draft: '1', content: null })
       for (const row of [aPiece('ben'), aPiece('ada'), draft]) await store.putWork('C', 1, row, 5_000)
       expect(await store.readWork('C', 'ada', draft.item)).toEqual(draft)
       expect(await store.readWork('C', 'ben', 'sheet.explain.r1')).toEqual(aPiece('ben'))

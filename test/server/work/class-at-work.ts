@@ -30,8 +30,8 @@ export interface Writer extends Access {
 }
 
 export async function classAtWork(url: string, count: number): Promise<{ host: Access; students: Writer[] }> {
-  const { code, secret } = await openAt(url),
-    students: Writer[] = []
+  const { code, secret } = await openAt(url)
+  const students: Writer[] = []
   for (let n = 1; n <= count; n++) {
     const { student, token } = await sure(enrol(code, `Student ${n}`))
     students.push({ code, key: token, id: student.id })

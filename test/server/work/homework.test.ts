@@ -32,18 +32,18 @@ const wanted: WantedExercise = {
 }
 
 async function withHomework() {
-  const { host, students } = await classAtWork(served.url, 2),
-    exercise = await sure(api.setExercise(host, wanted)),
-    task = taskOf('election', exercise),
-    handIn = (who: Access, content: string) => pieceWriter(who, roundItemOf(exercise), 0).handIn(content)
+  const { host, students } = await classAtWork(served.url, 2)
+  const exercise = await sure(api.setExercise(host, wanted))
+  const task = taskOf('election', exercise)
+  const handIn = (who: Access, content: string) => pieceWriter(who, roundItemOf(exercise), 0).handIn(content)
   return { host, ada: students[0]!, ben: students[1]!, exercise, task, handIn }
 }
 
 test('[HOMEWORK-1] the server plays what is handed in: no claimed result, easier network or early clock is believed', async () => {
-  const { host, ada, exercise, task, handIn } = await withHomework(),
-    { solution } = solve(task),
-    { claimed } = solution,
-    easier = taskOf('election', { ...exercise, seed: 8 })
+  const { host, ada, exercise, task, handIn } = await withHomework()
+  const { solution } = solve(task)
+  const { claimed } = solution
+  const easier = taskOf('election', { ...exercise, seed: 8 })
   for (const [content, why] of [
     [roundCodeOf(task, { ...solution, claimed: { ...claimed, earned: 999 } }), 'does-not-follow'],
     [roundCodeOf(easier, solve(easier).solution), 'other-exercise'],
@@ -61,8 +61,8 @@ test('[HOMEWORK-1] the server plays what is handed in: no claimed result, easier
 })
 
 test('[HOMEWORK-2] only an instructor sets, moves and withdraws it, and only what can be played', async () => {
-  const { host, ada, exercise, task, handIn } = await withHomework(),
-    { id } = exercise
+  const { host, ada, exercise, task, handIn } = await withHomework()
+  const { id } = exercise
   const refused = [
     api.setExercise(ada, wanted),
     api.changeExercise(ada, id, { dueAtMs: 2 }),
@@ -82,13 +82,13 @@ test('[HOMEWORK-2] only an instructor sets, moves and withdraws it, and only wha
 })
 
 test("[HOMEWORK-3] a typed name leads to nobody's work, online or in a code, also after the class has ended", async () => {
-  const { host, ada, ben, exercise } = await withHomework(),
-    cockpit = await joinAt(served.url, host.code, { role: 'host', secret: host.key })
+  const { host, ada, ben, exercise } = await withHomework()
+  const cockpit = await joinAt(served.url, host.code, { role: 'host', secret: host.key })
   await done(cockpit.command({ kind: 'close' }))
-  const other = await sure(api.setExercise(host, wanted)),
-    { students } = await sure(askClassWork(host)),
-    passes = await sure(api.askPasses(host, exercise.id)),
-    passOf = async (who: Access, id = exercise.id) => (await sure(api.askOwnPass(who, id))).pass
+  const other = await sure(api.setExercise(host, wanted))
+  const { students } = await sure(askClassWork(host))
+  const passes = await sure(api.askPasses(host, exercise.id))
+  const passOf = async (who: Access, id = exercise.id) => (await sure(api.askOwnPass(who, id))).pass
   const ownerAs = (name: string, pass: number | null) => ownerOf({ name, pass }, students, passes)
   expect(ownerAs('Student 1', await passOf(ada))).toMatchObject({ is: 'seat', student: { id: ada.id } })
   expect(ownerAs('Student 1', await passOf(ben))).toMatchObject({ is: 'seat', student: { id: ben.id } })

@@ -36,8 +36,8 @@ const wanted: WantedExercise = {
 }
 
 async function withHomework(state: 'open' | 'ended' = 'open') {
-  const { host, students } = await classAtWork(served.url, 2),
-    exercise = await sure(setExercise(host, wanted))
+  const { host, students } = await classAtWork(served.url, 2)
+  const exercise = await sure(setExercise(host, wanted))
   if (state === 'ended')
     await done((await joinAt(served.url, host.code, { role: 'host', secret: host.key })).command({ kind: 'close' }))
   await expect.poll(async () => (await sure(api.askClassWork(host))).open).toBe(state === 'open')
@@ -53,8 +53,8 @@ test.for([
 ] as const)(
   '[HOSTILE-1] who keeps asking for a place does not keep an ended class from losing %s',
   async ([what, erase]) => {
-    const { host, ada } = await withHomework('ended'),
-      words = `to go with ${what}`
+    const { host, ada } = await withHomework('ended')
+    const words = `to go with ${what}`
     await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(words)))
     expect(isOnDisk(words)).toBe(true)
     const asking = Array.from({ length: 20 }, () => api.enrol(host.code, 'Eve'))
@@ -66,8 +66,8 @@ test.for([
 )
 
 test('[HOSTILE-2] rounds are played again one at a time, and who sends many waits for themselves', async () => {
-  const replays = new Replays(),
-    order: string[] = []
+  const replays = new Replays()
+  const order: string[] = []
   function* steps(code: string): Generator<void, void> {
     order.push(code)
     // Longer than a slice.
@@ -83,16 +83,19 @@ test('[HOSTILE-2] rounds are played again one at a time, and who sends many wait
 })
 
 test('[HOSTILE-3] nothing is handed in for an occasion that the class never had: it would be a column of the term', async () => {
-  const { eve, exercise } = await withHomework(),
-    odd = [...['r1', 'hnone', 'whenever'].map(occasion => ({ ...ITEM, occasion })), sheetItemOf(exercise, ITEM.name)]
+  const { eve, exercise } = await withHomework()
+  const odd = [
+    ...['r1', 'hnone', 'whenever'].map(occasion => ({ ...ITEM, occasion })),
+    sheetItemOf(exercise, ITEM.name),
+  ]
   for (const item of odd) expect((await api.pieceWriter(eve, item, 0).handIn(aSheet('text'))).ok).toBe(false)
 })
 
 test.for(['open', 'ended'] as const)(
   '[HOSTILE-4] an instructor takes invented names off the list of an %s class, with their work',
   async state => {
-    const { host, ada, eve } = await withHomework(state),
-      words = `invented in an ${state} class`
+    const { host, ada, eve } = await withHomework(state)
+    const words = `invented in an ${state} class`
     await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet('mine')))
     await sure(api.pieceWriter(eve, ITEM, 0).save(aSheet(words)))
     expect(isOnDisk(words)).toBe(true)
@@ -105,8 +108,8 @@ test.for(['open', 'ended'] as const)(
 )
 
 test('[HOSTILE-5] a class is not deleted before the last day of its homework', async () => {
-  const { host, exercise } = await withHomework(),
-    dueAtMs = Date.now() + 100 * DAY_MS
+  const { host, exercise } = await withHomework()
+  const dueAtMs = Date.now() + 100 * DAY_MS
   await sure(changeExercise(host, exercise.id, { dueAtMs }))
   for (const keeping of [await askKeeping(host.code, host.key), await chooseKeeping(host.code, host.key, 'usual')])
     expect(keeping).toMatchObject({ value: { keep: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
@@ -115,10 +118,10 @@ test('[HOSTILE-5] a class is not deleted before the last day of its homework', a
 })
 
 test('[HOSTILE-7] a write that is on its way when its student leaves an ended class leaves nothing behind', async () => {
-  const { host, eve } = await withHomework('ended'),
-    words = 'sent slowly',
-    headers = { authorization: `Bearer ${eve.key}`, 'content-type': 'application/json', expect: '100-continue' },
-    slow = request(`${served.url}/api/classes/${eve.code}/work/own/${itemKey(ITEM)}`, { method: 'PUT', headers })
+  const { host, eve } = await withHomework('ended')
+  const words = 'sent slowly'
+  const headers = { authorization: `Bearer ${eve.key}`, 'content-type': 'application/json', expect: '100-continue' }
+  const slow = request(`${served.url}/api/classes/${eve.code}/work/own/${itemKey(ITEM)}`, { method: 'PUT', headers })
   await once(slow, 'continue')
   await sure(api.takeOff(host, [eve.id]))
   slow.end(JSON.stringify({ base: 0, writer: 'slow', count: 1, content: words, handIn: false }))

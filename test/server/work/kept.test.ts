@@ -9,17 +9,17 @@ import { aPiece } from '../store/work-contract.ts'
 import { ITEM, pagesAsk, sure } from './class-at-work.ts'
 
 const DAY_MS = 86_400_000
-const { id, token } = newSeatToken(),
-  body = { ...newClass('Term'), students: [{ id, name: 'Ada', tokenHash: hashOf(token) }] }
+const { id, token } = newSeatToken()
+const body = { ...newClass('Term'), students: [{ id, name: 'Ada', tokenHash: hashOf(token) }] }
 const aClass = (classId: string, createdAtMs: number) => ({ classId, createdAtMs, hostSecretHash: hashOf('key'), body })
 
 test('[WORK-12] a class with work stays open over the holidays, and is deleted half a year after its last use', async () => {
-  const store = memoryStore(),
-    classes = [
-      ['PLAYED', 7, 0],
-      ['WEEKS2', 40, 1],
-      ['YEARS2', 190, 1],
-    ] as const
+  const store = memoryStore()
+  const classes = [
+    ['PLAYED', 7, 0],
+    ['WEEKS2', 40, 1],
+    ['YEARS2', 190, 1],
+  ] as const
   for (const [code, days, handedIn] of classes) {
     await store.createClass(aClass(code, Date.now() - days * DAY_MS))
     await store.putWork(code, 1, aPiece(id, { handedIn }), Date.now() - days * DAY_MS)
@@ -32,8 +32,8 @@ test('[WORK-12] a class with work stays open over the holidays, and is deleted h
 })
 
 test('[WORK-13] a dormant class is woken by a hand-in', async () => {
-  const store = memoryStore(),
-    nowMs = Date.now()
+  const store = memoryStore()
+  const nowMs = Date.now()
   for (let n = 0; n < 200; n++) await store.createClass(aClass(`FULL${n}`, nowMs - 1_000))
   await store.createClass(aClass('ASK222', nowMs))
   const served = await serve({ store })

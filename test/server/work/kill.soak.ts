@@ -16,7 +16,8 @@ const STUDENTS = 40
 const TOGETHER = 8
 const WITHIN_MS = 10_000
 
-let folder: string, programs: Programs
+let folder: string
+let programs: Programs
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-work-'))
   programs = new Programs(folder)
@@ -32,11 +33,11 @@ afterEach(() => {
  */
 async function handInAll(url: () => string, die: (acknowledged: string[]) => Promise<void>, opensAt = url()) {
   pagesAsk(url)
-  const { host, students } = await classAtWork(opensAt, STUDENTS),
-    acknowledged: string[] = [],
-    beganMs = performance.now()
-  let dying = Promise.resolve(),
-    longestMs = 0
+  const { host, students } = await classAtWork(opensAt, STUDENTS)
+  const acknowledged: string[] = []
+  const beganMs = performance.now()
+  let dying = Promise.resolve()
+  let longestMs = 0
   await Promise.all(
     students.map(async (student, n) => {
       await rest((Math.floor(n / TOGETHER) * TOGETHER * WITHIN_MS) / STUDENTS)
@@ -64,9 +65,9 @@ test('[WORK-20] forty hand in and the server is killed: the disk has all that wa
       server.child.kill('SIGKILL')
       await server.exited
       // Looked at before any server runs again: what is sent once more cannot hide a loss.
-      const store = await openSqliteStore({ folder }),
-        [row] = await store.openClasses(),
-        stored = (await store.listWork(row?.classId ?? '', null)).map(({ student }) => student)
+      const store = await openSqliteStore({ folder })
+      const [row] = await store.openClasses()
+      const stored = (await store.listWork(row?.classId ?? '', null)).map(({ student }) => student)
       await store.close()
       console.log(`killed with ${acknowledged.length} acknowledged and ${stored.length} on disk`)
       const lost = acknowledged.filter(id => !stored.includes(id))
@@ -82,8 +83,8 @@ test.skipIf(needs('postgres'))(
     const database = new DatabaseServer()
     await database.start()
     try {
-      const env = { DATABASE_URL: await database.emptyUrl() },
-        [owner, other] = [await programs.serve(env), await programs.serve(env)]
+      const env = { DATABASE_URL: await database.emptyUrl() }
+      const [owner, other] = [await programs.serve(env), await programs.serve(env)]
       const die = async (): Promise<void> => {
         owner.child.kill('SIGKILL')
         await owner.exited

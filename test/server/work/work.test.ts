@@ -37,8 +37,8 @@ beforeEach(() => pagesAsk(() => served.url))
 
 /** A class with Ada, who has a page open on the sheet. */
 async function withAda(students = 1) {
-  const { host, students: all } = await classAtWork(served.url, students),
-    ada = all[0]!
+  const { host, students: all } = await classAtWork(served.url, students)
+  const ada = all[0]!
   return {
     host,
     ada,
@@ -61,8 +61,8 @@ test("[WORK-1] a draft is its student's alone; the instructor reads what was han
 })
 
 test('[WORK-2] an old draft from a second laptop overwrites nothing, and is told what is there', async () => {
-  const { ada, page } = await withAda(),
-    old = api.pieceWriter(ada, ITEM, 0)
+  const { ada, page } = await withAda()
+  const old = api.pieceWriter(ada, ITEM, 0)
   await sure(page.save(aSheet('new')))
   for (const write of [() => old.save(aSheet('old')), () => old.handIn(aSheet('older'))])
     expect(await sure(write())).toMatchObject({
@@ -85,9 +85,9 @@ test('[WORK-3] a write whose answer is lost is applied once, and its page is not
 })
 
 test('[WORK-4] a mark belongs to the content that was read', async () => {
-  const { host, ada, page, hers, pieces } = await withAda(),
-    standing = async () => (await pieces()).map(standingOf),
-    mark = { of: 1, level: 'target', line: 'Name the cost.' } as const
+  const { host, ada, page, hers, pieces } = await withAda()
+  const standing = async () => (await pieces()).map(standingOf)
+  const mark = { of: 1, level: 'target', line: 'Name the cost.' } as const
   await sure(page.handIn(aSheet('first')))
   await sure(api.markPiece(host, hers, mark))
   await sure(page.handIn(aSheet('first')))
@@ -121,16 +121,16 @@ test('[WORK-6] a class that has ended takes work and marks, and new names from i
   await sure(page.handIn(aSheet('from home')))
   await sure(api.markPiece(host, hers, { of: 1, level: 'minimum', line: '' }))
   expect(await api.enrol(host.code, 'Eve')).toMatchObject({ ok: false, reason: 'This class has ended.' })
-  const byMail = () => sure(api.putIn(host, ITEM, { who: { name: ' Zoe ' }, content: aSheet('by mail') })),
-    first = await byMail()
+  const byMail = () => sure(api.putIn(host, ITEM, { who: { name: ' Zoe ' }, content: aSheet('by mail') }))
+  const first = await byMail()
   expect([await byMail(), first.handed.by, (await pieces()).length]).toEqual([first, 'instructor', 2])
   const { token } = await sure(api.renewSeat(host, first.student))
   expect((await sure(askOwnWork({ ...host, key: token }))).student.name).toBe('Zoe')
 })
 
 test('[WORK-7] a seat that is given back has its work, and the old token and its page have nothing', async () => {
-  const { host, ada, page } = await withAda(),
-    old = await joinAt(served.url, host.code, { role: 'student', name: 'Ada', token: ada.key })
+  const { host, ada, page } = await withAda()
+  const old = await joinAt(served.url, host.code, { role: 'student', name: 'Ada', token: ada.key })
   await sure(page.save(aSheet('mine')))
   const { token } = await sure(api.renewSeat(host, ada.id))
   expect((await sure(api.askOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(aSheet('mine'))
@@ -159,8 +159,8 @@ test('[WORK-9] work goes with its student, with the names, and with the class', 
 })
 
 test('[WORK-10] with the first hand-in a class is kept for a term', async () => {
-  const { host, page } = await withAda(),
-    days = async () => (await sure(askKeeping(host.code, host.key))).keepDays
+  const { host, page } = await withAda()
+  const days = async () => (await sure(askKeeping(host.code, host.key))).keepDays
   await sure(page.save(aSheet('draft')))
   expect(await days()).toBe(30)
   await sure(page.handIn(aSheet('done')))
@@ -168,8 +168,8 @@ test('[WORK-10] with the first hand-in a class is kept for a term', async () => 
 })
 
 test("[WORK-11] a student's pieces are counted, and a network that wrote too much still has a class's first MB", async () => {
-  const own = memoryStore(),
-    quota = new WorkQuota(own, 2)
+  const own = memoryStore()
+  const quota = new WorkQuota(own, 2)
   for (const id of ['BIG', 'SMALL']) await own.createClass(aClass(id))
   const put = async (code: string, ...piece: Parameters<typeof aPiece>): Promise<string | null> => {
     const refusal = await quota.admit(code, aPiece(...piece), 'school')

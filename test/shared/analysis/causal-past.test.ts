@@ -10,12 +10,12 @@ import { draws } from '../../draws.ts'
 import { pastOf } from '../sim/past.ts'
 import { engineMissions } from '../../missions.ts'
 
-const NODES = 5,
-  TRIPLES = draws({ test: 250, soak: 1_000 }),
-  /** Times at which nodes are asked: so that the slow way need not be walked for each. */
-  TIMES = draws({ test: 12, soak: 50 }),
-  WAYS = draws({ test: 40, soak: 200 }),
-  KNOWERS = draws({ test: 30, soak: 120 })
+const NODES = 5
+const TRIPLES = draws({ test: 250, soak: 1_000 })
+/** Times at which nodes are asked: so that the slow way need not be walked for each. */
+const TIMES = draws({ test: 12, soak: 50 })
+const WAYS = draws({ test: 40, soak: 200 })
+const KNOWERS = draws({ test: 30, soak: 120 })
 const ids = nodeIds(NODES)
 
 function factsOf(id: string, seed: number): Fact[] {
@@ -40,28 +40,28 @@ const knownTo = (facts: readonly Fact[], node: NodeId, untilMs: number): Set<Fac
   pastOf(facts, ...facts.filter(fact => fact.node === node && fact.atMs <= untilMs).map(({ n }) => n))
 
 describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of %s', id => {
-  const facts = factsOf(id, 11),
-    knowledge = new Knowledge(facts, ids)
+  const facts = factsOf(id, 11)
+  const knowledge = new Knowledge(facts, ids)
   const draw = (what: string, n: number, most: number): number => drawBetween(11, what, n, 0, 0, most)
   const untilOf = (ms: number): FactNo => facts.findLastIndex(fact => fact.atMs <= ms)
 
   test(`[KNOW-1] is exact, for ${TRIPLES} random (event, node, time): by clocks as by reachability`, () => {
-    const endMs = facts.at(-1)!.atMs,
-      kept = new Map<string, Set<FactNo>>()
-    let known = 0,
-      worldly = 0
+    const endMs = facts.at(-1)!.atMs
+    const kept = new Map<string, Set<FactNo>>()
+    let known = 0
+    let worldly = 0
     for (let n = 0; n < TRIPLES; n++) {
-      const node = ids[draw('node', n, NODES - 1)]!,
-        ms = Math.floor((endMs * draw('time', n, TIMES - 1)) / (TIMES - 1)),
-        key = `${node} ${ms}`
+      const node = ids[draw('node', n, NODES - 1)]!
+      const ms = Math.floor((endMs * draw('time', n, TIMES - 1)) / (TIMES - 1))
+      const key = `${node} ${ms}`
       const past = kept.get(key) ?? knownTo(facts, node, ms)
       kept.set(key, past)
       // Half of them near the horizon, where a mistake would show.
-      const until = untilOf(ms),
-        event =
-          n % 2 === 0
-            ? draw('event', n, facts.length - 1)
-            : Math.max(0, Math.min(facts.length - 1, until - 60 + draw('near', n, 80)))
+      const until = untilOf(ms)
+      const event =
+        n % 2 === 0
+          ? draw('event', n, facts.length - 1)
+          : Math.max(0, Math.min(facts.length - 1, until - 60 + draw('near', n, 80)))
       expect([n, knowledge.couldKnow(node, event, until)]).toEqual([n, past.has(event)])
       if (past.has(event)) known++
       if (facts[event]!.node === null) worldly++
@@ -73,17 +73,17 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
   })
 
   test('[KNOW-2] the way of the news is a chain of causes, and ends where the node first could know', () => {
-    let ways = 0,
-      none = 0
+    let ways = 0
+    let none = 0
     for (let n = 0; n < WAYS; n++) {
-      const node = ids[draw('to', n, NODES - 1)]!,
-        // Where all tell all, only the last news has not come round.
-        event =
-          n === 0
-            ? facts.findLastIndex(fact => fact.node !== null && fact.node !== node)
-            : draw('news', n, facts.length - 1),
-        way = knowledge.wayTo(node, event),
-        future = futureOf(facts, event)
+      const node = ids[draw('to', n, NODES - 1)]!
+      // Where all tell all, only the last news has not come round.
+      const event =
+        n === 0
+          ? facts.findLastIndex(fact => fact.node !== null && fact.node !== node)
+          : draw('news', n, facts.length - 1)
+      const way = knowledge.wayTo(node, event)
+      const future = futureOf(facts, event)
       const first = facts.find(fact => fact.node === node && future.has(fact.n))?.n ?? null
       expect(knowledge.firstKnew(node, event)).toBe(first)
       expect(way === null).toBe(first === null)
@@ -98,13 +98,13 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
   })
 
   test('[KNOW-5] a node could know all of some facts from the first fact that has each of them in its past; the last news is of one that came no earlier', () => {
-    let all = 0,
-      never = 0
+    let all = 0
+    let never = 0
     for (let n = 0; n < KNOWERS; n++) {
-      const node = ids[draw('knower', n, NODES - 1)]!,
-        some = Array.from({ length: 1 + draw('some', n, 3) }, (_, at) => draw('one', n * 10 + at, facts.length - 1))
-      const futures = some.map(one => futureOf(facts, one)),
-        first = facts.find(fact => fact.node === node && futures.every(future => future.has(fact.n)))?.n ?? null
+      const node = ids[draw('knower', n, NODES - 1)]!
+      const some = Array.from({ length: 1 + draw('some', n, 3) }, (_, at) => draw('one', n * 10 + at, facts.length - 1))
+      const futures = some.map(one => futureOf(facts, one))
+      const first = facts.find(fact => fact.node === node && futures.every(future => future.has(fact.n)))?.n ?? null
       const found = knowledge.firstKnewAll(node, some)
       expect(found?.at ?? null).toBe(first)
       if (found === null) {
@@ -121,10 +121,10 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
 
   test('[KNOW-3] the horizon names the last fact of every node that is known, and none after it is', () => {
     for (let n = 0; n < 40; n++) {
-      const node = ids[n % NODES]!,
-        until = draw('until', n, facts.length - 1),
-        last = knowledge.lastOf(node, until),
-        past = last === null ? new Set<FactNo>() : pastOf(facts, last)
+      const node = ids[n % NODES]!
+      const until = draw('until', n, facts.length - 1)
+      const last = knowledge.lastOf(node, until)
+      const past = last === null ? new Set<FactNo>() : pastOf(facts, last)
       for (const one of knowledge.horizon(node, until)) {
         const own = facts.filter(fact => fact.node === one.node && past.has(fact.n)).at(-1) ?? null
         expect(one).toEqual({ node: one.node, fact: own?.n ?? null, atMs: own?.atMs ?? null })
@@ -134,8 +134,8 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
 })
 
 test('[KNOW-4] nobody can know of a cut, of a loss, or of a fault', () => {
-  const facts = factsOf('election', 3),
-    knowledge = new Knowledge(facts, ids)
+  const facts = factsOf('election', 3)
+  const knowledge = new Knowledge(facts, ids)
   const unknowable = facts.filter(({ kind }) => kind === 'lost' || kind === 'fault-started' || kind === 'held')
   expect(unknowable.length).toBeGreaterThan(10)
   for (const { n } of unknowable) for (const node of ids) expect(knowledge.firstKnew(node, n)).toBeNull()

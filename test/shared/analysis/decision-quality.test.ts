@@ -13,8 +13,8 @@ import { firstOf } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
 const SEEDS = firstOf([1, 2, 3, 4, 5, 6], 2)
-const missions = Object.entries(engineMissions),
-  levels: readonly Level[] = ['L0', 'L1', 'L2']
+const missions = Object.entries(engineMissions)
+const levels: readonly Level[] = ['L0', 'L1', 'L2']
 
 /** All decisions of a student over several rounds. */
 function over(scenario: Scenario, how: Omit<Play, 'seed'>): { offered: number; agreed: number; decisions: Decision[] } {
@@ -26,8 +26,8 @@ function over(scenario: Scenario, how: Omit<Play, 'seed'>): { offered: number; a
   }
 }
 const inWords = ({ atMs, about, choice }: Decision): string => `${atMs} ${about}: ${choice}`
-const election = scenarios['election'] as Scenario,
-  heartbeat = scenarios['heartbeat'] as Scenario
+const election = scenarios['election'] as Scenario
+const heartbeat = scenarios['heartbeat'] as Scenario
 
 describe.each(missions)('decisions in %s', (_id, scenario) => {
   test.each(levels)(
@@ -64,8 +64,8 @@ test.each<[string, string, Level, string]>([
 ])(
   '[QUALITY-3] %s: who believes %s, at %s, is told of each wrong %s, and of no other choice',
   (id, who, level, choice) => {
-    const { decisions } = over(scenarios[id] as Scenario, { level, who }),
-      wrong = decisions.filter(({ agreed }) => !agreed)
+    const { decisions } = over(scenarios[id] as Scenario, { level, who })
+    const wrong = decisions.filter(({ agreed }) => !agreed)
     expect([...new Set(wrong.map(one => one.choice))]).toEqual([choice])
     expect(wrong.filter(({ choice: one, would }) => one === 'nothing' && would.length === 0)).toEqual([])
   },
@@ -162,8 +162,8 @@ describe('the edges', () => {
   })
 
   test('[QUALITY-9] a student is told of the first twelve that were wrong, and of all how many', () => {
-    const all = first({ who: 'idle', minutes: 20, chaos: true }, scenarios['quorum-store']),
-      told = toldAt({ take: () => undefined, result: () => [all] }, all.seat)
+    const all = first({ who: 'idle', minutes: 20, chaos: true }, scenarios['quorum-store'])
+    const told = toldAt({ take: () => undefined, result: () => [all] }, all.seat)
     expect(all.offered - all.agreed).toBeGreaterThan(12)
     expect(toldAt({ take: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()
     expect(told).toEqual({

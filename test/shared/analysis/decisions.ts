@@ -20,8 +20,8 @@ import { missionSteps } from '#shared/chaos/mission-plan.ts'
 
 /** Students who play by rules: the good ones, those of a misconception, or none at all. One at A, or five. */
 
-const NODES = 5,
-  MINUTE_MS = 60_000
+const NODES = 5
+const MINUTE_MS = 60_000
 
 export interface Played {
   recording: Recording
@@ -50,10 +50,10 @@ export function play(
   scenario: Scenario,
   { seed, level, who, role, together, minutes = 5, chaos = true, more = [] }: Play,
 ): Played {
-  const seats = together === true ? NODES : 1,
-    changes = changesOf(scenario, who, role),
-    belief = scenario.misconceptions[who],
-    durationMs = minutes * MINUTE_MS
+  const seats = together === true ? NODES : 1
+  const changes = changesOf(scenario, who, role)
+  const belief = scenario.misconceptions[who]
+  const durationMs = minutes * MINUTE_MS
   const settings = settingsFor(
     scenario,
     seed,
@@ -63,23 +63,23 @@ export function play(
     Array.from({ length: NODES }, (_, seat) => (seat < seats ? ('student' as const) : ('bot' as const))),
   )
   const changed = Object.fromEntries(
-      Object.entries(changes).map(([id, change]) => [id, { ...scenario.rules[id], ...change } as Rule<Shape>]),
-    ),
-    all = { ...scenario.rules, ...belief?.replaces, ...changed }
+    Object.entries(changes).map(([id, change]) => [id, { ...scenario.rules[id], ...change } as Rule<Shape>]),
+  )
+  const all = { ...scenario.rules, ...belief?.replaces, ...changed }
   const own = Object.entries(all).filter(
     (entry): entry is [string, Rule<Shape>] =>
       entry[1] !== null &&
       !(who === 'idle' && isOf(entry[1], role)) &&
       (!scenario.levels[level].includes(entry[0]) || entry[0] in (belief?.replaces ?? {})),
   )
-  const events: { seat: number; event: NodeEvent }[] = [],
-    dice: Dice = {
-      between: (_purpose, key, least, most) =>
-        least + ([...key].reduce((sum, one) => sum + one.charCodeAt(0), seed) % (most - least + 1)),
-    }
-  const watch = watchQuality(scenario, () => sim),
-    leaders = watchLeaders(scenario),
-    inputs: Input[] = []
+  const events: { seat: number; event: NodeEvent }[] = []
+  const dice: Dice = {
+    between: (_purpose, key, least, most) =>
+      least + ([...key].reduce((sum, one) => sum + one.charCodeAt(0), seed) % (most - least + 1)),
+  }
+  const watch = watchQuality(scenario, () => sim)
+  const leaders = watchLeaders(scenario)
+  const inputs: Input[] = []
   const sim: Simulation = start(
     {
       scenario,
@@ -94,12 +94,12 @@ export function play(
     settings,
   )
   function see(fact: Fact): void {
-    const seat = sim.ids.indexOf(fact.node ?? ''),
-      self = sim.world.nodes[seat]?.self
+    const seat = sim.ids.indexOf(fact.node ?? '')
+    const self = sim.world.nodes[seat]?.self
     if (self === undefined || seat >= seats) return
     const hear = (event: NodeEvent): unknown => events.push({ seat, event })
-    const letter = fact.kind === 'delivered' ? self.inbox.findLast(({ n }) => n === fact.letter) : undefined,
-      request = fact.kind === 'requested' ? self.requests.findLast(({ n }) => n === fact.local) : undefined
+    const letter = fact.kind === 'delivered' ? self.inbox.findLast(({ n }) => n === fact.letter) : undefined
+    const request = fact.kind === 'requested' ? self.requests.findLast(({ n }) => n === fact.local) : undefined
     if (letter !== undefined) hear({ on: 'message', letter })
     if (request !== undefined) hear({ on: 'request', request })
     if (fact.kind === 'timer') hear({ on: 'alarm', name: fact.name, dueMs: fact.dueMs })

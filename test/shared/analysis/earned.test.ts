@@ -32,8 +32,8 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
 })
 
 test('[PAR-3] a customer who was served counts, unless the answer was wrong, which costs', () => {
-  const store = scenarios['quorum-store'] as Scenario,
-    watch = watchEarned(store, { seed: 1, settings: { nodes: 3, level: 'L2', chosen: { wrongCosts: 7 } } })
+  const store = scenarios['quorum-store'] as Scenario
+  const watch = watchEarned(store, { seed: 1, settings: { nodes: 3, level: 'L2', chosen: { wrongCosts: 7 } } })
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'value' } },
     { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
@@ -46,10 +46,10 @@ test('[PAR-3] a customer who was served counts, unless the answer was wrong, whi
 })
 
 test('breaches that follow a paid one closely are not paid again; a later one is, and a wrong answer never earns', () => {
-  const log = scenarios['replicated-log'] as Scenario,
-    watch = watchEarned(log, { seed: 1, settings: { nodes: 3, level: 'L2' } }),
-    { cascadeMs = 0 } = log.pay,
-    breach = { kind: 'breached', severity: 'severe' }
+  const log = scenarios['replicated-log'] as Scenario
+  const watch = watchEarned(log, { seed: 1, settings: { nodes: 3, level: 'L2' } })
+  const { cascadeMs = 0 } = log.pay
+  const breach = { kind: 'breached', severity: 'severe' }
   const facts = [
     { ...breach, atMs: 0 },
     { kind: 'replied', node: 'A', reply: { kind: 'done' }, atMs: 1 },
@@ -61,12 +61,12 @@ test('breaches that follow a paid one closely are not paid again; a later one is
 })
 
 test('[PAR-4] par is the median of rounds that bots play under the same faults; the same each time, and near what bots got', () => {
-  const election = scenarios['election'] as Scenario,
-    recording = recordRound(election, { seed: 3, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
-    replayed = replay(recording),
-    round = parRounds(originOf(election, replayed, 0)),
-    rounds = Array.from({ length: 15 }, (_, n) => round(n + 1)),
-    par = parOf(rounds)!
+  const election = scenarios['election'] as Scenario
+  const recording = recordRound(election, { seed: 3, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' })
+  const replayed = replay(recording)
+  const round = parRounds(originOf(election, replayed, 0))
+  const rounds = Array.from({ length: 15 }, (_, n) => round(n + 1))
+  const par = parOf(rounds)!
   const watch = watchEarned(election, recording.header)
   for (const fact of replayed.facts) watch.take(fact)
   expect(parOf([])).toBeNull()
@@ -84,14 +84,14 @@ test('[PAR-4] par is the median of rounds that bots play under the same faults; 
 
 test('[PAR-5] par of a recording as text, as the debrief asks for it; none of one that is damaged, or of another version', () => {
   const recording = recordRound(scenarios['election'] as Scenario, {
-      seed: 3,
-      nodes: 3,
-      durationMs: 60_000,
-      rules: 'good',
-      chaos: 'none',
-    }),
-    text = encodeRecording(recording),
-    older = { ...recording, header: { ...recording.header, simVersion: 0 } }
+    seed: 3,
+    nodes: 3,
+    durationMs: 60_000,
+    rules: 'good',
+    chaos: 'none',
+  })
+  const text = encodeRecording(recording)
+  const older = { ...recording, header: { ...recording.header, simVersion: 0 } }
   expect(parOfText(text)).toMatchObject({ rounds: PAR_ROUNDS })
   expect([parOfText(text.slice(0, text.length / 2)), parOfText('x'), parOfText(encodeRecording(older))]).toEqual([
     null,
@@ -130,9 +130,9 @@ test('[PAR-8] bots that play well are at par, though faults were aimed at their 
   const election = scenarios['election'] as Scenario
   const overPar = seedsTo(12).map(seed => {
     const replayed = replay(
-        recordRound(election, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
-      ),
-      watch = watchEarned(election, replayed.recording.header)
+      recordRound(election, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
+    )
+    const watch = watchEarned(election, replayed.recording.header)
     for (const fact of replayed.facts) watch.take(fact)
     return watch.result(replayed.endMs).total - parOf(seedsTo(7).map(parRounds(originOf(election, replayed, 0))))!.total
   })
@@ -141,21 +141,21 @@ test('[PAR-8] bots that play well are at par, though faults were aimed at their 
 })
 
 test('[PAR-9] in heartbeat, never to suspect anybody does not win a round with a long cut', () => {
-  const heartbeat = scenarios['heartbeat'] as Scenario,
-    more = [
-      { kind: 'fault', atMs: 20_000, id: 'cut', type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 },
-    ] as const
+  const heartbeat = scenarios['heartbeat'] as Scenario
+  const more = [
+    { kind: 'fault', atMs: 20_000, id: 'cut', type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 },
+  ] as const
   const [idle = 0, good = 0] = ['idle', 'good'].map(who => {
     const { recording } = play(heartbeat, {
-        seed: 1,
-        level: 'L2',
-        who,
-        together: true,
-        minutes: 3,
-        chaos: false,
-        more,
-      }),
-      watch = watchEarned(heartbeat, recording.header)
+      seed: 1,
+      level: 'L2',
+      who,
+      together: true,
+      minutes: 3,
+      chaos: false,
+      more,
+    })
+    const watch = watchEarned(heartbeat, recording.header)
     for (const fact of replay(recording).facts) watch.take(fact)
     return watch.result(180_000).total
   })
@@ -163,13 +163,13 @@ test('[PAR-9] in heartbeat, never to suspect anybody does not win a round with a
 })
 
 test('[PAR-10] bots put quorums right that do not overlap: par is never so low that silence beats it', () => {
-  const store = scenarios['quorum-store'] as Scenario,
-    replayed = seedsTo(12)
-      .map(seed => {
-        const settings = settingsFor(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })
-        return replay(recordInputs(store, seed, settings, [{ kind: 'end', atMs: 300_000 }]))
-      })
-      .find(({ breaches }) => breaches.length > 0)
+  const store = scenarios['quorum-store'] as Scenario
+  const replayed = seedsTo(12)
+    .map(seed => {
+      const settings = settingsFor(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })
+      return replay(recordInputs(store, seed, settings, [{ kind: 'end', atMs: 300_000 }]))
+    })
+    .find(({ breaches }) => breaches.length > 0)
   if (replayed === undefined) throw new Error('R 1 and W 1 broke nothing')
   expect(parOf(seedsTo(5).map(parRounds(originOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
 })

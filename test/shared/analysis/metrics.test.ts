@@ -55,9 +55,9 @@ function slowPercentile(tookMs: readonly number[], percent: number): number | nu
 
 describe('the figures of a cluster over time', () => {
   test.each([1, 2, 3, 4, 5, 6])('[METRICS-1] agree with what the facts say one by one, seed %i', seed => {
-    const { facts, nodes } = factsOf(seed),
-      figures = metricsOf(folded(facts, nodes), mission),
-      replied = facts.filter((fact): fact is FactOf<'replied'> => fact.kind === 'replied')
+    const { facts, nodes } = factsOf(seed)
+    const figures = metricsOf(folded(facts, nodes), mission)
+    const replied = facts.filter((fact): fact is FactOf<'replied'> => fact.kind === 'replied')
     expect(replied.length).toBeGreaterThan(5)
     for (const [at, fromMs] of figures.timesMs.entries()) {
       const within = (fact: Fact, buckets: number): boolean =>
@@ -100,22 +100,22 @@ describe('the figures of a cluster over time', () => {
     '[METRICS-6] count what waits at each node as the nodes themselves hold it, seed %i',
     seed => {
       const replayed = replay(
-          recordRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' }),
-        ),
-        cursor = cursorOf(replayed),
-        { nodes } = replayed.recording.header
+        recordRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' }),
+      )
+      const cursor = cursorOf(replayed)
+      const { nodes } = replayed.recording.header
       let most = 0
       for (let atMs = 10_000; atMs < 300_000; atMs += 10_000) {
         const { queueNow } = metricsOf(
-            folded(
-              replayed.facts.filter(fact => fact.atMs <= atMs),
-              nodes,
-            ),
-            mission,
+          folded(
+            replayed.facts.filter(fact => fact.atMs <= atMs),
+            nodes,
           ),
-          held = cursor
-            .at(atMs)
-            .selves.map(({ inbox, requests }) => inbox.filter(({ handled }) => !handled).length + requests.length)
+          mission,
+        )
+        const held = cursor
+          .at(atMs)
+          .selves.map(({ inbox, requests }) => inbox.filter(({ handled }) => !handled).length + requests.length)
         expect(
           nodes.map(node => queueNow[node]),
           `at ${atMs} ms`,
@@ -129,9 +129,9 @@ describe('the figures of a cluster over time', () => {
   test.each(['quorum-store', 'logical-clocks'])(
     '[METRICS-7] of %s tell how far who was cut off is behind, and that it catches up; nobody misses a heartbeat where nobody sends one',
     id => {
-      const scenario = scenarios[id] as Scenario,
-        settings = settingsFor(scenario, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot']),
-        state = newMetrics(nodeIds(5))
+      const scenario = scenarios[id] as Scenario
+      const settings = settingsFor(scenario, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
+      const state = newMetrics(nodeIds(5))
       const sim = start({ scenario, faults, sink: fact => foldMetrics(state, fact, scenario) }, 2, settings)
       sim.submit({
         kind: 'fault',
@@ -146,8 +146,8 @@ describe('the figures of a cluster over time', () => {
           sim.runUntil(fromMs + second * 1_000)
           return metricsOf(state, scenario).behind?.by['E'] ?? NaN
         })
-      const cut = lagsFrom(61_000),
-        after = lagsFrom(300_000)
+      const cut = lagsFrom(61_000)
+      const after = lagsFrom(300_000)
       expect(cut.at(-1)).toBeGreaterThan(2)
       expect(after).toContain(0)
       expect(Math.max(...after)).toBeLessThan(cut.at(-1) ?? 0)
@@ -163,9 +163,9 @@ describe('the figures of a cluster over time', () => {
   })
 
   test('[METRICS-3] take no more room after an hour than after ten minutes', () => {
-    const { facts, nodes } = factsOf(8, 60),
-      state = newMetrics(nodes),
-      sizes: number[] = []
+    const { facts, nodes } = factsOf(8, 60)
+    const state = newMetrics(nodes)
+    const sizes: number[] = []
     let atMs = 600_000
     for (const fact of facts) {
       foldMetrics(state, fact, mission)
@@ -179,8 +179,8 @@ describe('the figures of a cluster over time', () => {
   })
 
   test('[METRICS-4] a long silence makes no more buckets than are kept', () => {
-    const { facts, nodes } = factsOf(9),
-      last = facts.at(-1)!
+    const { facts, nodes } = factsOf(9)
+    const last = facts.at(-1)!
     const state = folded(
       [...facts, { ...last, kind: 'ended', node: null, n: last.n + 1, atMs: 90_000_000 } as Fact],
       nodes,
@@ -191,8 +191,8 @@ describe('the figures of a cluster over time', () => {
   })
 
   test('[METRICS-5] an answer that a breach names counts as wrong, once for each breach', () => {
-    const nodes = ['A', 'B', 'C'],
-      base = { before: [], because: [], atMs: 1_000 }
+    const nodes = ['A', 'B', 'C']
+    const base = { before: [], because: [], atMs: 1_000 }
     const answer = {
       ...base,
       n: 5,

@@ -11,8 +11,8 @@ import type { Shape } from '#shared/sim/model/types.ts'
  * what comes of waiting, refusing and gambling.
  */
 
-const NODES = 5,
-  NIGHT_MS = 300_000
+const NODES = 5
+const NIGHT_MS = 300_000
 
 /** What a customer is told at once: no word of what it asked for. */
 const turnAway = (kind: string): Changed => ({
@@ -94,8 +94,8 @@ const agreeing: typeof refusing = {
     query: {
       act(_self, event) {
         if (event.on !== 'request') return []
-        const { n, operation } = event.request,
-          about = { request: n, durable: true }
+        const { n, operation } = event.request
+        const about = { request: n, durable: true }
         return operation.kind === 'read'
           ? [
               { kind: 'query', ...about },
@@ -172,14 +172,14 @@ export const changesOf = (mission: Scenario, way: string, role?: string): { read
  * that all believe. `role`: only its nodes are idle, refusing or agreeing, and the others play well.
  */
 export function playedBy(mission: Scenario, way: string, level: 'L0' | 'L2' = 'L2', role?: string): Scenario {
-  const { rules, levels, misconceptions } = mission,
-    belief = misconceptions[way]
+  const { rules, levels, misconceptions } = mission
+  const belief = misconceptions[way]
   if (belief !== undefined) return { ...mission, misconceptions: { [way]: { ...belief, heldBy: 'all' } } }
-  const changed = changesOf(mission, way, role),
-    // Where nobody touches a key, what the help level does by itself is all that is done.
-    kept = Object.entries(rules).filter(
-      ([id, rule]) => way !== 'idle' || !isOf(rule, role) || levels[level].includes(id),
-    )
+  const changed = changesOf(mission, way, role)
+  // Where nobody touches a key, what the help level does by itself is all that is done.
+  const kept = Object.entries(rules).filter(
+    ([id, rule]) => way !== 'idle' || !isOf(rule, role) || levels[level].includes(id),
+  )
   return { ...mission, rules: Object.fromEntries(kept.map(([id, rule]) => [id, { ...rule, ...changed[id] }])) }
 }
 
@@ -195,8 +195,8 @@ function earnedBy(
   seed: number,
   { role, chaos = seed % 2 === 0 ? 'default' : 'monkey' }: Nights,
 ): Earned {
-  const scenario = playedBy(mission, way, 'L2', role),
-    earned = watchEarned(scenario, startOf({ seed, nodes: NODES }))
+  const scenario = playedBy(mission, way, 'L2', role)
+  const earned = watchEarned(scenario, startOf({ seed, nodes: NODES }))
   playRound(
     scenario,
     {
@@ -213,9 +213,9 @@ function earnedBy(
 
 /** The mean over so many nights. */
 export function meanOf(mission: Scenario, way: string, nights: number, how: Nights = {}): Earned {
-  const all = Array.from({ length: nights }, (_, n) => earnedBy(mission, way, n + 1, how)),
-    mean = (of: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>
-      all.reduce((sum, one) => sum + one[of], 0) / nights
+  const all = Array.from({ length: nights }, (_, n) => earnedBy(mission, way, n + 1, how))
+  const mean = (of: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>
+    all.reduce((sum, one) => sum + one[of], 0) / nights
   return {
     right: mean('right'),
     wrong: mean('wrong'),

@@ -9,10 +9,10 @@ const LATE_MS = 20 * 60_000
 
 /** Three students at L3, late in a round in which nothing broke. */
 function lateIn(id: string) {
-  const scenario = scenarios[id]!,
-    settings = settingsFor(scenario, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student']),
-    watch = watchFigures(scenario, { seed: 7, settings }),
-    sim = start({ scenario, faults, sink: fact => watch.take(fact) }, 7, settings)
+  const scenario = scenarios[id]!
+  const settings = settingsFor(scenario, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student'])
+  const watch = watchFigures(scenario, { seed: 7, settings })
+  const sim = start({ scenario, faults, sink: fact => watch.take(fact) }, 7, settings)
   const after = (ms: number) => {
     sim.runUntil(LATE_MS + ms)
     return watch.at(LATE_MS + ms)
@@ -32,11 +32,11 @@ test.each([
   ['logical-clocks', 'messages', [{ kind: 'set-repeat', repeatMs: 2_000 }]],
   ['quorum-store', 'write-time', [{ kind: 'set-quorum', read: 1, write: 1 }]],
 ])('%s: a slider that is moved late shows in the recent %s, and hardly in that of the round', (id, figure, actions) => {
-  const { sim, after } = lateIn(id),
-    before = after(0)
+  const { sim, after } = lateIn(id)
+  const before = after(0)
   for (const seat of [0, 1, 2]) for (const action of actions) sim.submit({ kind: 'act', atMs: LATE_MS, seat, action })
-  const now = after(RECENT_MS),
-    moved = (of: 'values' | 'recent'): number => Math.abs((now[of][figure] ?? NaN) - (before[of][figure] ?? NaN))
+  const now = after(RECENT_MS)
+  const moved = (of: 'values' | 'recent'): number => Math.abs((now[of][figure] ?? NaN) - (before[of][figure] ?? NaN))
   expect(moved('recent')).toBeGreaterThan(4 * moved('values'))
 })
 

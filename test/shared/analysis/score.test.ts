@@ -80,8 +80,8 @@ describe('safety', () => {
 })
 
 describe('availability', () => {
-  const wait = asked(1_000, 'A'),
-    gone = expired(21_000)
+  const wait = asked(1_000, 'A')
+  const gone = expired(21_000)
   test('says nothing before the first request is over', () => expect(score(wait).inTime).toBeNull())
   test('an answer in time counts', () =>
     expect(score(wait, replied(3_000, 2_000))).toMatchObject({ inTime: 100, served: 1 }))
@@ -123,8 +123,8 @@ describe('availability', () => {
     expect(score(...['C', 'D'].map(node => at(500, 'crashed', { node })), wait, gone)).toMatchObject({ missed: 1 })
   })
   test('the time of a request that a node keeps waiting begins when its customer asks', () => {
-    const paused = at(500, 'paused', { node: 'A' }),
-      woken = (atMs: number) => at(atMs, 'resumed', { node: 'A', pausedMs: atMs - 500, heldCount: 1 })
+    const paused = at(500, 'paused', { node: 'A' })
+    const woken = (atMs: number) => at(atMs, 'resumed', { node: 'A', pausedMs: atMs - 500, heldCount: 1 })
     const taken = (atMs: number) => ({ ...asked(atMs, 'A'), deadlineAtMs: 21_000 })
     // Awake for the last half of its time, and for a little less.
     expect(score(paused, kept(1_000, 'A'), woken(11_000), taken(11_000), gone)).toMatchObject({ missed: 1, excused: 0 })
@@ -192,8 +192,8 @@ describe('latency', () => {
 
 test('whole rounds: every request is counted once, the state is plain JSON, and good rules keep safety whole', () => {
   for (const seed of [1, 2, 3]) {
-    const state = newScore(ids),
-      ended = new Set<string>()
+    const state = newScore(ids)
+    const ended = new Set<string>()
     let ends = 0
     playRound(
       scenarios['election'] as Scenario,
@@ -217,8 +217,8 @@ test('whole rounds: every request is counted once, the state is plain JSON, and 
 })
 
 test('five who tell every customer that it failed serve nobody', () => {
-  const store = scenarios['quorum-store'] as Scenario,
-    state = newScore(ids)
+  const store = scenarios['quorum-store'] as Scenario
+  const state = newScore(ids)
   const refusers: Scenario = {
     ...store,
     rules: {

@@ -48,19 +48,19 @@ describe('[SHOW-1] the replay most worth showing', () => {
 })
 
 test('[SHOW-2] the longest time without a leader is what one sees who looks ten times a second', () => {
-  const election = scenarios['election']!,
-    endMs = 300_000
+  const election = scenarios['election']!
+  const endMs = 300_000
   for (let seed = 1; seed <= 8; seed++) {
     const facts: Fact[] = []
     playRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos: 'default' }, fact =>
       facts.push(fact),
     )
-    const watch = watchLeaderless(election),
-      leaders = watchLeaders(election)
+    const watch = watchLeaderless(election)
+    const leaders = watchLeaders(election)
     for (const fact of facts) watch.take(fact)
-    let at = 0,
-      run = 0,
-      most = 0
+    let at = 0
+    let run = 0
+    let most = 0
     for (let ms = 0; ms <= endMs; ms += 100) {
       for (let fact = facts[at]; fact !== undefined && fact.atMs <= ms; fact = facts[++at]) leaders.take(fact)
       run = leaders.now().length === 0 ? run + 100 : 0

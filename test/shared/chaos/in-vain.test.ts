@@ -9,9 +9,9 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 test('[POSITION-22] a plan that waits for what cannot come in its round is refused', () => {
   const wrong = (when: PlanCondition, id: string, position: string | null = null): string | null => {
-    const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }],
-      plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps },
-      error = wrongPlan(plan, { mission: scenarios[id] as Scenario, position })
+    const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }]
+    const plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps }
+    const error = wrongPlan(plan, { mission: scenarios[id] as Scenario, position })
     return error && planErrorWords(error)
   }
   const mended = { kind: 'reached', milestone: 'logs-mended' } as const

@@ -8,8 +8,8 @@ import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 
-const english = scenarios['election'] as Scenario,
-  spanish = inSpanish['election'] as Scenario
+const english = scenarios['election'] as Scenario
+const spanish = inSpanish['election'] as Scenario
 
 const at = (atMs: number, type: string, params: PlannedFault['params'], durationMs: number): PlanStep => ({
   do: 'fault',

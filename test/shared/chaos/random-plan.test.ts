@@ -13,9 +13,9 @@ import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { engineMissions } from '../../missions.ts'
 
-const FROM_MS = 5_000,
-  UNTIL_MS = 180_000,
-  SEEDS = 300
+const FROM_MS = 5_000
+const UNTIL_MS = 180_000
+const SEEDS = 300
 
 /** What in a plan is not within the limits, in words. */
 function beyond(plan: readonly PlanStep[], limits: ChaosLimits, mission: Scenario, ids: readonly NodeId[]): string[] {

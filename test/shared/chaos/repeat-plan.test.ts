@@ -54,10 +54,10 @@ describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: S
   })
 
   test('[LAPS-3] a monkey goes on as it began, with other faults; what a person wrote happens once', () => {
-    const steps = monkeyLap(mission, 7, 5),
-      chosen = { seed: 7, steps: JSON.parse(JSON.stringify(steps)) as PlanStep[] }
-    const long = chosenSteps(chosen, mission, 5, 3 * LAP_MS),
-      [first = [], second = [], third = []] = [0, 1, 2].map(lap => inLap(long, lap).filter(isFault))
+    const steps = monkeyLap(mission, 7, 5)
+    const chosen = { seed: 7, steps: JSON.parse(JSON.stringify(steps)) as PlanStep[] }
+    const long = chosenSteps(chosen, mission, 5, 3 * LAP_MS)
+    const [first = [], second = [], third = []] = [0, 1, 2].map(lap => inLap(long, lap).filter(isFault))
     expect(long.slice(0, steps.length)).toEqual(steps)
     const faults = (lap: readonly PlannedFault[]): string =>
       JSON.stringify(lap.map(({ type, params }) => [type, params]))
@@ -71,8 +71,8 @@ describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: S
 })
 
 test('[LAPS-4] a step of a later lap that waits for another one waits for that of its own lap', () => {
-  const cut: PlanStep = { do: 'fault', atMs: 1_000, type: 'partition', params: { side: ['A'] }, durationMs: 5_000 },
-    next: PlanStep = { ...cut, id: 'next', when: { kind: 'after', fault: 'plan0', ms: 100 } }
+  const cut: PlanStep = { do: 'fault', atMs: 1_000, type: 'partition', params: { side: ['A'] }, durationMs: 5_000 }
+  const next: PlanStep = { ...cut, id: 'next', when: { kind: 'after', fault: 'plan0', ms: 100 } }
   expect(lapsOf(2 * LAP_MS, () => [cut, next, { do: 'halt', atMs: 90_000 }]).slice(3)).toEqual([
     { ...cut, id: 'plan0-2', atMs: 301_000 },
     { ...cut, id: 'next-2', atMs: 301_000, when: { kind: 'after', fault: 'plan0-2', ms: 100 } },

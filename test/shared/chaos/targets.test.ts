@@ -4,8 +4,8 @@ import { readPlan } from '#shared/chaos/validate-plan.ts'
 import { oneWay } from '#shared/faults/network/one-way.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 
-const ids = ['A', 'B', 'C', 'D', 'E'],
-  list = (value: unknown): string[] => value as string[]
+const ids = ['A', 'B', 'C', 'D', 'E']
+const list = (value: unknown): string[] => value as string[]
 
 test('[TARGETS-1] a node that is alone at one end of the links is not named at the other, and the same links are meant', () => {
   let overlapped = 0
@@ -15,8 +15,8 @@ test('[TARGETS-1] a node that is alone at one end of the links is not named at t
       ['any', 'half'],
       ['half', 'any'],
     ] as const) {
-      const cast = { ids, leader: 'A', pick },
-        raw = [from, to].map(word => list(resolve(oneWay, { from: [word], to: ['all'] }, cast)['from']))
+      const cast = { ids, leader: 'A', pick }
+      const raw = [from, to].map(word => list(resolve(oneWay, { from: [word], to: ['all'] }, cast)['from']))
       const now = resolve(oneWay, { from: [from], to: [to] }, cast)
       const links = (ends: readonly unknown[]): string[] =>
         list(ends[0]).flatMap(one => list(ends[1]).flatMap(other => (one === other ? [] : [`${one}${other}`])))
@@ -29,14 +29,14 @@ test('[TARGETS-1] a node that is alone at one end of the links is not named at t
 })
 
 test('[TARGETS-2] a word for a role means who has it, and fits a plan only in a mission with that role', () => {
-  const roles = { A: 'till', B: 'till', C: 'bank', D: 'till', E: 'till' },
-    pick = (_what: string, _least: number, most: number): number => most
+  const roles = { A: 'till', B: 'till', C: 'bank', D: 'till', E: 'till' }
+  const pick = (_what: string, _least: number, most: number): number => most
   expect(resolve(oneWay, { from: ['bank'], to: ['any-till'] }, { ids, leader: 'A', roles, pick })).toEqual({
     from: ['C'],
     to: ['E'],
   })
-  const steps = [{ do: 'fault', atMs: 0, type: 'crash', params: { nodes: ['bank'] }, durationMs: 5_000 }],
-    fits = (scenario: string): boolean =>
-      readPlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', scenario, seed: null, steps })).ok
+  const steps = [{ do: 'fault', atMs: 0, type: 'crash', params: { nodes: ['bank'] }, durationMs: 5_000 }]
+  const fits = (scenario: string): boolean =>
+    readPlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', scenario, seed: null, steps })).ok
   expect(['exactly-once', 'election'].map(fits)).toEqual([true, false])
 })

@@ -156,9 +156,9 @@ describe('the record of a class', () => {
   })
 
   test('[ASK-6] after a round a question has its answers with it, one of each student, and the next briefing takes it off', () => {
-    const briefing = must(brief(classOf(3), ['s0', 's1', 's2'])),
-      round = must(startRound(briefing, named(briefing), true, new Set())),
-      over = must(debrief(round))
+    const briefing = must(brief(classOf(3), ['s0', 's1', 's2']))
+    const round = must(startRound(briefing, named(briefing), true, new Set()))
+    const over = must(debrief(round))
     const question = { n: 1, text: 'Who led?', options: ['A', 'B'] }
     expect(refusal(ask(must(closeClass(over)), question))).toBe('This class has ended.')
     // What was asked in the briefing is over when the round starts.
@@ -212,15 +212,15 @@ describe('the record of a class', () => {
   })
 
   test('[SESSION-10] numbers of the whole cluster are chosen with the mission, and a round is played with them', () => {
-    const lobby = classOf(3),
-      store = { ...lobby.setUp, scenario: 'quorum-store', clusterSize: 5 }
+    const lobby = classOf(3)
+    const store = { ...lobby.setUp, scenario: 'quorum-store', clusterSize: 5 }
     expect(refusal(setUp(lobby, { ...store, chosen: { read: 6 } }))).toBe('read must be a whole number from 1 to 5.')
     expect(refusal(setUp(lobby, { ...store, chosen: { lease: 6 } }))).toBe('quorum-store has no lease to choose.')
     expect(refusal(setUp(lobby, { ...store, chosen: { wrongCosts: -1 } }))).toMatch(/^wrongCosts must be/)
     const briefing = must(
-        brief(must(setUp(lobby, { ...store, chosen: { read: 1, write: 5, wrongCosts: 9 } })), ids(lobby)),
-      ),
-      { playing } = must(startRound(briefing, named(briefing), true, new Set()))
+      brief(must(setUp(lobby, { ...store, chosen: { read: 1, write: 5, wrongCosts: 9 } })), ids(lobby)),
+    )
+    const { playing } = must(startRound(briefing, named(briefing), true, new Set()))
     expect(playing === null ? [] : headersOf(playing).map(({ settings }) => settings.chosen)).toEqual([
       { read: 1, write: 5, wrongCosts: 9 },
     ])

@@ -126,11 +126,9 @@ describe('the rare role', () => {
 
   test('[TURN-3] goes by who has had it, not by the seat, and other missions between do not count', () => {
     const swapped = (record: ClassRecord): ClassRecord =>
-        must(moveStudent(record, 'a', { cluster: 0, seat: record.round % 3 })),
-      other = (record: ClassRecord): ClassRecord =>
-        must(
-          setUp(must(debrief(started(must(setUp(record, { ...record.setUp, scenario: 'election' }))))), record.setUp),
-        )
+      must(moveStudent(record, 'a', { cluster: 0, seat: record.round % 3 }))
+    const other = (record: ClassRecord): ClassRecord =>
+      must(setUp(must(debrief(started(must(setUp(record, { ...record.setUp, scenario: 'election' }))))), record.setUp))
     for (const between of [swapped, other])
       expect(banks(classOf(['a', 'b', 'c'], 3), 3, between).toSorted()).toEqual(['a', 'b', 'c'])
   })

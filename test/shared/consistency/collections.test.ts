@@ -52,13 +52,13 @@ test.each([
     let violated = 0
     for (const seed of seedsTo(COUNT, [1440])) {
       const history = randomHistory(
-          type,
-          seed,
-          { clientsMax: 3, operationsMin: 4, operationsMax: 9, keysMax: 1 },
-          type === 'set' || seed % 2 === 0 ? toys[type] : numbering(),
-        ),
-        init = history.model.init as readonly Json[],
-        judged = checkHistory(history, check, { steps: 1_000_000 })
+        type,
+        seed,
+        { clientsMax: 3, operationsMin: 4, operationsMax: 9, keysMax: 1 },
+        type === 'set' || seed % 2 === 0 ? toys[type] : numbering(),
+      )
+      const init = history.model.init as readonly Json[]
+      const judged = checkHistory(history, check, { steps: 1_000_000 })
       expect(judged.verdict, `seed ${seed}`).toBe(canEnd(init, history.operations, before) ? 'fine' : 'violated')
       if (judged.verdict !== 'violated') continue
       violated++
@@ -86,8 +86,8 @@ test.each([
   ['set', 100, 'lost-element'],
   ['unordered-queue', 1e9, 'double-dequeue'],
 ])('a long history of a %s takes no search, also where its last answer is an old one', (type, values, shape) => {
-  const history = long(type, values),
-    answers = history.operations.filter(({ status, result }) => status === 'ok' && (result ?? null) !== null)
+  const history = long(type, values)
+  const answers = history.operations.filter(({ status, result }) => status === 'ok' && (result ?? null) !== null)
   expect(checkHistory(history, 'linearizable', { steps: 1 })).toEqual({ verdict: 'fine' })
   const operations = history.operations.map(one =>
     one === answers.at(-1) ? { ...one, result: answers.at(-4)!.result } : one,

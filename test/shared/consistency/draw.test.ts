@@ -65,8 +65,8 @@ const history = historyOf([...own, ...others])
 
 /** Throws when tags do not close in order or an attribute has no quotes. Texts of all elements, by name. */
 function elements(svg: string): { name: string; attributes: string; text: string }[] {
-  const found: { name: string; attributes: string; text: string }[] = [],
-    open: typeof found = []
+  const found: { name: string; attributes: string; text: string }[] = []
+  const open: typeof found = []
   let at = 0
   const tag = /<(\/?)([a-zA-Z]+)((?:\s+[a-zA-Z][a-zA-Z0-9-]*="[^"<>]*")*)\s*(\/?)>|([^<>]+)/y
   while (at < svg.length) {

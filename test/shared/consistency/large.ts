@@ -56,8 +56,8 @@ export function largeHistory(
   { type, clients: clientCount, operations: count, keys, values, lostIn1000 }: Large,
   seed: number,
 ): { init: Json; operations: Operation[] } {
-  const random = randomOf(seed),
-    toy = toys[type]
+  const random = randomOf(seed)
+  const toy = toys[type]
   if (toy === undefined) throw new Error(`no toy for the model ${type}`)
   const init = toy.inits[0] as Json
   const states = new Map<string, Json>()
@@ -68,14 +68,14 @@ export function largeHistory(
   }
   const clients = Array.from({ length: clientCount }, (_, client) => ({ client, open: null as Open | null }))
   const operations: Operation[] = []
-  let now = 0,
-    newcomers = clientCount
+  let now = 0
+  let newcomers = clientCount
   for (let turn = 0; turn < 100 * count; turn++) {
     const who = clients[random(clientCount)] as (typeof clients)[number]
     if (who.open === null) {
       if (operations.length === count) continue
-      const key = keys === 0 ? null : String(random(keys)),
-        asked = ask(type, random, values, who.client, operations.length)
+      const key = keys === 0 ? null : String(random(keys))
+      const asked = ask(type, random, values, who.client, operations.length)
       const operation: Operation = {
         id: operations.length,
         client: who.client,
@@ -90,8 +90,8 @@ export function largeHistory(
       who.open = { operation, acted: false, result: undefined }
       continue
     }
-    const { open } = who,
-      { operation } = open
+    const { open } = who
+    const { operation } = open
     if (random(1000) < lostIn1000 / 2) {
       // Its client goes on under a new number, as a crashed process does.
       who.client = newcomers++

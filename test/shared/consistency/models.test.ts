@@ -21,20 +21,20 @@ const frozen = (value: Json): Json => (Array.isArray(value) ? Object.freeze([...
 function untruths(type: string, model: Model): string[] {
   const toy = toys[type]
   if (toy === undefined) throw new Error(`no toy for ${type}`)
-  const random = randomOf(7),
-    found = new Set<string>()
+  const random = randomOf(7)
+  const found = new Set<string>()
   const operation = (state: Json): Operation => {
-    const asked = toy.ask(random),
-      right = toy.act(state, asked)?.result
+    const asked = toy.ask(random)
+    const right = toy.act(state, asked)?.result
     const result = [right, toy.lie(random, asked), undefined][random(3)]
     return { id: 0, client: 0, key: 'x', ...asked, status: 'ok', call: 0, ret: 1, result }
   }
   const states: Json[] = [frozen(model.init)]
   for (let i = 0; i < 4000; i++) {
-    const state = states[random(states.length)] as Json,
-      one = operation(state),
-      real = toy.act(state, one),
-      after = model.step(state, one)
+    const state = states[random(states.length)] as Json
+    const one = operation(state)
+    const real = toy.act(state, one)
+    const after = model.step(state, one)
     const unanswered = model.step(state, { ...one, result: undefined })
     if ((real === null) !== (unanswered === undefined))
       found.add(`${one.f} happens where it cannot, or the other way round`)
@@ -54,8 +54,8 @@ function untruths(type: string, model: Model): string[] {
     if (model.pure(one) !== model.pure({ ...one, result: undefined }))
       found.add(`whether ${one.f} is pure depends on its answer`)
     if (model.pure(one) && changes(unanswered)) found.add(`${one.f} is not pure`)
-    const still = model.still?.(one) ?? model.pure(one),
-      sets = model.sets?.(one)
+    const still = model.still?.(one) ?? model.pure(one)
+    const sets = model.sets?.(one)
     if (still && changes(after)) found.add(`${one.f} is not still`)
     if (model.pure(one) && !still) found.add(`${one.f} is pure and not still`)
     if (sets !== undefined && after !== undefined && (sets.always || changes(after)) && !model.equal(after, sets.state))

@@ -80,8 +80,8 @@ export const toys: { readonly [type: string]: Toy } = {
       return { f, arg: f === 'read' ? null : one(random, [null, 1, 2]) }
     },
     act(state, { f, arg }) {
-      const now = Number(state),
-        amount = arg === null ? 1 : Number(arg)
+      const now = Number(state)
+      const amount = arg === null ? 1 : Number(arg)
       return f === 'read' ? { state, result: state } : { state: f === 'increment' ? now + amount : now - amount }
     },
     lie: (random, { f }) => (f === 'read' ? random(5) - 1 : undefined),
@@ -107,8 +107,8 @@ export const toys: { readonly [type: string]: Toy } = {
     inits: [[], [], [1]],
     ask: random => (random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: one(random, values) }),
     act(state, { f, arg }) {
-      const waiting = state as readonly Json[],
-        middle = waiting.length >> 1
+      const waiting = state as readonly Json[]
+      const middle = waiting.length >> 1
       return f === 'enqueue'
         ? { state: [...waiting, arg] }
         : { state: waiting.toSpliced(middle, 1), result: waiting[middle] ?? null }
@@ -145,14 +145,14 @@ export const sizesMiddle: Sizes = { clientsMax: 5, operationsMin: 6, operationsM
 export function randomHistory(type: string, seed: number, sizes: Sizes = sizesSmall, toy = toys[type]): History {
   if (toy === undefined) throw new Error(`no toy for the model ${type}`)
   const random = randomOf(seed)
-  const clientCount = 2 + random(sizes.clientsMax - 1),
-    count = sizes.operationsMin + random(sizes.operationsMax - sizes.operationsMin + 1)
+  const clientCount = 2 + random(sizes.clientsMax - 1)
+  const count = sizes.operationsMin + random(sizes.operationsMax - sizes.operationsMin + 1)
   const keys = type === 'kv' || random(4) === 0 ? ['x', 'y', 'z'].slice(0, 1 + random(sizes.keysMax)) : [null]
-  const init = one(random, toy.inits),
-    state = new Map<string | null, Json>(keys.map(key => [key, init]))
-  const liesIn100 = random(3) === 0 ? 0 : 40,
-    lostIn100 = one(random, [0, 10, 40]),
-    gapsIn100 = one(random, [0, 0, 20])
+  const init = one(random, toy.inits)
+  const state = new Map<string | null, Json>(keys.map(key => [key, init]))
+  const liesIn100 = random(3) === 0 ? 0 : 40
+  const lostIn100 = one(random, [0, 10, 40])
+  const gapsIn100 = one(random, [0, 0, 20])
 
   interface Open {
     operation: Operation
@@ -161,8 +161,8 @@ export function randomHistory(type: string, seed: number, sizes: Sizes = sizesSm
   }
   const clients = Array.from({ length: clientCount }, (_, client) => ({ client, open: null as Open | null }))
   const operations: Operation[] = []
-  let now = 0,
-    newcomers = clientCount
+  let now = 0
+  let newcomers = clientCount
   // Enough turns for all, also where some wait for a lock.
   for (let turn = 0; turn < 12 * count; turn++) {
     const who = one(random, clients)
@@ -182,14 +182,14 @@ export function randomHistory(type: string, seed: number, sizes: Sizes = sizesSm
       who.open = { operation, acted: false }
       continue
     }
-    const { open } = who,
-      { operation } = open
+    const { open } = who
+    const { operation } = open
     if (open.acted) {
       if (random(100) < lostIn100) {
         who.client = newcomers++
       } else {
-        const lies = random(100) < liesIn100,
-          result = lies ? toy.lie(random, operation) : open.result
+        const lies = random(100) < liesIn100
+        const result = lies ? toy.lie(random, operation) : open.result
         Object.assign(operation, { status: 'ok', ret: now++, result: random(100) < gapsIn100 ? undefined : result })
       }
       who.open = null

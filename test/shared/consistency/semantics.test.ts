@@ -20,9 +20,9 @@ import { hasOrder } from './orders/orders.ts'
 import { randomHistory, sizesSmall, toys } from './random.ts'
 import type { Toy } from './random.ts'
 
-const COUNT = draws({ test: 150, soak: 30_000 }),
-  SEEDS = seedsTo(COUNT),
-  budget = { steps: 1_000_000 }
+const COUNT = draws({ test: 150, soak: 30_000 })
+const SEEDS = seedsTo(COUNT)
+const budget = { steps: 1_000_000 }
 const modelOf = ({ model }: History): Model => models[model.type]!.make(model.init)
 const small = (seed: number): History => smallHistory(seed, { operations: 5, clients: 3, keys: 2 })
 const verdictOf = (fine: boolean): string => (fine ? 'fine' : 'violated')
@@ -66,15 +66,15 @@ describe.each(definitions)('%s', (name, fine) => {
 
   test("by a coarse clock operations that touch overlap, and keep their client's order", () => {
     for (const seed of SEEDS) {
-      const exact = small(seed),
-        coarse = {
-          ...exact,
-          operations: exact.operations.map(one => ({
-            ...one,
-            call: one.call >> 2,
-            ret: one.ret === null ? null : one.ret >> 2,
-          })),
-        }
+      const exact = small(seed)
+      const coarse = {
+        ...exact,
+        operations: exact.operations.map(one => ({
+          ...one,
+          call: one.call >> 2,
+          ret: one.ret === null ? null : one.ret >> 2,
+        })),
+      }
       const judged = checkHistory(throughFile(coarse), name, budget)
       expect(judged.verdict, `seed ${seed}`).toBe(verdictOf(fine(name === 'linearizable' ? coarse : exact)))
     }
@@ -99,9 +99,9 @@ describe.each(['register', 'cas-register', 'kv'])('a %s whose changes answer the
     ['sequential', sequentialByEnumeration],
   ])('%s: the verdict is that of brute force, and a witness breaks alone', (check, fine) => {
     for (const seed of SEEDS) {
-      const history = randomHistory(type, seed, sizesSmall, swapping),
-        model = { ...modelOf(history), step },
-        judged = checkHistory(history, check, budget)
+      const history = randomHistory(type, seed, sizesSmall, swapping)
+      const model = { ...modelOf(history), step }
+      const judged = checkHistory(history, check, budget)
       expect(judged.verdict, `seed ${seed}`).toBe(verdictOf(fine(model, history.operations)))
       if (judged.verdict !== 'violated') continue
       const { operations, from } = judged.witness
@@ -119,17 +119,17 @@ test.each(Object.keys(models).filter(type => type !== 'cas-register'))(
   type => {
     let shown = 0
     for (const seed of SEEDS) {
-      const real = randomHistory(type, seed),
-        history = {
-          ...real,
-          operations: real.operations.map((one): Operation =>
-            one.id === seed % 3 && one.status === 'ok' ? { ...one, status: 'fail', result: undefined } : one,
-          ),
-        },
-        judged = checkHistory(history, 'linearizable', budget)
+      const real = randomHistory(type, seed)
+      const history = {
+        ...real,
+        operations: real.operations.map((one): Operation =>
+          one.id === seed % 3 && one.status === 'ok' ? { ...one, status: 'fail', result: undefined } : one,
+        ),
+      }
+      const judged = checkHistory(history, 'linearizable', budget)
       if (judged.verdict !== 'violated') continue
-      const { operations, from } = withFailed(judged.witness, history),
-        failed = operations.filter(({ status }) => status === 'fail')
+      const { operations, from } = withFailed(judged.witness, history)
+      const failed = operations.filter(({ status }) => status === 'fail')
       const explains = (some: readonly Operation[]): boolean =>
         hasOrder(modelOf(history), [...operations, ...some.map(unanswered)], from, inTime)
       expect(explains(failed), `seed ${seed}`).toBe(failed.length > 0)

@@ -105,8 +105,8 @@ const lastWriter = (told: Told, value: string, until: Operation): Operation | un
     .at(-1)
 
 function canMake(wanted: string, operations: readonly Operation[], start: Json): boolean {
-  const made = new Set<string>(),
-    open = [String(start), ...operations.filter(({ f }) => f === 'put').map(({ arg }) => String(arg))]
+  const made = new Set<string>()
+  const open = [String(start), ...operations.filter(({ f }) => f === 'put').map(({ arg }) => String(arg))]
   for (let now = open.pop(); now !== undefined; now = open.pop()) {
     if (made.has(now) || !wanted.startsWith(now)) continue
     made.add(now)
@@ -132,12 +132,12 @@ function reach(
   first: Operation | null,
   read: Operation,
 ): readonly [least: number, most: number] {
-  let least = start,
-    most = start
+  let least = start
+  let most = start
   for (const one of operations) {
     if (one.call > read.ret! || (first !== null && endOf(one) < first.call)) continue
-    const by = riseOf(one),
-      must = endOf(one) < read.call && (first === null || one.call > first.ret!)
+    const by = riseOf(one)
+    const must = endOf(one) < read.call && (first === null || one.call > first.ret!)
     least += must ? by : Math.min(0, by)
     most += must ? by : Math.max(0, by)
   }
@@ -174,9 +174,9 @@ function turns(
 }
 
 function leftOver(told: Told, one: Operation, words: Words): boolean {
-  const { operations } = told,
-    items = shown(told, 'enqueue'),
-    [, , , value, most] = words
+  const { operations } = told
+  const items = shown(told, 'enqueue')
+  const [, , , value, most] = words
   const takers = operations.filter(
     other =>
       other !== one &&
@@ -204,8 +204,8 @@ const addsOf = ({ operations }: Told, v: string): readonly Operation[] =>
   operations.filter(({ arg }) => text(arg) === v)
 
 const SET = '(client \\d+ read the set [^,]*)'
-const V = '(null|-?\\d+|"[^"]*"|\\[[^\\]]*\\])',
-  T = '(once|twice|\\d+ times)'
+const V = '(null|-?\\d+|"[^"]*"|\\[[^\\]]*\\])'
+const T = '(once|twice|\\d+ times)'
 const readings: readonly (readonly [pattern: string, holds: (told: Told, words: Words) => boolean])[] = [
   [
     `(.*), but nobody had written ${V}`,
@@ -313,8 +313,8 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
   [
     `(\\d+) compare-and-sets from ${V} were done, by .*, but (?:nobody can have written ${V}|${V} was written only ${T}) (between|by then)`,
     (told, [, many, v, , , written, when]) => {
-      const taking = shown(told, 'cas').filter(one => one.result === true && foundBy(one) === v),
-        end = Math.max(...taking.map(endOf))
+      const taking = shown(told, 'cas').filter(one => one.result === true && foundBy(one) === v)
+      const end = Math.max(...taking.map(endOf))
       const came = writersOf(told, v!).filter(
         one => one.call < end && (when === 'by then' || !taking.every(({ call }) => endOf(one) < call)),
       ).length
@@ -437,9 +437,9 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
   [
     '.* (?:both|twice) (?:acquir|releas)ed the lock, but nobody can have (releas|acquir)ed it between',
     (told, [, other]) => {
-      const both = shown(told, other === 'releas' ? 'acquire' : 'release'),
-        begin = Math.min(...both.map(({ call }) => call)),
-        end = Math.max(...both.map(endOf))
+      const both = shown(told, other === 'releas' ? 'acquire' : 'release')
+      const begin = Math.min(...both.map(({ call }) => call))
+      const end = Math.max(...both.map(endOf))
       return (
         both.length === 2 && told.operations.every(one => one.f !== `${other}e` || one.call > end || endOf(one) < begin)
       )
@@ -457,9 +457,9 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
   [
     `The lock was (?:(locked|free) at the start and )?(acquir|releas)ed ${T}, by .*, but (?:nobody can have (?:acquir|releas)ed it|can have been (?:acquir|releas)ed only ${T}) (by then|between)`,
     (told, [, state, f, many, most, when]) => {
-      const done = shown(told, `${f}e`),
-        begin = Math.min(...done.map(({ call }) => call)),
-        end = Math.max(...done.map(endOf))
+      const done = shown(told, `${f}e`)
+      const begin = Math.min(...done.map(({ call }) => call))
+      const end = Math.max(...done.map(endOf))
       const back = told.operations.filter(
         one => one.f !== `${f}e` && one.call < end && (when === 'by then' || endOf(one) > begin),
       ).length
@@ -508,9 +508,9 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
   [
     `${V} was dequeued ${T}, by .*, but was in the queue only ${T} by then`,
     (told, [, v, many, most]) => {
-      const taking = shown(told, 'dequeue').filter(({ result }) => text(result) === v),
-        end = Math.max(...taking.map(endOf)),
-        waited = (told.init as readonly Json[]).filter(value => text(value) === v).length
+      const taking = shown(told, 'dequeue').filter(({ result }) => text(result) === v)
+      const end = Math.max(...taking.map(endOf))
+      const waited = (told.init as readonly Json[]).filter(value => text(value) === v).length
       return (
         taking.length === times(many!) &&
         waited +

@@ -18,8 +18,8 @@ function general(mission: Scenario): Scenario {
   const { tellFact: _own, tellOperation: _too, ...rest } = mission
   return { ...rest, tellReply: () => 'x 7' }
 }
-const english = general(scenarios['election']!),
-  spanish = general(inSpanish['election']!)
+const english = general(scenarios['election']!)
+const spanish = general(inSpanish['election']!)
 
 type Own<K extends FactKind> = K extends FactKind
   ? Omit<FactOf<K>, 'kind' | 'n' | 'atMs' | 'before' | 'because' | 'node'> & {
@@ -122,8 +122,8 @@ test.each(facts.map((fact): [string, Fact] => [factWords(fact, english), fact]))
 })
 
 test('a recording that is told in Spanish stays the same, and so does what is reckoned from it', () => {
-  const mission = scenarios['election']!,
-    own = inSpanish['election']!
+  const mission = scenarios['election']!
+  const own = inSpanish['election']!
   const settings = botSettings(mission, { seed: 3, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' })
   const recording = recordInputs(mission, 3, settings, [
     { kind: 'seat', atMs: 0, seat: 1, playedBy: 'student' },
@@ -131,11 +131,11 @@ test('a recording that is told in Spanish stays the same, and so does what is re
     { kind: 'fault', atMs: 900, id: 'f', type: 'bridge', params: { bridge: 'B', side: ['B'] }, durationMs: 1_000 },
     { kind: 'end', atMs: 60_000 },
   ])
-  const text = JSON.stringify(recording),
-    replayed = replay(recording),
-    kept = JSON.stringify(replayed.facts)
-  const told = replayed.facts.map(fact => enEspanol(fact, own)),
-    badges = cursorOf(replayed, own).at(30_000).badges
+  const text = JSON.stringify(recording)
+  const replayed = replay(recording)
+  const kept = JSON.stringify(replayed.facts)
+  const told = replayed.facts.map(fact => enEspanol(fact, own))
+  const badges = cursorOf(replayed, own).at(30_000).badges
   expect(told.filter(one => one.includes('No te presentas') || one.includes('El puente no está'))).toHaveLength(2)
   expect(JSON.stringify(badges)).not.toBe(JSON.stringify(cursorOf(replayed).at(30_000).badges))
   expect([JSON.stringify(recording), JSON.stringify(replayed.facts)]).toEqual([text, kept])

@@ -218,14 +218,14 @@ describe('one round has one verdict', () => {
     })
     expect(read.ok && whole(read.history)).toBe('violated')
     const told: string[] = []
-    const claim = linearizable(spec),
-      judge: Judge = {
-        nowMs: 0,
-        breach: key => {
-          told.push(key)
-        },
-        checkAt: () => {},
-      }
+    const claim = linearizable(spec)
+    const judge: Judge = {
+      nowMs: 0,
+      breach: key => {
+        told.push(key)
+      },
+      checkAt: () => {},
+    }
     const cluster: ClusterInfo = { nodes: ['A'], timings: {}, majority: 1 }
     const state = claim.init(cluster, judge)
     for (const fact of facts)

@@ -70,8 +70,8 @@ describe('a ShiViz log', () => {
     [
       'a fork of election',
       () => {
-        const { recording } = play(election, { seed: 6, level: 'L1', who: 'good', minutes: 3 }),
-          origin = originOf(election, replay(recording), 60_000)
+        const { recording } = play(election, { seed: 6, level: 'L1', who: 'good', minutes: 3 })
+        const origin = originOf(election, replay(recording), 60_000)
         return recordingOf(
           origin,
           runFork(origin, { atMs: 60_000, changes: [{ kind: 'play', seat: 0, belief: null }] }),
@@ -82,8 +82,8 @@ describe('a ShiViz log', () => {
   test.each(recordings)(
     "[SHIVIZ-1] of a recording, %s, parses with ShiViz's default expression and obeys its rules for clocks",
     (_name, recorded) => {
-      const { facts, recording, endMs, damage } = replay(recorded()),
-        mission = scenarios[recording.header.scenario] as Scenario
+      const { facts, recording, endMs, damage } = replay(recorded())
+      const mission = scenarios[recording.header.scenario] as Scenario
       const events = readPasted(
         textFor({ facts, scenario: mission, header: recording.header, endMs, damage }),
         String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`,
@@ -120,8 +120,8 @@ describe('a ShiViz log', () => {
       logComplaints(events.map(one => (one === own ? { ...one, clock: { ...one.clock, [one.host]: 99 } } : one)))
         .length,
     ).toBeGreaterThan(0)
-    const second = events.findIndex(({ clock, host }) => Object.keys(clock).length > 1 && (clock[host] ?? 0) > 1),
-      forgot = events[second] as Event
+    const second = events.findIndex(({ clock, host }) => Object.keys(clock).length > 1 && (clock[host] ?? 0) > 1)
+    const forgot = events[second] as Event
     expect(
       logComplaints(
         events.map((one, at) =>

@@ -82,8 +82,8 @@ function fatesOf(
 
 const types = Object.keys(faults)
 /** In `npm test` a fault meets every fourth of the others, and each of them meets it or is met. */
-const STEP = draws({ test: 4, soak: 1 }),
-  FIVES = draws({ test: 15, soak: 60 })
+const STEP = draws({ test: 4, soak: 1 })
+const FIVES = draws({ test: 15, soak: 60 })
 
 test.each(types)('%s and other faults, itself included: the same fates in either order', type => {
   types.forEach((other, n) => {

@@ -17,8 +17,8 @@ import { ensureNothingLeft } from './traffic.ts'
 /** A random plan that is halted in the middle, and what is left of it a second later. */
 
 const PLAN_MS = [2_000, 200_000] as const
-const AFTER_MS = 1_000,
-  TWINS_MS = 4_000
+const AFTER_MS = 1_000
+const TWINS_MS = 4_000
 
 export interface Halted {
   sim: Simulation

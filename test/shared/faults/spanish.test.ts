@@ -25,8 +25,8 @@ test('the registry in Spanish has the same faults in the same order', () =>
   expect(Object.keys(inSpanish)).toEqual(Object.keys(registry)))
 
 describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) => {
-  const there = inSpanish[type]!,
-    params = definitions[type as keyof typeof definitions].sample
+  const there = inSpanish[type]!
+  const params = definitions[type as keyof typeof definitions].sample
 
   test('does the same: its effects are the same functions, its fields take the same, its presets have the same parameters', () => {
     for (const part of ['link', 'node', 'clock', 'needs', 'phaseMs'] as const) expect(there[part]).toBe(fault[part])
@@ -52,8 +52,8 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
         ...(field.type === 'choice' ? field.options.map(option => field.names?.[option] ?? option) : []),
       ]),
     ]
-    const here = words(fault),
-      said = words(there)
+    const here = words(fault)
+    const said = words(there)
     expect(said).toHaveLength(here.length)
     expect(said.filter((text, at) => text === here[at] && !SAME.has(text))).toEqual([])
     expect(said.filter(text => text === '' || englishIn(text) !== null || /undefined|NaN|null/.test(text))).toEqual([])

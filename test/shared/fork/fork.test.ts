@@ -31,8 +31,8 @@ function fork(
   changes: readonly Change[] = [],
   luck: number | null = null,
 ): Branch {
-  const facts: Fact[] = [],
-    origin = originOf(scenario, round, atMs)
+  const facts: Fact[] = []
+  const origin = originOf(scenario, round, atMs)
   expect(wrongFork(scenario, round.recording, round.endMs, { atMs, changes })).toBeNull()
   const forked = runFork(
     origin,
@@ -48,8 +48,8 @@ function fork(
 const rounds = new Map<string, Replayed>()
 /** A round of a student at A who plays by `who`, under the mission's chaos; the same each time. */
 function roundOf(id: string, who: string, seed: number): Replayed {
-  const key = `${id} ${who} ${seed}`,
-    known = rounds.get(key) ?? replay(play(scenarios[id]!, { seed, level: 'L1', who }).recording)
+  const key = `${id} ${who} ${seed}`
+  const known = rounds.get(key) ?? replay(play(scenarios[id]!, { seed, level: 'L1', who }).recording)
   rounds.set(key, known)
   return known
 }
@@ -57,9 +57,9 @@ function roundOf(id: string, who: string, seed: number): Replayed {
 const ids = Object.keys(engineMissions)
 
 /** How many times each round is forked, how many rounds, and in how many futures. */
-const TIMES = draws({ test: 2, soak: 20 }),
-  ROUNDS = draws({ test: 1, soak: 3 }),
-  FUTURES = draws({ test: 1, soak: 20 })
+const TIMES = draws({ test: 2, soak: 20 })
+const ROUNDS = draws({ test: 1, soak: 3 })
+const FUTURES = draws({ test: 1, soak: 20 })
 
 describe.each(ids)('a fork of %s', id => {
   const scenario = scenarios[id]!
@@ -79,20 +79,20 @@ describe.each(ids)('a fork of %s', id => {
   })
 
   test('[FORK-1] a decision that a fork loses is found: the round is another', () => {
-    const round = roundOf(id, 'good', 1),
-      origin = originOf(scenario, round, 0),
-      forked = runFork(origin, { atMs: 0, changes: [] }),
-      lost = forked.inputs.findLastIndex(input => input.kind === 'act')
+    const round = roundOf(id, 'good', 1)
+    const origin = originOf(scenario, round, 0)
+    const forked = runFork(origin, { atMs: 0, changes: [] })
+    const lost = forked.inputs.findLastIndex(input => input.kind === 'act')
     const again = replay(recordingOf(origin, { ...forked, inputs: forked.inputs.toSpliced(lost, 1) }))
     expect(again.digest).not.toBe(round.digest)
   })
 
   test('[FORK-2] has the same past to the fact, is the same each time, and replays to what it was', () => {
-    const round = roundOf(id, 'good', 4),
-      atMs = 120_000
+    const round = roundOf(id, 'good', 4)
+    const atMs = 120_000
     const changes: Change[] = [{ kind: 'play', seat: 1, belief: Object.keys(scenario.misconceptions)[0] ?? null }]
-    const one = fork(scenario, round, atMs, changes),
-      other = fork(scenario, round, atMs, changes)
+    const one = fork(scenario, round, atMs, changes)
+    const other = fork(scenario, round, atMs, changes)
     expect(other.again.digest).toBe(one.again.digest)
     expect(other.forked).toEqual(one.forked)
     const past = round.facts.filter(fact => fact.atMs < atMs)
@@ -101,9 +101,9 @@ describe.each(ids)('a fork of %s', id => {
   })
 
   test('[FORK-3] without one fault: it is not there, and every draw that it does not touch stays', () => {
-    const round = roundOf(id, 'good', 5),
-      inputs = inputsOf(round.recording),
-      no = inputs.findIndex(input => input.kind === 'fault')
+    const round = roundOf(id, 'good', 5)
+    const inputs = inputsOf(round.recording)
+    const no = inputs.findIndex(input => input.kind === 'fault')
     const fault = inputs[no]
     assert(fault?.kind === 'fault', 'the mission has a fault in its plan')
     const { again } = fork(scenario, round, fault.atMs, [{ kind: 'drop-fault', input: no }])
@@ -115,23 +115,23 @@ describe.each(ids)('a fork of %s', id => {
           fact.kind === 'sent' && fact.arrivals.length === 1 ? [[fact.message, String(fact.arrivals[0])]] : [],
         ),
       )
-    const before = travel(round.facts),
-      shared = [...travel(again.facts)].filter(([message]) => before.has(message))
+    const before = travel(round.facts)
+    const shared = [...travel(again.facts)].filter(([message]) => before.has(message))
     expect(shared.length).toBeGreaterThan(50)
     const same = shared.filter(([message, ms]) => before.get(message) === ms)
     expect(same.length / shared.length).toBeGreaterThan(0.8)
   })
 
   test('[FORK-4] in the middle of a fault, without it: it ends at the fork', () => {
-    const round = roundOf(id, 'good', 5),
-      inputs = inputsOf(round.recording)
+    const round = roundOf(id, 'good', 5)
+    const inputs = inputsOf(round.recording)
     const started = round.facts.find(fact => fact.kind === 'fault-started')
     const ended = round.facts.find(
       fact => fact.kind === 'fault-ended' && started?.kind === 'fault-started' && fact.fault === started.fault,
     )
     assert(started?.kind === 'fault-started' && ended !== undefined, 'a fault began and ended')
-    const no = inputs.findIndex(input => input.kind === 'fault' && input.id === started.fault),
-      atMs = Math.floor((started.atMs + ended.atMs) / 2)
+    const no = inputs.findIndex(input => input.kind === 'fault' && input.id === started.fault)
+    const atMs = Math.floor((started.atMs + ended.atMs) / 2)
     const { again } = fork(scenario, round, atMs, [{ kind: 'drop-fault', input: no }])
     expect(
       again.facts.filter(fact => fact.kind === 'fault-ended' && fact.fault === started.fault).map(({ atMs: at }) => at),
@@ -139,8 +139,8 @@ describe.each(ids)('a fork of %s', id => {
   })
 
   test('[FORK-5] a decision that is withdrawn is not taken by anybody; the rest is played by the good rules, and each input stays or is listed', () => {
-    const round = roundOf(id, 'good', 6),
-      inputs = inputsOf(round.recording)
+    const round = roundOf(id, 'good', 6)
+    const inputs = inputsOf(round.recording)
     const acts = inputs.flatMap((input, no) => (input.kind === 'act' ? [{ input, no }] : []))
     const answers = acts.filter(({ input }) => input.action.letter !== undefined || input.action.request !== undefined)
     const chosen = answers.length > 0 ? answers[Math.floor(answers.length / 3)] : acts[Math.floor(acts.length / 3)]
@@ -174,8 +174,8 @@ describe.each(ids)('a fork of %s', id => {
   })
 
   test('[FORK-6] another seed from the fork on: another future of the same past, the same for the same seed', () => {
-    const round = roundOf(id, 'good', 7),
-      atMs = 100_000
+    const round = roundOf(id, 'good', 7)
+    const atMs = 100_000
     const [one, again, other] = [11, 11, 12].map(luck => fork(scenario, round, atMs, [], luck))
     expect(one!.again.digest).toBe(again!.again.digest)
     expect(one!.again.digest).not.toBe(other!.again.digest)
@@ -185,19 +185,19 @@ describe.each(ids)('a fork of %s', id => {
   })
 
   test('[FORK-11] from each checkpoint of a fork the rest is what it was', () => {
-    const round = roundOf(id, 'good', 7),
-      { again } = fork(
-        scenario,
-        round,
-        100_000,
-        [
-          {
-            kind: 'withdraw',
-            input: inputsOf(round.recording).findIndex(input => input.kind === 'act' && input.atMs >= 100_000),
-          },
-        ],
-        11,
-      )
+    const round = roundOf(id, 'good', 7)
+    const { again } = fork(
+      scenario,
+      round,
+      100_000,
+      [
+        {
+          kind: 'withdraw',
+          input: inputsOf(round.recording).findIndex(input => input.kind === 'act' && input.atMs >= 100_000),
+        },
+      ],
+      11,
+    )
     const inputs = inputsOf(again.recording)
     expect(
       inputs.filter(input => input.kind === 'luck' || (input.kind === 'seat' && input.leaves !== undefined)),
@@ -210,8 +210,8 @@ describe.each(ids)('a fork of %s', id => {
   })
 
   test('[FORK-7] good rules in every seat from the fork on, in other futures: no safety breaks', () => {
-    const round = roundOf(id, 'good', 8),
-      atMs = 60_000
+    const round = roundOf(id, 'good', 8)
+    const atMs = 60_000
     const changes: Change[] = round.recording.header.nodes.map((_, seat) => ({ kind: 'play', seat, belief: null }))
     for (let luck = 1; luck <= FUTURES; luck++) {
       const { facts } = fork(scenario, round, atMs, changes, luck)
@@ -225,14 +225,14 @@ describe.each(ids)('a fork of %s', id => {
 })
 
 test('[FORK-12] what a student answers later is left alone until then, also by rules that look at all that waits', () => {
-  const scenario = scenarios['logical-clocks']!,
-    SEEDS = draws({ test: 3, soak: 12 })
+  const scenario = scenarios['logical-clocks']!
+  const SEEDS = draws({ test: 3, soak: 12 })
   let left = 0
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const round = roundOf('logical-clocks', 'good', seed),
-      inputs = inputsOf(round.recording)
-    const no = inputs.findIndex(input => input.kind === 'act' && input.atMs >= 60_000),
-      first = inputs[no]!
+    const round = roundOf('logical-clocks', 'good', seed)
+    const inputs = inputsOf(round.recording)
+    const no = inputs.findIndex(input => input.kind === 'act' && input.atMs >= 60_000)
+    const first = inputs[no]!
     const { again } = fork(scenario, round, first.atMs, [{ kind: 'withdraw', input: no }])
     for (const input of inputs.slice(no + 1)) {
       if (input.kind !== 'act' || input.action.letter === undefined) continue
@@ -252,8 +252,8 @@ test('[FORK-12] what a student answers later is left alone until then, also by r
 })
 
 test('[FORK-8] a peer that is given a wrong idea at the fork breaks what that idea breaks', () => {
-  const scenario = scenarios['election']!,
-    broken = new Set<string>()
+  const scenario = scenarios['election']!
+  const broken = new Set<string>()
   for (let seed = 1; seed <= 20 && !broken.has('one-vote'); seed++) {
     const round = roundOf('election', 'good', seed)
     for (const fact of fork(scenario, round, 20_000, [
@@ -266,11 +266,11 @@ test('[FORK-8] a peer that is given a wrong idea at the fork breaks what that id
 })
 
 test('[FORK-9] another decision in place of one: it is done at that time, by the student', () => {
-  const scenario = scenarios['election']!,
-    round = roundOf('election', 'good', 3),
-    inputs = inputsOf(round.recording)
-  const no = inputs.findIndex(input => input.kind === 'act' && input.action.kind === 'grant'),
-    grant = inputs[no]
+  const scenario = scenarios['election']!
+  const round = roundOf('election', 'good', 3)
+  const inputs = inputsOf(round.recording)
+  const no = inputs.findIndex(input => input.kind === 'act' && input.action.kind === 'grant')
+  const grant = inputs[no]
   assert(grant?.kind === 'act', 'the student granted a vote')
   const { again, forked } = fork(scenario, round, grant.atMs, [
     { kind: 'decide', input: no, action: { kind: 'deny', letter: grant.action.letter! } },
@@ -292,11 +292,11 @@ test('[FORK-9] another decision in place of one: it is done at that time, by the
 })
 
 test('[FORK-10] a fork that cannot be says why', () => {
-  const scenario = scenarios['election']!,
-    round = roundOf('election', 'good', 3),
-    inputs = inputsOf(round.recording),
-    act = inputs.findIndex(input => input.kind === 'act'),
-    fault = inputs.find(input => input.kind === 'fault')
+  const scenario = scenarios['election']!
+  const round = roundOf('election', 'good', 3)
+  const inputs = inputsOf(round.recording)
+  const act = inputs.findIndex(input => input.kind === 'act')
+  const fault = inputs.find(input => input.kind === 'fault')
   assert(fault !== undefined, 'the mission has a fault in its plan')
   const wrong = (atMs: number, ...changes: Change[]): string | null =>
     wrongFork(scenario, round.recording, round.endMs, { atMs, changes })

@@ -19,12 +19,12 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
   const scenario = scenarios[id]!
 
   test('[FUT-1] future n is the same whoever plays it: from a checkpoint near or far, alone or among others, with a digest or without', () => {
-    const played = replay(play(scenario, { seed: 5, level: 'L1', who: 'good' }).recording),
-      atMs = 150_000,
-      plan = { atMs, changes: [] }
-    const origin = originOf(scenario, played, atMs),
-      far = { ...origin, checkpoint: played.checkpoints[0]! },
-      ready = futuresOf(origin, plan)
+    const played = replay(play(scenario, { seed: 5, level: 'L1', who: 'good' }).recording)
+    const atMs = 150_000
+    const plan = { atMs, changes: [] }
+    const origin = originOf(scenario, played, atMs)
+    const far = { ...origin, checkpoint: played.checkpoints[0]! }
+    const ready = futuresOf(origin, plan)
     for (const n of firstOf([50, 1, 2], 1)) {
       const facts: Fact[][] = [[], []]
       const forks = [far, { ...origin, facts: null }].map((from, at) =>
@@ -41,8 +41,8 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
   })
 
   test('[FUT-2] with good rules no future breaks safety, at any of several times', () => {
-    const played = round(id, 'good', 3),
-      safe = Object.keys(scenario.claims).filter(claim => scenario.claims[claim]!.severity !== 'liveness')
+    const played = round(id, 'good', 3)
+    const safe = Object.keys(scenario.claims).filter(claim => scenario.claims[claim]!.severity !== 'liveness')
     for (const atMs of firstOf([90_000, 239_000, 0, 40_000, 150_000], 2)) {
       const ready = futuresOf(originOf(scenario, played, atMs), { atMs, changes: [] })
       expect(numbers(FUTURES / 6).flatMap(n => ready(n).filter(claim => safe.includes(claim)))).toEqual([])
@@ -51,9 +51,9 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
 })
 
 test('[FUT-3] what was broken before the fork stays broken in all futures; a cure before it helps', () => {
-  const scenario = scenarios['quorum-store']!,
-    played = round('quorum-store', 'last-clock-wins', 36),
-    first = played.breaches.find(({ claim }) => claim === 'linearizable')!
+  const scenario = scenarios['quorum-store']!
+  const played = round('quorum-store', 'last-clock-wins', 36)
+  const first = played.breaches.find(({ claim }) => claim === 'linearizable')!
   const sharesAt = (atMs: number, beliefs: boolean, of = FUTURES) =>
     numbers(of)
       .map(

@@ -24,9 +24,9 @@ test('[WATCH-1] the same life, whatever happened elsewhere: it has not parted', 
 })
 
 test('[WATCH-2] it parts with another fact, with one more, and with one that does not come, as soon as its time is past', () => {
-  const other = new Watch(life, 'A', 1),
-    more = new Watch(life, 'A', 9),
-    absent = new Watch(life, 'A', 1)
+  const other = new Watch(life, 'A', 1)
+  const more = new Watch(life, 'A', 9)
+  const absent = new Watch(life, 'A', 1)
   other.see(timer(4, 200, 'stand'))
   expect(other.hasParted(200)).toBe(true)
   more.see(timer(9, 300))

@@ -123,11 +123,11 @@ function stamps<E>(
   most: number,
   make: (name: string, node: NodeId, after: string[], vector: number[], clock: number) => E,
 ): Timed<E>[] {
-  const vectors = new Map<string, number[]>(),
-    clocks = new Map<string, number>()
+  const vectors = new Map<string, number[]>()
+  const clocks = new Map<string, number>()
   return many(chance, most, at => {
-    const node = nodeOf(chance),
-      name = `e${at}`
+    const node = nodeOf(chance)
+    const name = `e${at}`
     const named = Array.from({ length: at }, (_, n) => `e${n}`)
     const after = chance(0, 1) === 0 && at > 0 ? [oneOf(chance, named)] : []
     const before = [node, ...after]
@@ -151,8 +151,8 @@ export const comparisons: readonly Comparison[] = [
     deaf: [event => (event.change === 'left' ? null : event)],
     events: chance =>
       many(chance, 8, (_at, atMs) => {
-        const lock = oneOf(chance, ['l', 'm']),
-          holder = oneOf(chance, ['x', 'y', 'z'])
+        const lock = oneOf(chance, ['l', 'm'])
+        const holder = oneOf(chance, ['x', 'y', 'z'])
         return {
           node: 'A',
           event:

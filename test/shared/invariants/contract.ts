@@ -161,8 +161,8 @@ export function complaints(id: string, claim: Claim, told: Told): string[] {
 export function stepsApart(one: readonly object[], other: readonly object[]): number {
   const alike = (a: object | undefined, b: object | undefined): boolean => JSON.stringify(a) === JSON.stringify(b)
   const shorter = Math.min(one.length, other.length)
-  let head = 0,
-    tail = 0
+  let head = 0
+  let tail = 0
   while (head < shorter && alike(one[head], other[head])) head++
   while (tail < shorter - head && alike(one[one.length - 1 - tail], other[other.length - 1 - tail])) tail++
   return Math.max(one.length, other.length) - head - tail

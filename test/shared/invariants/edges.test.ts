@@ -314,9 +314,9 @@ describe('names and states whose hashes collide', () => {
   const pairOf = (hash: (text: string) => number): [string, string] => {
     const seen = new Map<number, string>()
     for (let n = 0; ; n++) {
-      const text = `${draw(0, 'collision', 0, n)} ${draw(0, 'collision', 1, n)}`,
-        bits = hash(text) | 0,
-        other = seen.get(bits)
+      const text = `${draw(0, 'collision', 0, n)} ${draw(0, 'collision', 1, n)}`
+      const bits = hash(text) | 0
+      const other = seen.get(bits)
       if (other !== undefined) return [other, text]
       seen.set(bits, text)
     }

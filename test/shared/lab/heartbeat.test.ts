@@ -33,15 +33,15 @@ describe('the heartbeat experiment', () => {
   )
 
   test('step by step, poll by poll, as the lesson has it: the same polls suspect', () => {
-    const settings = { ...LESSON, nodes: 1 },
-      gaps = gapsOf(settings, 7, 0),
-      beats = [0]
+    const settings = { ...LESSON, nodes: 1 }
+    const gaps = gapsOf(settings, 7, 0)
+    const beats = [0]
     while ((beats.at(-1) ?? 0) < 2_000_000_000) beats.push((beats.at(-1) ?? 0) + gaps())
-    const end = beats.at(-1) ?? 0,
-      [whole] = labCurve(settings, [0.8], 1, 2_000, 7)
-    let polls = 0,
-      suspected = 0,
-      last = 0
+    const end = beats.at(-1) ?? 0
+    const [whole] = labCurve(settings, [0.8], 1, 2_000, 7)
+    let polls = 0
+    let suspected = 0
+    let last = 0
     // The phase is not told: every one of a fine grid is tried, and one of them must agree to the poll.
     const counts = new Set<string>()
     for (let phase = 0; phase < 200_000; phase += 100) {
@@ -131,12 +131,12 @@ describe('netsplit lab', () => {
 
   test('says the share as JSON, the same each time', async () => {
     const line = 'lab heartbeat --interval 0.2 --timeout 0.8 --slow 0.2 --extra 0.2..0.8 --seconds 200000 --json'
-    const first = await run(line),
-      said = JSON.parse(first.out) as {
-        suspectedShare: number
-        expectedShare: number
-        curve: { suspectedShare: number }[]
-      }
+    const first = await run(line)
+    const said = JSON.parse(first.out) as {
+      suspectedShare: number
+      expectedShare: number
+      curve: { suspectedShare: number }[]
+    }
     expect(first.status).toBe(0)
     expect(Math.abs(said.suspectedShare - 1 / 45)).toBeLessThan(0.001)
     expect(said.expectedShare).toBeCloseTo(1 / 45, 12)

@@ -69,8 +69,8 @@ describe.each([
   })
 
   test('each term of a card can be looked up, and each term of the lesson has a card', () => {
-    const known = glossaries[language].map(({ term }) => term),
-      ofCards = CARD_IDS.flatMap(id => cardPlaces[id][language].terms)
+    const known = glossaries[language].map(({ term }) => term)
+    const ofCards = CARD_IDS.flatMap(id => cardPlaces[id][language].terms)
     expect(ofCards.filter(term => !known.includes(term))).toEqual([])
     expect(reading.terms.filter(({ term }) => !ofCards.includes(term))).toEqual([])
   })
@@ -83,8 +83,8 @@ test('both languages have the same right answers, among as many options', () => 
 
 test('each row of the comparison fills its columns, and a cell holds for the same missions in both languages', () => {
   const spansOf = ({ groups }: CardTable): number[][] =>
-      groups.flatMap(({ rows }) => rows.map(({ cells }) => cells.map(cell => spanned(cell)[0]))),
-    { table } = english.compared
+    groups.flatMap(({ rows }) => rows.map(({ cells }) => cells.map(cell => spanned(cell)[0])))
+  const { table } = english.compared
   expect(spansOf(spanish.compared.table)).toEqual(spansOf(table))
   for (const spans of spansOf(table)) expect(spans.reduce((sum, span) => sum + span)).toBe(table.columns.length)
 })
@@ -129,25 +129,25 @@ describe('the glossary', () => {
 
 test('the curriculum map names every worksheet, and nothing that does not exist', () => {
   const named = [
-      ...readFileSync(join(top, 'docs/instructors/curriculum.md'), 'utf8').matchAll(
-        /(?:card|sheet|mission|reading|term) `[^`]+`/g,
-      ),
-    ].map(([place]) => place),
-    places = (kind: string, ids: readonly string[]): string[] => ids.map(id => `${kind} \`${id}\``),
-    needed = places('sheet', SHEET_IDS),
-    known = [
-      ...needed,
-      ...places('mission', Object.keys(missions)),
-      ...places('card', CARD_IDS),
-      ...places(
-        'reading',
-        readings.map(({ id }) => id),
-      ),
-      ...places(
-        'term',
-        glossaries.en.map(({ term }) => term),
-      ),
-    ]
+    ...readFileSync(join(top, 'docs/instructors/curriculum.md'), 'utf8').matchAll(
+      /(?:card|sheet|mission|reading|term) `[^`]+`/g,
+    ),
+  ].map(([place]) => place)
+  const places = (kind: string, ids: readonly string[]): string[] => ids.map(id => `${kind} \`${id}\``)
+  const needed = places('sheet', SHEET_IDS)
+  const known = [
+    ...needed,
+    ...places('mission', Object.keys(missions)),
+    ...places('card', CARD_IDS),
+    ...places(
+      'reading',
+      readings.map(({ id }) => id),
+    ),
+    ...places(
+      'term',
+      glossaries.en.map(({ term }) => term),
+    ),
+  ]
   expect(named.filter(place => !known.includes(place))).toEqual([])
   expect(needed.filter(place => !named.includes(place))).toEqual([])
 })

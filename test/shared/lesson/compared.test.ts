@@ -59,15 +59,21 @@ describe('with clocks that jump and drift', () => {
     expect(broken(bent('lease'), 20, 'monkey')).toEqual(['lease-kept']))
 
   test('a leader who is cut off, and whose clock is set back, serves after its successor; no term has two', () => {
-    const onLeader = { do: 'fault', atMs: 90_000, when: { kind: 'leader', forMs: 0 } } as const,
-      cut: PlanStep = { ...onLeader, id: 'cut', type: 'partition', params: { side: ['leader'] }, durationMs: 90_000 },
-      back: PlanStep = {
-        ...onLeader,
-        id: 'back',
-        type: 'clock-bump',
-        params: { nodes: ['leader'], byMs: -60_000 },
-        durationMs: null,
-      }
+    const onLeader = { do: 'fault', atMs: 90_000, when: { kind: 'leader', forMs: 0 } } as const
+    const cut: PlanStep = {
+      ...onLeader,
+      id: 'cut',
+      type: 'partition',
+      params: { side: ['leader'] },
+      durationMs: 90_000,
+    }
+    const back: PlanStep = {
+      ...onLeader,
+      id: 'back',
+      type: 'clock-bump',
+      params: { nodes: ['leader'], byMs: -60_000 },
+      durationMs: null,
+    }
     expect(broken(bent('election'), 3, planOf([cut]))).toEqual([])
     expect(broken(bent('election'), 3, planOf([cut, back]))).toEqual(['no-stale-serve'])
   })
@@ -75,17 +81,17 @@ describe('with clocks that jump and drift', () => {
 
 test.each(COLUMNS)('%s stays safe when each message takes a minute', id => {
   const params = {
-      from: ['all'],
-      to: ['all'],
-      extraMs: 30_000,
-      spreadMs: 0,
-      share: 100,
-      shape: 'constant',
-      correlation: 0,
-    },
-    // One fault adds less than a minute; two add up.
-    steps = ['one', 'two'].map(
-      name => ({ id: name, do: 'fault', atMs: 60_000, type: 'latency', params, durationMs: 400_000 }) as const,
-    )
+    from: ['all'],
+    to: ['all'],
+    extraMs: 30_000,
+    spreadMs: 0,
+    share: 100,
+    shape: 'constant',
+    correlation: 0,
+  }
+  // One fault adds less than a minute; two add up.
+  const steps = ['one', 'two'].map(
+    name => ({ id: name, do: 'fault', atMs: 60_000, type: 'latency', params, durationMs: 400_000 }) as const,
+  )
   expect(broken(scenarioOf(id), ROUNDS, planOf(steps))).toEqual([])
 })

@@ -55,8 +55,8 @@ describe.each(Object.keys(scenarios))('numbers of %s', id => {
     const ids = dials(scenario, atL3(scenario)).map(dial => dial.id)
     expect(ids).not.toEqual([])
     for (const one of ids) {
-      const sim = atL3(scenario),
-        dial = dials(scenario, sim).find(each => each.id === one) as Dial
+      const sim = atL3(scenario)
+      const dial = dials(scenario, sim).find(each => each.id === one) as Dial
       const wanted = Math.min(dial.most, Math.max(dial.least, dial.now > dial.least ? dial.least : dial.most))
       expect(wanted).not.toBe(dial.now)
       move(sim, dial, wanted)
@@ -88,9 +88,9 @@ describe('a number that a rule sets too', () => {
   test.each(cases)(
     "[BY-HAND-2] of %s (%s) is the rule's until a student takes it, and again once they hand it back",
     (id, name, wanted) => {
-      const scenario = missionOf(id),
-        sim = atL3(scenario),
-        dial = (): Dial => dials(scenario, sim).find(one => one.id === name) as Dial
+      const scenario = missionOf(id)
+      const sim = atL3(scenario)
+      const dial = (): Dial => dials(scenario, sim).find(one => one.id === name) as Dial
       expect(dial().handBack).toEqual([])
       move(sim, dial(), wanted)
       sim.runUntil(3 * MINUTE_MS)
@@ -105,9 +105,9 @@ describe('a number that a rule sets too', () => {
   )
 
   test('[BY-HAND-3] is set for one peer alone: the timeouts of the others go on following their gaps', () => {
-    const scenario = missionOf('heartbeat'),
-      sim = atL3(scenario),
-      dial = dials(scenario, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Dial
+    const scenario = missionOf('heartbeat')
+    const sim = atL3(scenario)
+    const dial = dials(scenario, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Dial
     move(sim, dial, 33_000)
     const tuned = new Set<number>()
     for (let minute = 2; minute < 12; minute++) {
@@ -122,8 +122,8 @@ describe('a number that a rule sets too', () => {
 test('[BY-HAND-4] logical-clocks: who sends again more often has it everywhere sooner, and pays with messages', () => {
   const scenario = missionOf('logical-clocks')
   const after = (repeatMs: number): { [figure: string]: number | null } => {
-    const folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' })),
-      sim = atL3(scenario, 7, fact => foldFigures(folds, fact))
+    const folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' }))
+    const sim = atL3(scenario, 7, fact => foldFigures(folds, fact))
     sim.submit({
       kind: 'fault',
       atMs: MINUTE_MS,
@@ -137,8 +137,8 @@ test('[BY-HAND-4] logical-clocks: who sends again more often has it everywhere s
     sim.runUntil(15 * MINUTE_MS)
     return figureValues(folds, sim.world.nowMs)
   }
-  const often = after(2_000),
-    seldom = after(40_000)
+  const often = after(2_000)
+  const seldom = after(40_000)
   expect(often['spreading']).toBeLessThan((seldom['spreading'] ?? 0) / 2)
   expect(often['messages']).toBeGreaterThan((seldom['messages'] ?? 0) * 1.5)
 })

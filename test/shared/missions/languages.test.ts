@@ -21,8 +21,8 @@ import type { Self } from '#shared/sim/model/types.ts'
  * and refusals.
  */
 function said(mission: Scenario, self: Self, { refusalWords }: Refusing): string[] {
-  const view = mission.view(self),
-    peers = Object.values(view.peers)
+  const view = mission.view(self)
+  const peers = Object.values(view.peers)
   const on = [null, ...self.inbox, ...self.requests]
   const refusalOf = (refusal: Refusal | null): string | null =>
     refusal === null ? null : refusalWords(refusal, mission)
@@ -65,8 +65,8 @@ function said(mission: Scenario, self: Self, { refusalWords }: Refusing): string
 const LOOK_MS = draws({ test: 5_000, soak: 500 })
 
 describe.each(Object.keys(scenarios))('%s in two languages', id => {
-  const english = scenarios[id]!,
-    spanish = inSpanish[id]!
+  const english = scenarios[id]!
+  const spanish = inSpanish[id]!
 
   test('[LANGUAGE-1] is the same mission: the same seed gives the same history to the digest', () => {
     for (let seed = 1; seed <= draws({ test: 1, soak: 3 }); seed++) {
@@ -84,10 +84,10 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
       rules: 'good',
       chaos: 'monkey',
     })
-    const sim = start({ scenario: english, faults, sink: () => undefined }, header.seed, header.settings),
-      inputs = inputsOf({ entries })
-    const words = new Set<string>(),
-      same = new Set<string>()
+    const sim = start({ scenario: english, faults, sink: () => undefined }, header.seed, header.settings)
+    const inputs = inputsOf({ entries })
+    const words = new Set<string>()
+    const same = new Set<string>()
     for (let atMs = LOOK_MS; atMs <= 300_000; atMs += LOOK_MS) {
       for (; inputs[0] !== undefined && inputs[0].atMs <= atMs;) sim.submit(inputs.shift()!)
       if (sim.world.ended) break
@@ -95,9 +95,9 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
       for (const seat of sim.ids.keys()) {
         // A crashed node has no screen.
         if (sim.world.nodes[seat]?.up !== true) continue
-        const self = sim.self(seat),
-          here = said(english, self, refusing),
-          there = said(spanish, self, refusingInSpanish)
+        const self = sim.self(seat)
+        const here = said(english, self, refusing)
+        const there = said(spanish, self, refusingInSpanish)
         expect(there).toHaveLength(here.length)
         for (const [at, text] of here.entries()) {
           words.add(text)
@@ -124,8 +124,8 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
       ...Object.values(mission.alarmNames ?? {}),
       ...Object.values(mission.figures).map(({ title }) => title),
     ]
-    const here = all(english),
-      there = all(spanish)
+    const here = all(english)
+    const there = all(spanish)
     expect(there).toHaveLength(here.length)
     expect(here.filter((text, at) => text !== '-' && there[at] === text)).toEqual([])
     expect(Object.keys(spanish.lesson.glossary)).toHaveLength(Object.keys(english.lesson.glossary).length)

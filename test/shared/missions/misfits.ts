@@ -16,8 +16,8 @@ function areaOf(mark: Mark): Area {
     case 'box':
       return around([mark.at[0], mark.at[1] + mark.height / 2], mark.width, mark.height, 0)
     case 'text': {
-      const { at, sizePx = 13, mono, anchor } = mark,
-        share = anchor === undefined ? 0.5 : anchor === 'start' ? 0 : 1
+      const { at, sizePx = 13, mono, anchor } = mark
+      const share = anchor === undefined ? 0.5 : anchor === 'start' ? 0 : 1
       return around(at, mark.text.length * sizePx * LETTER[mono ? 'mono' : 'text'], sizePx, share)
     }
     case 'line': {

@@ -48,8 +48,8 @@ describe('a recording of another version, from its kept facts', () => {
   })
 
   test('who played and who was up follows from the facts alone; what nodes knew is not there', () => {
-    const cursor = cursorOf(fromCache(older, null, facts)),
-      played = cursorOf(replay(recording))
+    const cursor = cursorOf(fromCache(older, null, facts))
+    const played = cursorOf(replay(recording))
     const crash = facts.find(fact => fact.kind === 'crashed')
     expect(crash).toBeDefined()
     for (const ms of [0, 100_000, (crash?.atMs ?? 0) + 1, 240_000]) {

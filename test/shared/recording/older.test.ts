@@ -64,8 +64,8 @@ test('[OLDER-1] one without refusals replays to its very digest', () => {
 })
 
 test('[OLDER-2] refusals are told in the language of whoever looks when it is played again, and as they were kept from its facts', () => {
-  const recording = opened(refusedInSpanish),
-    again = replay(recording)
+  const recording = opened(refusedInSpanish)
+  const again = replay(recording)
   // What happened is the same; that a refusal was a sentence is all that the digest holds against it.
   expect(again).toMatchObject({ version: 'other', digestOk: false, closed: true, damage: null })
   expect(refusalsIn(again)).toEqual([

@@ -22,8 +22,8 @@ const settingsOf = (mission: Scenario): Settings =>
 
 /** A student who presses every key there is every few seconds, about what came last, wanted or not. */
 function reckless(mission: Scenario): { inputs: Input[]; refused: FactOf<'refused'>[] } {
-  const refused: FactOf<'refused'>[] = [],
-    inputs: Input[] = []
+  const refused: FactOf<'refused'>[] = []
+  const inputs: Input[] = []
   const sink = (fact: { kind: string }): void => {
     if (fact.kind === 'refused') refused.push(fact as FactOf<'refused'>)
   }
@@ -42,8 +42,8 @@ function reckless(mission: Scenario): { inputs: Input[]; refused: FactOf<'refuse
 
   function press(atMs: number, pressed: typeof keys): void {
     sim.runUntil(atMs)
-    const node = sim.world.nodes[1]!,
-      last = node.self.inbox.at(-1)
+    const node = sim.world.nodes[1]!
+    const last = node.self.inbox.at(-1)
     const valueOf = (field: Field): Json | undefined => {
       switch (field.type) {
         case 'letter':
@@ -79,8 +79,8 @@ const recorded = (mission: Scenario, inputs: readonly Input[]) =>
 test.each(Object.entries(engineMissions))(
   '[REFUSE-1] %s: refused clicks recorded in Spanish replay in English to the same digest, and the other way round',
   (id, english) => {
-    const spanish = inSpanish[id] as Scenario,
-      { inputs, refused } = reckless(spanish)
+    const spanish = inSpanish[id] as Scenario
+    const { inputs, refused } = reckless(spanish)
     const own = new Set(refused.flatMap(({ reason }) => (typeof reason === 'string' ? [reason] : [reason.code])))
     expect(own.size).toBeGreaterThan(0)
     expect(Object.keys(english.refusals).filter(code => own.has(code)).length > 0).toBe(
@@ -93,9 +93,9 @@ test.each(Object.entries(engineMissions))(
 )
 
 test('[REFUSE-2] a refusal that is reworded changes no digest; one that held its sentence would', () => {
-  const mission = scenarios['election'] as Scenario,
-    { inputs } = reckless(mission),
-    before = recorded(mission, inputs)
+  const mission = scenarios['election'] as Scenario
+  const { inputs } = reckless(mission)
+  const before = recorded(mission, inputs)
   const reworded = (words: string): Scenario => ({ ...mission, refusals: { 'not-standing': () => words } })
   expect(recorded(reworded('Stand first.'), inputs)).toEqual(before)
   const holding = (words: string): Scenario => {

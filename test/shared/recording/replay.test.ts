@@ -85,8 +85,8 @@ describe('a recording replays to the same facts', () => {
 
   test('in slices: no step runs more than a second of the round', () => {
     const { recording } = record({ durationMs: 300_000 })
-    let steps = 0,
-      before = 0
+    let steps = 0
+    let before = 0
     for (const share of replaySteps(recording)) {
       steps++
       expect(share).toBeGreaterThanOrEqual(before)

@@ -66,10 +66,10 @@ export function overTime(
   endMs: number,
   value: (soFar: readonly Fact[]) => number,
 ): { most: number; mean: number } {
-  let area = 0,
-    most = 0,
-    from = 0,
-    last = value([])
+  let area = 0
+  let most = 0
+  let from = 0
+  let last = value([])
   for (const [at, fact] of facts.entries()) {
     area += last * (fact.atMs - from)
     from = fact.atMs
@@ -81,12 +81,12 @@ export function overTime(
 
 /** Letters that nobody has handled and requests, at a node, from what lay in its inbox since it last came up. */
 export function waitingAt(node: string, soFar: readonly Fact[]): number {
-  const down = soFar.findLastIndex(fact => fact.kind === 'crashed' && fact.node === node),
-    since = soFar.slice(down + 1)
+  const down = soFar.findLastIndex(fact => fact.kind === 'crashed' && fact.node === node)
+  const since = soFar.slice(down + 1)
   const came = of(since, 'delivered')
-      .filter(fact => fact.node === node)
-      .map(({ letter }) => letter),
-    newest = Math.max(0, ...came)
+    .filter(fact => fact.node === node)
+    .map(({ letter }) => letter)
+  const newest = Math.max(0, ...came)
   const handled = new Set(
     of(since, 'acted')
       .filter(fact => fact.node === node)
@@ -135,9 +135,9 @@ export function longestMissed(node: string, { facts, recording: { header } }: Re
 
 /** Whether a node is up, and runs, by what last happened to its power. */
 export function powerAt(node: string, soFar: readonly Fact[]): { up: boolean; runs: boolean } {
-  const mine = soFar.filter(fact => fact.node === node),
-    crashed = mine.findLastIndex(({ kind }) => kind === 'crashed'),
-    up = crashed <= mine.findLastIndex(({ kind }) => kind === 'restarted') || crashed < 0
+  const mine = soFar.filter(fact => fact.node === node)
+  const crashed = mine.findLastIndex(({ kind }) => kind === 'crashed')
+  const up = crashed <= mine.findLastIndex(({ kind }) => kind === 'restarted') || crashed < 0
   const paused = mine.findLastIndex(({ kind }) => kind === 'paused')
   return { up, runs: up && !(paused > crashed && paused > mine.findLastIndex(({ kind }) => kind === 'resumed')) }
 }
@@ -150,11 +150,11 @@ export function looked(
   { recording, facts, endMs }: Replayed,
   everyMs: number,
 ): { skewMs: number; offsets: number[]; leaderlessMs: number } {
-  const { header } = recording,
-    scenario = missionOf(header),
-    inputs = inputsOf(recording)
-  const sim = start({ scenario, faults, sink: () => {} }, header.seed, header.settings),
-    bends = of(facts, 'clock-bent').flatMap(({ atMs }) => [atMs - 1, atMs])
+  const { header } = recording
+  const scenario = missionOf(header)
+  const inputs = inputsOf(recording)
+  const sim = start({ scenario, faults, sink: () => {} }, header.seed, header.settings)
+  const bends = of(facts, 'clock-bent').flatMap(({ atMs }) => [atMs - 1, atMs])
   const times = [
     ...new Set([
       0,
@@ -166,19 +166,19 @@ export function looked(
   ]
     .filter(ms => ms >= 0 && ms <= endMs)
     .toSorted((a, b) => a - b)
-  let skewMs = 0,
-    leaderlessMs = 0,
-    led = false,
-    beforeMs = 0,
-    at = 0
+  let skewMs = 0
+  let leaderlessMs = 0
+  let led = false
+  let beforeMs = 0
+  let at = 0
   const offsets = header.nodes.map(() => 0)
   for (const ms of times) {
     if (!led) leaderlessMs += ms - beforeMs
     beforeMs = ms
     for (let next = inputs[at]; next !== undefined && next.atMs <= ms; next = inputs[++at]) sim.submit(next)
     sim.runUntil(Math.max(ms, sim.world.nowMs))
-    const { nodes } = sim.world,
-      now = nodes.map(({ clock }) => offsetAt(clock, ms))
+    const { nodes } = sim.world
+    const now = nodes.map(({ clock }) => offsetAt(clock, ms))
     skewMs = Math.max(skewMs, ...now.flatMap(one => now.map(other => one - other)))
     now.forEach((one, seat) => {
       if (Math.abs(one) > Math.abs(offsets[seat] ?? 0)) offsets[seat] = one

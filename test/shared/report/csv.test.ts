@@ -87,17 +87,17 @@ describe('a report as a table', () => {
     fc.assert(
       fc.property(typed, name => {
         const cells = readCsv(
-            csv([
-              {
-                report,
-                about: about(
-                  'instructor',
-                  report.nodes.map(() => name),
-                ),
-              },
-            ]),
-          ),
-          seats = cells.filter(row => row.length > 20 && report.nodes.includes(row[1] ?? ''))
+          csv([
+            {
+              report,
+              about: about(
+                'instructor',
+                report.nodes.map(() => name),
+              ),
+            },
+          ]),
+        )
+        const seats = cells.filter(row => row.length > 20 && report.nodes.includes(row[1] ?? ''))
         expect(seats).toHaveLength(report.nodes.length)
         // Numbers of ours may be negative; text may not look like a formula.
         expect(cells.flat().filter(cell => /^\s*[=+\-@\uff1d]/.test(cell) && !/^-\d+(\.\d+)?$/.test(cell))).toEqual([])
@@ -134,8 +134,8 @@ describe('whose name stands in a report', () => {
     ['student', [null, 'Bo', null, null, null]],
     ['anyone', [null, null, null, null, null]],
   ] as const)('[REPORT-18] %s reads %j, whatever the server told', (viewer, read) => {
-    const told = about(viewer, NAMES),
-      named = { report, about: told }
+    const told = about(viewer, NAMES)
+    const named = { report, about: told }
     expect(report.nodes.map(node => nameOf(told, node))).toEqual(read)
     for (const text of [csv([named]), reportJson(named), classJson([named])])
       for (const [at, name] of NAMES.entries()) expect(text.includes(name)).toBe(read[at] !== null)
@@ -158,13 +158,13 @@ describe('whose name stands in a report', () => {
         quality: { offered: 10, agreed: 9 - at, missed: [{ at: `missed by ${seat.node}` } as unknown as Decision] },
       })),
     }
-    const own = { report: judged, about: about('student', NAMES) },
-      teacher = { report: judged, about: about('instructor', NAMES) },
-      elsewhere = { report: judged, about: about('student', NAMES, -1) }
+    const own = { report: judged, about: about('student', NAMES) }
+    const teacher = { report: judged, about: about('instructor', NAMES) }
+    const elsewhere = { report: judged, about: about('student', NAMES, -1) }
     expect(namedSeats(own).map(({ seat, own: isOwn }) => [seat.node, isOwn])).toEqual([['B', true]])
     expect(namedSeats(teacher).map(({ seat }) => seat.node)).toEqual(['A', 'B', 'C', 'D', 'E'])
-    const all = reportJson(teacher),
-      told = reportJson(own)
+    const all = reportJson(teacher)
+    const told = reportJson(own)
     for (const node of report.nodes)
       expect([
         node,
@@ -174,8 +174,8 @@ describe('whose name stands in a report', () => {
       ]).toEqual([node, true, node === 'B', false])
     expect((JSON.parse(told) as typeof judged).figures).toEqual((JSON.parse(all) as typeof judged).figures)
     const tables = (named: Named): string[][][] => files([named]).map(file => readCsv(file))
-    const [clusters = [], seats = [], breaches = []] = tables(own),
-      [allClusters = [], allSeats = [], allBreaches = []] = tables(teacher)
+    const [clusters = [], seats = [], breaches = []] = tables(own)
+    const [allClusters = [], allSeats = [], allBreaches = []] = tables(teacher)
     // The cluster's row has the decision quality of all five together.
     expect(clusters.slice(0, 2)).toEqual(allClusters.slice(0, 2))
     expect([seats.length, allSeats.length, seats[1]?.[1]]).toEqual([2, 6, 'B'])

@@ -28,27 +28,27 @@ const rounds = Object.keys(engineMissions).flatMap(id =>
 const MINUTES = draws({ test: 2, soak: 3 })
 
 function made(id: string, chaos: 'default' | 'monkey', seed: number): { replayed: Replayed; report: Report } {
-  const scenario = scenarios[id]!,
-    replayed = replay(recordRound(scenario, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }))
+  const scenario = scenarios[id]!
+  const replayed = replay(recordRound(scenario, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }))
   return { replayed, report: reportOf(replayed, scenario) }
 }
 
 describe.each(rounds)(
   'a report of %s under %s chaos, seed %i, agrees with a count as simple as possible',
   (id, chaos, seed) => {
-    const { replayed, report } = made(id, chaos, seed),
-      {
-        facts,
-        endMs,
-        recording: { header },
-      } = replayed,
-      { figures, seats } = report
+    const { replayed, report } = made(id, chaos, seed)
+    const {
+      facts,
+      endMs,
+      recording: { header },
+    } = replayed
+    const { figures, seats } = report
 
     test('[REPORT-1] requests, latencies and errors', () => {
-      const { answered, refused, timeout, unreachable, open } = fates(facts),
-        asked = answered + refused + timeout + unreachable + open,
-        served = facts.flatMap(fact => (fact.kind === 'replied' && !turnsAway(fact.reply) ? fact : [])),
-        tookMs = served.map(fact => fact.tookMs)
+      const { answered, refused, timeout, unreachable, open } = fates(facts)
+      const asked = answered + refused + timeout + unreachable + open
+      const served = facts.flatMap(fact => (fact.kind === 'replied' && !turnsAway(fact.reply) ? fact : []))
+      const tookMs = served.map(fact => fact.tookMs)
       const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
       const { missed, excused } = figures.score
       expect(missed + excused).toBe(refused + timeout + unreachable)
@@ -78,17 +78,19 @@ describe.each(rounds)(
     })
 
     test('[REPORT-2] queues and replication lag', () => {
-      const near = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null),
-        queues = header.nodes.map(node => overTime(near(node), endMs, soFar => waitingAt(node, soFar))),
-        mean = (all: { mean: number }[]): number => all.reduce((sum, one) => sum + one.mean, 0) / all.length
+      const near = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
+      const queues = header.nodes.map(node => overTime(near(node), endMs, soFar => waitingAt(node, soFar)))
+      const mean = (all: { mean: number }[]): number => all.reduce((sum, one) => sum + one.mean, 0) / all.length
       for (const [seat, queue] of queues.entries()) {
         expect(seats[seat]?.queue.most).toBe(queue.most)
         expect(seats[seat]?.queue.mean).toBeCloseTo(queue.mean, 9)
       }
       expect(figures.queue.most).toBe(Math.max(...queues.map(({ most }) => most)))
       expect(figures.queue.mean).toBeCloseTo(mean(queues), 9)
-      const counted = scenarios[id]?.behind !== undefined,
-        lags = counted ? header.nodes.map(node => overTime(facts, endMs, soFar => behindAt(node, replayed, soFar))) : []
+      const counted = scenarios[id]?.behind !== undefined
+      const lags = counted
+        ? header.nodes.map(node => overTime(facts, endMs, soFar => behindAt(node, replayed, soFar)))
+        : []
       expect(seats.map(({ behind }) => behind !== null)).toEqual(seats.map(() => counted))
       expect(figures.behind?.most ?? -Infinity).toBe(Math.max(...lags.map(({ most }) => most)))
       for (const [seat, lag] of lags.entries()) {
@@ -125,8 +127,8 @@ describe.each(rounds)(
       expect(Math.abs(figures.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
       for (const [seat, offset] of seen.offsets.entries())
         expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
-      const { leading, ...mission } = scenarios[id]!,
-        counted = { ms: seen.leaderlessMs, share: seen.leaderlessMs / endMs }
+      const { leading, ...mission } = scenarios[id]!
+      const counted = { ms: seen.leaderlessMs, share: seen.leaderlessMs / endMs }
       const { timeWithout, ...plain } = leading ?? {}
       const told = reportOf(
         replayed,
@@ -145,25 +147,25 @@ describe.each(rounds)(
 )
 
 test('[REPORT-1] a report that does not see one customer give up is found', () => {
-  const { replayed } = made('election', 'monkey', 4),
-    lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
+  const { replayed } = made('election', 'monkey', 4)
+  const lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
   const { errors } = reportOf({ ...replayed, facts: replayed.facts.toSpliced(lost, 1) }, scenarios['election']!).figures
   expect(errors.timeout).not.toBe(fates(replayed.facts).timeout)
 })
 
 test('[REPORT-1] an answer is wrong once for each breach that names one, however long ago it was given', () => {
-  const scenario = scenarios['quorum-store']!,
-    replayed = replay(
-      recordRound(scenario, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
-    ),
-    { facts, breaches } = replayed
+  const scenario = scenarios['quorum-store']!
+  const replayed = replay(
+    recordRound(scenario, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
+  )
+  const { facts, breaches } = replayed
   const wrong = breaches.filter(({ before, because }) =>
     [...before, ...because].some(n => facts[n]?.kind === 'replied'),
   )
   expect(reportOf(replayed, scenario).figures.errors.wrong).toBe(wrong.length)
   expect(wrong.length).toBeGreaterThan(5)
-  const burdens = watchBurdens(['A'], scenario),
-    base = { before: [], atMs: 1_000 }
+  const burdens = watchBurdens(['A'], scenario)
+  const base = { before: [], atMs: 1_000 }
   const answer = (n: number): Fact =>
     ({
       ...base,
@@ -195,16 +197,16 @@ test('[REPORT-1] an answer is wrong once for each breach that names one, however
 
 describe('what chance seldom brings', () => {
   const planned = (id: string, steps: ChaosPlan['steps']): { replayed: Replayed; report: Report } => {
-    const scenario = scenarios[id]!,
-      replayed = replay(
-        recordRound(scenario, {
-          seed: 1,
-          nodes: 5,
-          durationMs: 150_000,
-          rules: 'good',
-          chaos: { format: PLAN_FORMAT, title: id, scenario: null, seed: null, steps },
-        }),
-      )
+    const scenario = scenarios[id]!
+    const replayed = replay(
+      recordRound(scenario, {
+        seed: 1,
+        nodes: 5,
+        durationMs: 150_000,
+        rules: 'good',
+        chaos: { format: PLAN_FORMAT, title: id, scenario: null, seed: null, steps },
+      }),
+    )
     return { replayed, report: reportOf(replayed, scenario) }
   }
 
@@ -236,8 +238,8 @@ describe('what chance seldom brings', () => {
       },
       { do: 'fault', atMs: 100_000, type: 'clock-bump', params: { nodes: ['B'], byMs: 8_000 }, durationMs: 20_000 },
     ])
-    const seen = looked(replayed, 250),
-      start = replayed.recording.header.settings.clockOffsetsMs[1] ?? 0
+    const seen = looked(replayed, 250)
+    const start = replayed.recording.header.settings.clockOffsetsMs[1] ?? 0
     expect(report.seats[1]?.offsetMs).toBe(start - 18_000)
     expect(Math.abs(report.figures.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
     expect(Math.abs((seen.offsets[1] ?? 0) - (start - 18_000))).toBeLessThanOrEqual(1)

@@ -13,11 +13,11 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../analysis/decisions.ts'
 import { percentile } from './brute.ts'
 
-const mission = scenarios['election']!,
-  away: Input[] = [
-    { kind: 'seat', atMs: 40_000, seat: 0, playedBy: 'bot' },
-    { kind: 'seat', atMs: 70_000, seat: 0, playedBy: 'student' },
-  ]
+const mission = scenarios['election']!
+const away: Input[] = [
+  { kind: 'seat', atMs: 40_000, seat: 0, playedBy: 'bot' },
+  { kind: 'seat', atMs: 70_000, seat: 0, playedBy: 'student' },
+]
 const linesOf = (reports: readonly Report[]): { [key: string]: number | string | null } =>
   Object.fromEntries(
     figureGroups(reports, reportWords).flatMap(({ lines }) => lines.map(({ key, value, why }) => [key, value ?? why])),
@@ -31,10 +31,10 @@ const botRound = (seed: number, id = 'election', minutes = 3): Report =>
   )
 
 describe('a report of each seat', () => {
-  const played = play(mission, { seed: 4, level: 'L1', who: 'eager', minutes: 3, more: away }),
-    replayed = replay(played.recording),
-    report = reportOf(replayed, mission),
-    [own, other] = report.seats
+  const played = play(mission, { seed: 4, level: 'L1', who: 'eager', minutes: 3, more: away })
+  const replayed = replay(played.recording)
+  const report = reportOf(replayed, mission)
+  const [own, other] = report.seats
 
   test('[REPORT-5] who played it and when; a bot that stood in makes it both', () => {
     expect(own?.spans).toEqual([
@@ -69,9 +69,9 @@ describe('a report of each seat', () => {
 
   test('[REPORT-7] letters: each that came once, and each that was handled while it lay there', () => {
     for (const seat of report.seats) {
-      let inbox: number[] = [],
-        received = 0,
-        handled = 0
+      let inbox: number[] = []
+      let received = 0
+      let handled = 0
       for (const fact of replayed.facts.filter(({ node }) => node === seat.node)) {
         if (fact.kind === 'delivered') {
           received++
@@ -130,8 +130,8 @@ describe('a report of each seat', () => {
   })
 
   test('[REPORT-10] a damaged recording: what precedes the damage, and the damage is named', () => {
-    const text = encodeRecording(played.recording).split('\n'),
-      cut = readRecording([...text.slice(0, 20), 'x', ''].join('\n'))
+    const text = encodeRecording(played.recording).split('\n')
+    const cut = readRecording([...text.slice(0, 20), 'x', ''].join('\n'))
     if (!cut.ok) throw new Error(cut.error)
     const part = reportOf(replay(cut.recording, cut.damage), mission)
     expect(part.damage).toMatch(/^Line 21 is damaged/)
@@ -145,8 +145,8 @@ describe('figures of a whole class', () => {
   const reports = [botRound(1), botRound(2), botRound(3, 'election', 5)]
 
   test('[REPORT-11] percentiles are over all answers together, sums are sums, and means weigh time', () => {
-    const together = classOf(reports),
-      tookMs = reports.flatMap(({ figures }) => figures.customers?.tookMs ?? [])
+    const together = classOf(reports)
+    const tookMs = reports.flatMap(({ figures }) => figures.customers?.tookMs ?? [])
     for (const percent of [50, 95, 99, 99.9] as const)
       expect(together.customers?.latencyMs[`${percent}`]).toBe(percentile(tookMs, percent))
     const means =
@@ -180,8 +180,8 @@ describe('figures of a whole class', () => {
 })
 
 test('[REPORT-26] the share answered in time is the one that the score tells: whom nobody could serve does not count, and is told apart', () => {
-  const reports = [botRound(1), botRound(2), botRound(3)],
-    lines = linesOf(reports)
+  const reports = [botRound(1), botRound(2), botRound(3)]
+  const lines = linesOf(reports)
   for (const report of reports)
     expect(linesOf([report])).toMatchObject({
       inTime: report.figures.score.inTime,
@@ -197,8 +197,8 @@ test('[REPORT-26] the share answered in time is the one that the score tells: wh
 })
 
 test('[REPORT-12] what a mission does not have says so, and no figure says nothing', () => {
-  const heartbeat = botRound(1, 'heartbeat'),
-    clocks = botRound(1, 'logical-clocks')
+  const heartbeat = botRound(1, 'heartbeat')
+  const clocks = botRound(1, 'logical-clocks')
   expect(linesOf([heartbeat])).toMatchObject({
     asked: 'no customers in this mission',
     p99: 'no customers in this mission',
@@ -218,8 +218,8 @@ test('[REPORT-12] what a mission does not have says so, and no figure says nothi
 })
 
 test('[REPORT-25] how soon each node answered stands among its figures; one that answered nobody says so', () => {
-  const report = botRound(1),
-    [seat] = report.seats
+  const report = botRound(1)
+  const [seat] = report.seats
   if (seat === undefined) throw new Error('no seat')
   const told = (one: typeof seat): (string | number | null)[] =>
     seatLines(one, report, reportWords)

@@ -26,8 +26,8 @@ import { slumps } from '#shared/reveal/slump.ts'
 import { firstOf } from '../../draws.ts'
 import { engineMissions, thresholds } from '../../missions.ts'
 
-const heartbeat = scenarios['heartbeat']!,
-  election = scenarios['election']!
+const heartbeat = scenarios['heartbeat']!
+const election = scenarios['election']!
 
 /** A round of a student at A and four bots, with these inputs. */
 const recorded = (scenario: Scenario, endMs: number, ...inputs: Input[]): Recording =>
@@ -45,8 +45,8 @@ const fault = (atMs: number, type: string, params: Json): Input => ({
   params,
   durationMs: 30_000,
 })
-const crashB = fault(10_000, 'crash', { nodes: ['B'] }),
-  cutA = fault(10_000, 'partition', { side: ['A'] })
+const crashB = fault(10_000, 'crash', { nodes: ['B'] })
+const cutA = fault(10_000, 'partition', { side: ['A'] })
 const suspectB = (atMs: number): Input => ({ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } })
 const bet = (atMs: number, more: Partial<PlacedBet> = {}): Input => ({
   kind: 'bet',
@@ -86,10 +86,10 @@ describe('bets', () => {
 
 describe('what was believed, and what was', () => {
   test('[REVEAL-1] a node that was cut off alone is told so, with the messages that the cut lost', () => {
-    const { worst, last } = revealed(heartbeat, 70_000, cutA),
-      lost = replay(recorded(heartbeat, 70_000, cutA)).facts.filter(
-        ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
-      ).length
+    const { worst, last } = revealed(heartbeat, 70_000, cutA)
+    const lost = replay(recorded(heartbeat, 70_000, cutA)).facts.filter(
+      ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
+    ).length
     expect(headlineOf(worst!)).toEqual(['They were not gone.', 'You were.'])
     expect(worst).toMatchObject({ atMs: 39_000, cut: { sinceMs: 10_000, lost } })
     expect(headlineOf(last)).toEqual(['It was as you thought.'])
@@ -135,15 +135,15 @@ describe('what was believed, and what was', () => {
   })
 
   test('[REVEAL-9] a cluster below par is shown where it fell behind; one within luck is not', () => {
-    const reveal = revealed(election, 300_000),
-      course = reveal.earned.course.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
+    const reveal = revealed(election, 300_000)
+    const course = reveal.earned.course.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
     expect(slumps(reveal, { low: Infinity, course })).toMatchObject([{ atMs: 120_000, untilMs: 180_000, points: 12 }])
     expect(slumps(reveal, { low: 0, course })).toEqual([])
   })
 
   test('[REVEAL-6] the wall shows a breach of any cluster; else the time without a leader; else the blindest node', () => {
-    const shown = (scenario: Scenario, ...all: Recording[]) => runThrough(highlightSteps(scenario, all)),
-      calm = recorded(heartbeat, 30_000, cutA)
+    const shown = (scenario: Scenario, ...all: Recording[]) => runThrough(highlightSteps(scenario, all))
+    const calm = recorded(heartbeat, 30_000, cutA)
     expect(shown(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
       why: 'breach',
       map: { atMs: 26_000, closed: [] },
@@ -174,9 +174,9 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   )
 
   test('[REVEAL-8] the costs of all moments are what the cluster paid, and the dearest slip is shown', async () => {
-    const { recording } = sit(mission, { seed: 4, seats: [4], slips: thresholds.mistakePercent(id) }),
-      spanish = await missions[id]!.es(),
-      { moments, earned, bets } = runThrough(revealSteps(spanish, recording, 4))
+    const { recording } = sit(mission, { seed: 4, seats: [4], slips: thresholds.mistakePercent(id) })
+    const spanish = await missions[id]!.es()
+    const { moments, earned, bets } = runThrough(revealSteps(spanish, recording, 4))
     expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)
     expect(chiefMoments(moments).some(isDoubtful)).toBe(true)
     expect(chiefMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
@@ -186,9 +186,9 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
 
   test('[BET-3] every bet is settled with any numbers, even where all nodes have crashed; so is a round of no length', () => {
     const all = Object.keys(mission.bets!).flatMap(name =>
-        [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
-      ),
-      { bets } = revealed(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)
+      [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
+    )
+    const { bets } = revealed(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)
     expect(bets.map(({ outcome }) => outcome !== null && outcome.right !== '')).toEqual(all.map(() => true))
     expect(revealed(mission, 0).moments).toEqual([])
   })
@@ -196,9 +196,9 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   test.each(firstOf([1, 2], 1))(
     '[CLUE-1] seed %i: the peer with the wrong idea leaves two clues, and no other peer leaves one',
     first => {
-      const choice = dealt({ mission, seed: first, level: 'L2', nodes: 5, minutes: 3, chaos: true, hidden: true })!,
-        { node, belief } = hiddenOf(undealtOf(choice))!,
-        diaries = watchDiaries(mission, 0)
+      const choice = dealt({ mission, seed: first, level: 'L2', nodes: 5, minutes: 3, chaos: true, hidden: true })!
+      const { node, belief } = hiddenOf(undealtOf(choice))!
+      const diaries = watchDiaries(mission, 0)
       sit(mission, {
         seed: choice.seed,
         seats: [0],
@@ -221,14 +221,14 @@ test('[CLUE-2] a round in which no idea can show is not dealt', () => {
 })
 
 test('a round that is ended while it runs has a watermark beyond its end, and is revealed all the same', () => {
-  const exact = recorded(election, 61_234),
-    ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
+  const exact = recorded(election, 61_234)
+  const ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
   expect(runThrough(revealSteps(election, ahead, 0))).toEqual(runThrough(revealSteps(election, exact, 0)))
 })
 
 test('of two cuts the reveal shows the one that the student sat through, not the later one of their stand-in', () => {
-  const later = { ...fault(70_000, 'partition', { side: ['A'] }), id: 'later' },
-    standIn: Input = { kind: 'seat', atMs: 60_000, seat: 0, playedBy: 'bot', reason: 'idle' }
+  const later = { ...fault(70_000, 'partition', { side: ['A'] }), id: 'later' }
+  const standIn: Input = { kind: 'seat', atMs: 60_000, seat: 0, playedBy: 'bot', reason: 'idle' }
   expect(revealed(heartbeat, 110_000, cutA, later).worst?.atMs).toBeGreaterThan(70_000)
   expect(revealed(heartbeat, 110_000, cutA, standIn, later).worst?.atMs).toBeLessThan(60_000)
 })

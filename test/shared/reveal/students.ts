@@ -45,8 +45,8 @@ export interface Thing {
 /** The keys on a screen that need no numbers. */
 function anyKeys(scenario: Scenario, self: Self, pick: (count: number) => number): Shape['action'][] {
   return Object.entries(scenario.actions).flatMap(([kind, spec]) => {
-    const fields = Object.entries(spec.fields),
-      has = (type: string): boolean => fields.some(([, field]) => field.type === type)
+    const fields = Object.entries(spec.fields)
+    const has = (type: string): boolean => fields.some(([, field]) => field.type === type)
     const things = has('integer') ? [] : has('letter') ? self.inbox.slice(-3) : has('request') ? self.requests : [null]
     return things
       .filter(on => spec.offered(self, on))
@@ -86,26 +86,26 @@ export function sit(
 ): { recording: Recording; things: Thing[][] } {
   const nodes = positionOf(scenario, position)?.nodes ?? 5
   const settings = {
-      ...settingsFor(
-        scenario,
-        seed,
-        nodes,
-        durationMs,
-        level,
-        nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? 'student' : 'bot')),
-        beliefs,
-      ),
-      ...(position === undefined ? {} : { position }),
-    },
-    leaders = watchLeaders(scenario),
-    plan = new RunningPlan(missionSteps(scenario, seed, durationMs, position)),
-    inputs: Input[] = [],
-    students = seats.map(seat => ({
-      seat,
-      bets: watchBets(scenario, 0, () => durationMs),
-      dueMs: new Map<string, SimMs>(),
-      things: [] as Thing[],
-    }))
+    ...settingsFor(
+      scenario,
+      seed,
+      nodes,
+      durationMs,
+      level,
+      nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? 'student' : 'bot')),
+      beliefs,
+    ),
+    ...(position === undefined ? {} : { position }),
+  }
+  const leaders = watchLeaders(scenario)
+  const plan = new RunningPlan(missionSteps(scenario, seed, durationMs, position))
+  const inputs: Input[] = []
+  const students = seats.map(seat => ({
+    seat,
+    bets: watchBets(scenario, 0, () => durationMs),
+    dueMs: new Map<string, SimMs>(),
+    things: [] as Thing[],
+  }))
   const sink = (fact: Fact): void => {
     leaders.take(fact)
     onFact?.(fact, sim)
@@ -125,10 +125,10 @@ export function sit(
   let draws = 0
   const pick = (count: number): number => drawBetween(seed, 'student', draws++, 0, 0, Math.max(0, count - 1))
   function turn(student: (typeof students)[number], atMs: SimMs): void {
-    const { seat, bets, things } = student,
-      node = sim.world.nodes[seat]!,
-      self = node.up && node.pausedAtMs === null ? sim.self(seat) : null,
-      what = bets.see(level, self, atMs)
+    const { seat, bets, things } = student
+    const node = sim.world.nodes[seat]!
+    const self = node.up && node.pausedAtMs === null ? sim.self(seat) : null
+    const what = bets.see(level, self, atMs)
     if (what !== null) things.push({ atMs, what })
     if (self === null || slips === 'idle') return
     const asked = bets.asked()
@@ -146,9 +146,9 @@ export function sit(
     student.dueMs = new Map(
       open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 1_000 * (soonS + pick(lateS - soonS + 1))]),
     )
-    const keys = pick(100) < slips ? anyKeys(scenario, self, pick) : [],
-      action = keys[pick(keys.length)] ?? open.find(({ key }) => student.dueMs.get(key)! <= atMs)?.action ?? null,
-      read = action === null ? null : actionOf({ scenario, sim }, seat, action as never)
+    const keys = pick(100) < slips ? anyKeys(scenario, self, pick) : []
+    const action = keys[pick(keys.length)] ?? open.find(({ key }) => student.dueMs.get(key)! <= atMs)?.action ?? null
+    const read = action === null ? null : actionOf({ scenario, sim }, seat, action as never)
     if (read?.ok === true) put({ kind: 'act', atMs, seat, action: read.action })
   }
   for (let atMs = 1_000; atMs < durationMs; atMs += 1_000) {

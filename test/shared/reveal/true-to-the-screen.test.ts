@@ -26,8 +26,8 @@ test('a follower suspects nobody but a leader, and no ring speaks of a lease tha
     seats: [0],
     onFact({ kind, node }, sim) {
       if (kind !== 'timer') return
-      const self = sim.self(sim.ids.indexOf(node)),
-        { pennant, peers, ring } = election.view(self)
+      const self = sim.self(sim.ids.indexOf(node))
+      const { pennant, peers, ring } = election.view(self)
       const others = pennant ? [] : Object.values(peers)
       silent += others.filter(({ belief, heardAtMs }) => belief === 'silent' && heardAtMs !== null).length
       expect(others.filter(peer => peer.belief === 'suspected' && !peer.pennant)).toEqual([])
@@ -38,12 +38,12 @@ test('a follower suspects nobody but a leader, and no ring speaks of a lease tha
 })
 
 test('the reveal names a key as the screen had it, also one of a row of answers', () => {
-  const clocks = scenarios['logical-clocks']!,
-    keys = [1, 2, 3].flatMap(seed =>
-      runThrough(revealSteps(clocks, sit(clocks, { seed, seats: [0], slips: 'idle' }).recording, 0)).moments.flatMap(
-        moment => (moment.kind === 'passed' ? moment.key : []),
-      ),
-    )
+  const clocks = scenarios['logical-clocks']!
+  const keys = [1, 2, 3].flatMap(seed =>
+    runThrough(revealSteps(clocks, sit(clocks, { seed, seats: [0], slips: 'idle' }).recording, 0)).moments.flatMap(
+      moment => (moment.kind === 'passed' ? moment.key : []),
+    ),
+  )
   expect(keys).not.toContain('Answer')
   expect(keys.join()).toMatch(/[A-E]\d+/)
 })

@@ -20,8 +20,8 @@ test('[JSON-PATCH-1] a patch turns one value into the other, read by another han
   const whole = fc.dictionary(keys, value, { maxKeys: 5 })
   fc.assert(
     fc.property(whole, whole, (before, after) => {
-      const held = cloneJson(before),
-        expected = JSON.parse(JSON.stringify(after)) as object
+      const held = cloneJson(before)
+      const expected = JSON.parse(JSON.stringify(after)) as object
       for (const is of [after, copyDisk(after as Disk, before as Disk)])
         expect(applyPatch(cloneJson(before), cloneJson(patchBetween<object>(before, is)), true).newDocument).toEqual(
           expected,

@@ -51,26 +51,26 @@ for (const [id, mission] of Object.entries(engineMissions)) {
     let compared = 0
     for (const seed of SEEDS) {
       const { settings, inputs } = playWild(mission, seed, {
-          nodes: mission.nodes.min + (seed % 3),
-          durationMs: 120_000,
-          gapMsMost: 2_000,
-          clicks: 'any',
-          faults: true,
-          level: 'L2',
-        }),
-        chance = chanceOf(seed, 'pages')
+        nodes: mission.nodes.min + (seed % 3),
+        durationMs: 120_000,
+        gapMsMost: 2_000,
+        clicks: 'any',
+        faults: true,
+        level: 'L2',
+      })
+      const chance = chanceOf(seed, 'pages')
       const sim = start(
-          {
-            scenario: mission,
-            faults,
-            sink: fact => {
-              for (const { view } of seats) view.take(fact)
-            },
+        {
+          scenario: mission,
+          faults,
+          sink: fact => {
+            for (const { view } of seats) view.take(fact)
           },
-          seed,
-          settings,
-        ),
-        seats = sim.ids.map((_, seat) => new Seat(sim, seat))
+        },
+        seed,
+        settings,
+      )
+      const seats = sim.ids.map((_, seat) => new Seat(sim, seat))
       const look = (): void => {
         for (const [at, seat] of seats.entries()) {
           if (chance(0, 3) > 0) seat.view.flush(seat.isOpen ? seat : null)

@@ -60,9 +60,9 @@ const SEEDS = draws({ test: 30, soak: 300 })
  * What a student at `node` is shown of a fact and may not be, or is not shown as it should be; null when all is well.
  */
 function wronglySeen(fact: Fact, node: NodeId, seen: Seen | null): string | null {
-  const fields = allowed[fact.kind],
-    may = fact.node !== node || fields === null ? null : ['atMs', 'kind', ...fields].toSorted().join(),
-    shown = seen === null ? null : Object.keys(seen).toSorted().join()
+  const fields = allowed[fact.kind]
+  const may = fact.node !== node || fields === null ? null : ['atMs', 'kind', ...fields].toSorted().join()
+  const shown = seen === null ? null : Object.keys(seen).toSorted().join()
   return shown === may && (seen === null || (seen.kind === fact.kind && seen.atMs === clockAt(clock, fact.atMs)))
     ? null
     : `${node} sees ${shown} of ${JSON.stringify(fact)}`
@@ -70,8 +70,8 @@ function wronglySeen(fact: Fact, node: NodeId, seen: Seen | null): string | null
 
 describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
   test('a student sees facts of their own node only, on its own clock, and of each no field but those listed', () => {
-    const met = new Set<FactKind>(),
-      wrong: string[] = []
+    const met = new Set<FactKind>()
+    const wrong: string[] = []
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { facts } = playWild(scenario, seed, {
         nodes: scenario.nodes.usual,
@@ -104,9 +104,9 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
       faults: true,
       level: 'L2',
     })
-    const delivered = facts.find(({ kind }) => kind === 'delivered')!,
-      node = delivered.node!,
-      seen = seenBy(delivered, node)!
+    const delivered = facts.find(({ kind }) => kind === 'delivered')!
+    const node = delivered.node!
+    const seen = seenBy(delivered, node)!
     expect(wronglySeen(delivered, node, seen)).toBeNull()
     expect(wronglySeen(delivered, node, Object.assign({ message: 'B>A beat #1' }, seen))).toContain('message')
     expect(wronglySeen(delivered, 'Z', seen)).toContain('Z sees')

@@ -5,14 +5,14 @@ import type { Walk } from '../tour-class.ts'
 
 /** Two votes on a question in the lobby and on that of a card, and the questions before and after the course. */
 export async function asking({ url, look, visit }: Walk): Promise<void> {
-  const { code, secret } = await openAt(url),
-    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
-    others: TestPage[] = []
+  const { code, secret } = await openAt(url)
+  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const others: TestPage[] = []
   for (let n = 0; n < 9; n++) others.push(await joinAt(url, code, { role: 'student', name: `Student ${n}` }))
   await done(host.command({ kind: 'set-up', scenario: 'exactly-once', level: 'L2', clusterSize: 5 }))
-  const cockpit = await visit(`/host#${code}.${secret}`),
-    wall = await visit(`/wall#${code}.${secret}`),
-    student = await visit(`/play?code=${code}#name=Ann`)
+  const cockpit = await visit(`/host#${code}.${secret}`)
+  const wall = await visit(`/wall#${code}.${secret}`)
+  const student = await visit(`/play?code=${code}#name=Ann`)
   const press = (name: string) => cockpit.getByRole('button', { name, exact: true }).first().click()
   let seq = 0
   async function allSend(type: 'answer' | 'survey', bodyOf: (at: number) => object, pages = others): Promise<void> {

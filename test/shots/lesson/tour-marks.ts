@@ -8,21 +8,21 @@ const HANDED_IN = 11
 
 /** Marking: with nothing handed in, in the middle of a pile, in the other language and colours, and a lost seat. */
 export async function marks({ url, look, visit }: Walk): Promise<void> {
-  const { opened, tokens, recordings } = await playedClass(url, STUDENTS),
-    { code, secret } = opened,
-    page = await visit(`/host#${code}.${secret}`)
+  const { opened, tokens, recordings } = await playedClass(url, STUDENTS)
+  const { code, secret } = opened
+  const page = await visit(`/host#${code}.${secret}`)
   const way = page.getByRole('link', { name: 'Marks' })
   await way.waitFor()
   await look('marks-way', page)
   await page.goto(url + ((await way.getAttribute('href')) ?? ''))
   await page.getByText('No worksheet is handed in yet').waitFor()
   await look('marks-none', page)
-  const sheet = sheetOf('partition-table'),
-    content = {
-      ...beginWork(sheet.id),
-      from: { mission: 'election', recording: recordings[0], cluster: 'Heron', round: 1, node: 'C' },
-      answers: (await sheet.words.en()).words.example,
-    }
+  const sheet = sheetOf('partition-table')
+  const content = {
+    ...beginWork(sheet.id),
+    from: { mission: 'election', recording: recordings[0], cluster: 'Heron', round: 1, node: 'C' },
+    answers: (await sheet.words.en()).words.example,
+  }
   for (const token of tokens.slice(0, HANDED_IN)) {
     const body = { base: 0, writer: 'tour', count: 1, handIn: true, content }
     await ask(url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, { keys: [token], method: 'PUT', body })

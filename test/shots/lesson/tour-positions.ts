@@ -13,9 +13,9 @@ export async function positions(walk: Walk): Promise<void> {
 }
 
 async function alone({ visit, look }: Walk): Promise<void> {
-  const page = await visit('/solo?mission=replicated-log&position=figure-8'),
-    eight = countedInFigure8(),
-    seven = sit(mission, { seed: 1, seats: [5], position: 'figure-7', durationMs: 180_000 })
+  const page = await visit('/solo?mission=replicated-log&position=figure-8')
+  const eight = countedInFigure8()
+  const seven = sit(mission, { seed: 1, seats: [5], position: 'figure-7', durationMs: 180_000 })
   await page.getByText('You are A,').waitFor()
   await look('position-alone-choice', page, true)
   for (const [name, { recording }, atMs] of [
@@ -43,11 +43,11 @@ async function alone({ visit, look }: Walk): Promise<void> {
 
 /** Three clusters at L3, where the rules play at ten times the speed. */
 async function inClass({ url, visit, look }: Walk): Promise<void> {
-  const { code, secret } = await openAt(url, 'Raft'),
-    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
-    wall = await visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`),
-    cockpit = await visit(`/host#${code}.${secret}`),
-    student = await visit(`/play?code=${code}#name=Ada`)
+  const { code, secret } = await openAt(url, 'Raft')
+  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const wall = await visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`)
+  const cockpit = await visit(`/host#${code}.${secret}`)
+  const student = await visit(`/play?code=${code}#name=Ada`)
   for (let n = 1; n < 16; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
   await done(host.command({ kind: 'set-up', scenario: mission.id, level: 'L3', clusterSize: 7, position: 'figure-7' }))
   await cockpit.getByLabel('Start from').waitFor()
@@ -71,13 +71,13 @@ async function inClass({ url, visit, look }: Walk): Promise<void> {
 
 /** Figure 8 in two clusters and one language: the logs while the plan waits, all debriefs, and a card on the wall. */
 async function figure8InClass({ url, visit, look }: Walk, lang: string): Promise<void> {
-  const { code, secret } = await openAt(url, 'Raft'),
-    host = await joinAt(url, code, { role: 'host', secret, device: 'tour' }),
-    wall = await visit(`/wall?lang=${lang}#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`),
-    cockpit = await visit(`/host?lang=${lang}#${code}.${secret}`),
-    student = await visit(`/play?code=${code}&lang=${lang}#name=Ada`),
-    name = `position-eight-${lang}`,
-    passed = (ms: number) => until(`${ms} ms`, () => host.all('times').some(({ nowMs }) => (nowMs[0] ?? 0) > ms))
+  const { code, secret } = await openAt(url, 'Raft')
+  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const wall = await visit(`/wall?lang=${lang}#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`)
+  const cockpit = await visit(`/host?lang=${lang}#${code}.${secret}`)
+  const student = await visit(`/play?code=${code}&lang=${lang}#name=Ada`)
+  const name = `position-eight-${lang}`
+  const passed = (ms: number) => until(`${ms} ms`, () => host.all('times').some(({ nowMs }) => (nowMs[0] ?? 0) > ms))
   for (let n = 1; n < 8; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
   await cockpit.locator('.setup select').first().selectOption('replicated-log/figure-8')
   await until('the position', () => host.lobby.position === 'figure-8')

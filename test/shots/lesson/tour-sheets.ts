@@ -3,10 +3,10 @@ import type { Walk } from '../tour-class.ts'
 
 /** The worksheets: one about a round, half done and in two versions; the list; and those that are a text. */
 export async function sheets(walk: Walk): Promise<void> {
-  const { url, look, visit } = walk,
-    played = await cutClass(url),
-    path = `/sheet?class=${played.code}`,
-    page = await visit('/sheet')
+  const { url, look, visit } = walk
+  const played = await cutClass(url)
+  const path = `/sheet?class=${played.code}`
+  const page = await visit('/sheet')
   await holdSeat(page, played)
   await page.goto(`${url}/play?code=${played.code}`)
   await page.getByRole('link', { name: 'Your worksheet' }).waitFor()

@@ -33,12 +33,12 @@ function refusalOf({ work, rival, handIn }: SheetKeeper): string | null {
  * and the second press does it.
  */
 export function HandIn({ keeper, head }: { keeper: SheetKeeper; head: OwnHead }) {
-  const [warnedOf, setWarnedOf] = useState<SheetWork | null>(null),
-    work = keeper.work.value,
-    isDone = head.handed !== null && !head.hasDraft && !keeper.isAhead.value,
-    refusal = isDone ? say.done : refusalOf(keeper),
-    isWarned = warnedOf === work,
-    reach = levelWithinReach(countsOf(work))
+  const [warnedOf, setWarnedOf] = useState<SheetWork | null>(null)
+  const work = keeper.work.value
+  const isDone = head.handed !== null && !head.hasDraft && !keeper.isAhead.value
+  const refusal = isDone ? say.done : refusalOf(keeper)
+  const isWarned = warnedOf === work
+  const reach = levelWithinReach(countsOf(work))
   const press = (): void => {
     if (refusal !== null) return
     if (reach === null && !isWarned) return setWarnedOf(work)

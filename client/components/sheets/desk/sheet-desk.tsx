@@ -22,8 +22,8 @@ import { useKept } from './use-kept.ts'
 
 /** Where what was typed is, and whether it was handed in. Only what needs the student is spoken. */
 function Standing({ keeper }: { keeper: SheetKeeper }) {
-  const { kept, head, trouble, handIn, isAhead } = keeper,
-    handed = head.value === null ? '' : handedWords(head.value, isAhead.value)
+  const { kept, head, trouble, handIn, isAhead } = keeper
+  const handed = head.value === null ? '' : handedWords(head.value, isAhead.value)
   return (
     <p class="ws-standing">
       <b role="status">{handIn.value === 'failed' ? texts.handIn.failed : handed}</b>{' '}
@@ -44,11 +44,11 @@ export interface SheetDeskProps {
 /** A worksheet to work on: task, form, rubric, counts, an example on request, saving, handing in, and the mark. */
 export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
   useKept(keeper)
-  const [isAsking, setAsking] = useState(false),
-    /** A form that begins again forgets where it was. */
-    [begun, setBegun] = useState(0),
-    [work, head, rival] = [keeper.work.value, keeper.head.value, keeper.rival.value],
-    close = (): void => setAsking(false)
+  const [isAsking, setAsking] = useState(false)
+  /** A form that begins again forgets where it was. */
+  const [begun, setBegun] = useState(0)
+  const [work, head, rival] = [keeper.work.value, keeper.head.value, keeper.rival.value]
+  const close = (): void => setAsking(false)
   const beginAgain = (): void => {
     keeper.change(fresh)
     setBegun(begun + 1)

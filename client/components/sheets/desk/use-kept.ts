@@ -7,12 +7,12 @@ const MARK_EVERY_MS = 30_000
 /** Ties a keeper to the life of the page: it saves when the page is hidden, and asks for news when it shows. */
 export function useKept(keeper: SheetKeeper): void {
   useEffect(() => {
-    const listening = new AbortController(),
-      { signal } = listening,
-      stopWatching = keeper.watchTabs(),
-      timer = setInterval(() => {
-        if (!document.hidden && keeper.head.value?.handed) void keeper.refresh()
-      }, MARK_EVERY_MS)
+    const listening = new AbortController()
+    const { signal } = listening
+    const stopWatching = keeper.watchTabs()
+    const timer = setInterval(() => {
+      if (!document.hidden && keeper.head.value?.handed) void keeper.refresh()
+    }, MARK_EVERY_MS)
     document.addEventListener('visibilitychange', () => void (document.hidden ? keeper.save() : keeper.refresh()), {
       signal,
     })

@@ -30,19 +30,19 @@ const NEARLY_FULL_CHARS = 20
 
 /** A field to write in. It says so before it is full. */
 export function TextField({ label, isLabelHidden = false, hint, value, charsMax, rows = 1, onInput }: TextFieldProps) {
-  const id = useId(),
-    left = charsMax - value.length,
-    field = {
-      id,
-      value,
-      class: 'ws-input',
-      dir: 'auto' as const,
-      placeholder: hint,
-      maxLength: charsMax,
-      // An input method may run past `maxlength` while it composes.
-      onInput: ({ currentTarget }: { currentTarget: { value: string } }) =>
-        onInput(currentTarget.value.slice(0, charsMax)),
-    }
+  const id = useId()
+  const left = charsMax - value.length
+  const field = {
+    id,
+    value,
+    class: 'ws-input',
+    dir: 'auto' as const,
+    placeholder: hint,
+    maxLength: charsMax,
+    // An input method may run past `maxlength` while it composes.
+    onInput: ({ currentTarget }: { currentTarget: { value: string } }) =>
+      onInput(currentTarget.value.slice(0, charsMax)),
+  }
   return (
     <div class="ws-field">
       <label for={id} class={isLabelHidden ? 'sr-only' : undefined}>

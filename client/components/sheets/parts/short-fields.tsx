@@ -15,8 +15,8 @@ export interface NumberFieldProps {
 export function NumberField({ label, hint, value, least = 0, most, onInput }: NumberFieldProps) {
   const digitsMax = String(most).length
   const take = ({ currentTarget: field }: { currentTarget: HTMLInputElement }): void => {
-    const digits = field.value.replaceAll(/\D/g, '').slice(0, digitsMax),
-      number = digits === '' || Number(digits) < least ? null : Number(digits)
+    const digits = field.value.replaceAll(/\D/g, '').slice(0, digitsMax)
+    const number = digits === '' || Number(digits) < least ? null : Number(digits)
     // Where the number stays as it was, nothing is drawn again that would take a stray letter away.
     if (field.value !== String(number ?? '')) field.value = String(number ?? '')
     onInput(number)

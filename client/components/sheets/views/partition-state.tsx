@@ -7,9 +7,9 @@ import { NotYours, SeeIt, useOwnNode } from '../parts/origin.tsx'
 
 /** One given row of the partition table: when it was, the copies on both sides of the cut, and what had happened. */
 export function GivenState({ state, words }: { state: State; words: PartitionWords }) {
-  const node = useOwnNode(),
-    own = state.isExample ? null : node,
-    isNewest = (value: string | null): boolean => value !== null && value === state.newest
+  const node = useOwnNode()
+  const own = state.isExample ? null : node
+  const isNewest = (value: string | null): boolean => value !== null && value === state.newest
   const side = (copies: State['far']) =>
     copies.map(copy => (
       <span

@@ -91,11 +91,11 @@ function Answer({ row, isHot, words, onMark, onHow, onOpen }: AnswerProps) {
 
 /** One row is hot: 1 or 2 marks it and leads into its field, and Enter leads on to the next that is not done. */
 function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, Answers, PartitionWords>) {
-  const [brokenOff] = useState(() => brokenOffIn(rows)),
-    [hot, setHot] = useState(brokenOff ?? rows.findIndex(row => !isDone(row))),
-    /** A selector for where the keyboard goes once it is drawn. */
-    [focus, setFocus] = useState(brokenOff === null ? null : { on: inRow(brokenOff, FIELD) }),
-    table = useRef<HTMLDivElement>(null)
+  const [brokenOff] = useState(() => brokenOffIn(rows))
+  const [hot, setHot] = useState(brokenOff ?? rows.findIndex(row => !isDone(row)))
+  /** A selector for where the keyboard goes once it is drawn. */
+  const [focus, setFocus] = useState(brokenOff === null ? null : { on: inRow(brokenOff, FIELD) })
+  const table = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     if (focus !== null) table.current?.querySelector<HTMLElement>(focus.on)?.focus()
   }, [focus])

@@ -25,8 +25,8 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 import type { Position } from '#shared/sim/model/shown/position.ts'
 import { missionNow } from '../../../localized/missions.ts'
 
-const words = hostTexts.debrief,
-  askTexts = directTexts.ask
+const words = hostTexts.debrief
+const askTexts = directTexts.ask
 /** Breaches listed; a round with more has one story to tell, and the replay has all. */
 const breachesMost = 60
 
@@ -38,16 +38,16 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
   const replayOf = (cluster: number): string | null =>
     session.recordings.value?.recordings.find(one => one.cluster === cluster)?.id ?? null
   const ids = (session.recordings.value?.round === lobby.round ? session.recordings.value.recordings : []).map(
-      ({ id }) => id,
-    ),
-    pars = usePars(ids),
-    scenario = session.scenario()
+    ({ id }) => id,
+  )
+  const pars = usePars(ids)
+  const scenario = session.scenario()
   // The lobby names the next mission and its position as soon as they are chosen.
-  const start = session.recordings.value,
-    played = start === null ? null : missionNow(start.scenario),
-    position = positionOf(played, start?.position)
-  const questions = scenario?.lesson.questions ?? [],
-    question = session.question.value
+  const start = session.recordings.value
+  const played = start === null ? null : missionNow(start.scenario)
+  const position = positionOf(played, start?.position)
+  const questions = scenario?.lesson.questions ?? []
+  const question = session.question.value
   return (
     <div class="host-debrief">
       <HostBar session={session} lobby={lobby} />
@@ -131,8 +131,8 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
 
 /** The wall's moment in words, while a session shows it. Finding it needs the simulation. */
 function OnTheWall({ lobby: { shown }, ...props }: { lobby: LobbyView; mission: Scenario; ids: readonly string[] }) {
-  const part = shown?.slide.kind === 'result' && shown.slide.part !== 'clusters' ? shown.slide.part : null,
-    parts = useLoaded(() => (part === null ? undefined : import('../session/wall-words.tsx')), [part === null])
+  const part = shown?.slide.kind === 'result' && shown.slide.part !== 'clusters' ? shown.slide.part : null
+  const parts = useLoaded(() => (part === null ? undefined : import('../session/wall-words.tsx')), [part === null])
   return parts && part && <parts.WallWords {...props} part={part} />
 }
 
@@ -158,9 +158,9 @@ interface Kept {
 
 /** The claims that were broken. */
 function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
-  const seen = session.cockpit.value,
-    feed = seen?.feed(breachesMost) ?? [],
-    broken = seen?.clusters.reduce((sum, one) => sum + one.score().breaches, 0) ?? 0
+  const seen = session.cockpit.value
+  const feed = seen?.feed(breachesMost) ?? []
+  const broken = seen?.clusters.reduce((sum, one) => sum + one.score().breaches, 0) ?? 0
   return (
     <>
       <h2>
@@ -198,35 +198,35 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
 
 /** The one replay that is most worth showing, and why; a press opens it at that moment. */
 function WatchThis({ session, replayOf, pars }: Kept) {
-  const seen = session.cockpit.value,
-    nowMs = (one: ClusterSeen): number => one.clock.at(performance.now()),
-    isAtPosition = session.recordings.value?.position !== undefined,
-    found = worthShowing(
-      (seen?.clusters ?? []).map(one => {
-        const par = pars.get(replayOf(one.cluster) ?? ''),
-          leaderless = one.leaderless(nowMs(one))
-        return {
-          cluster: one.cluster,
-          breaches: one.above.breaches,
-          // Who leads as a start position begins is given, and no fact tells it.
-          leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
-          overPar: par === undefined ? null : one.earned(nowMs(one)).total - par.total,
-        }
-      }),
-    ),
-    cluster = seen?.clusters.find(one => one.cluster === found?.cluster),
-    id = found === null ? null : replayOf(found.cluster)
+  const seen = session.cockpit.value
+  const nowMs = (one: ClusterSeen): number => one.clock.at(performance.now())
+  const isAtPosition = session.recordings.value?.position !== undefined
+  const found = worthShowing(
+    (seen?.clusters ?? []).map(one => {
+      const par = pars.get(replayOf(one.cluster) ?? '')
+      const leaderless = one.leaderless(nowMs(one))
+      return {
+        cluster: one.cluster,
+        breaches: one.above.breaches,
+        // Who leads as a start position begins is given, and no fact tells it.
+        leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
+        overPar: par === undefined ? null : one.earned(nowMs(one)).total - par.total,
+      }
+    }),
+  )
+  const cluster = seen?.clusters.find(one => one.cluster === found?.cluster)
+  const id = found === null ? null : replayOf(found.cluster)
   if (found === null || cluster === undefined || id === null) return null
-  const cause = isAtPosition ? firstCause(cluster.above.breaches, n => cluster.fact(n)) : null,
-    { atMs } = cause ?? found,
-    breach =
-      cause?.breach ?? (found.why === 'breach' ? cluster.above.breaches.find(({ n }) => n === found.n) : undefined),
-    why =
-      found.why === 'breach'
-        ? (session.scenario()?.claims[breach?.claim ?? '']?.sentence(breach?.values ?? {}) ?? '')
-        : found.why === 'leaderless'
-          ? words.noLeader(secondsText(found.forMs, 'running'))
-          : words.offPar(found.overPar)
+  const cause = isAtPosition ? firstCause(cluster.above.breaches, n => cluster.fact(n)) : null
+  const { atMs } = cause ?? found
+  const breach =
+    cause?.breach ?? (found.why === 'breach' ? cluster.above.breaches.find(({ n }) => n === found.n) : undefined)
+  const why =
+    found.why === 'breach'
+      ? (session.scenario()?.claims[breach?.claim ?? '']?.sentence(breach?.values ?? {}) ?? '')
+      : found.why === 'leaderless'
+        ? words.noLeader(secondsText(found.forMs, 'running'))
+        : words.offPar(found.overPar)
   return (
     <p class="debrief-show">
       <a
@@ -267,10 +267,10 @@ function Figures({ session, replayOf, pars }: Kept) {
       </thead>
       <tbody>
         {clusters.map(cluster => {
-          const score = cluster.score(),
-            earned = cluster.earned(cluster.clock.at(performance.now())),
-            id = replayOf(cluster.cluster),
-            par = pars.get(id ?? '')
+          const score = cluster.score()
+          const earned = cluster.earned(cluster.clock.at(performance.now()))
+          const id = replayOf(cluster.cluster)
+          const par = pars.get(id ?? '')
           return (
             <tr key={cluster.name}>
               <th scope="row">{cluster.name}</th>

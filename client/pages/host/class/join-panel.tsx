@@ -11,11 +11,11 @@ const othersMost = 2
 
 /** The big code for the wall. */
 export function JoinPanel({ session }: { session: Session }) {
-  const { code } = session,
-    wallKey = session.links.value?.wall
-  const [first = ownAddress(), ...others] = origins.value,
-    [open, host, type] = texts.join.open(bare(first)),
-    preflight = `${bare(first)}/preflight`
+  const { code } = session
+  const wallKey = session.links.value?.wall
+  const [first = ownAddress(), ...others] = origins.value
+  const [open, host, type] = texts.join.open(bare(first))
+  const preflight = `${bare(first)}/preflight`
   return (
     <section class="join-panel" aria-label={texts.join.label}>
       <KeyNotKept />

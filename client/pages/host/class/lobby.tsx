@@ -22,8 +22,8 @@ const slowMs = 400
 
 /** The bar outside a round. */
 export function HostBar({ session, lobby }: { session: Session; lobby: LobbyView }) {
-  const { link } = session,
-    rttMs = link.rttMs.value
+  const { link } = session
+  const rttMs = link.rttMs.value
   return (
     <TopBar
       left={
@@ -139,8 +139,8 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
 function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const mission = session.scenario()
   if (mission === null) return null
-  const position = positionOf(mission, lobby.position),
-    { brief } = position ?? mission.lesson
+  const position = positionOf(mission, lobby.position)
+  const { brief } = position ?? mission.lesson
   const back = (): void => {
     void session.command({
       kind: 'set-up',

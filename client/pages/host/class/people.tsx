@@ -26,14 +26,14 @@ export function PeopleSheet({
   lobby: LobbyView
   first?: string | null
 }) {
-  const [filter, setFilter] = useState(''),
-    [chosen, setChosen] = useState<string | null>(first)
-  const all = lobby.clusters.flatMap(({ seats }, cluster) => seats.map((seat, at): Seated => ({ seat, cluster, at }))),
-    students = all.filter(({ seat }) => seat.student !== '')
+  const [filter, setFilter] = useState('')
+  const [chosen, setChosen] = useState<string | null>(first)
+  const all = lobby.clusters.flatMap(({ seats }, cluster) => seats.map((seat, at): Seated => ({ seat, cluster, at })))
+  const students = all.filter(({ seat }) => seat.student !== '')
   const one = students.find(({ seat }) => seat.student === chosen)
-  const found = students.filter(({ seat }) => seat.name.toLowerCase().includes(filter.trim().toLowerCase())),
-    isIdle = (cluster: number, seat: number): boolean =>
-      session.idle.value.some(each => each.cluster === cluster && each.seat === seat)
+  const found = students.filter(({ seat }) => seat.name.toLowerCase().includes(filter.trim().toLowerCase()))
+  const isIdle = (cluster: number, seat: number): boolean =>
+    session.idle.value.some(each => each.cluster === cluster && each.seat === seat)
   return (
     <Sheet
       title={one === undefined ? words.title : one.seat.name}
@@ -125,8 +125,8 @@ function Student({
   useEffect(() => {
     back.current?.querySelector('button')?.focus()
   }, [])
-  const [name, setName] = useState(seat.name),
-    [sure, setSure] = useState(false)
+  const [name, setName] = useState(seat.name)
+  const [sure, setSure] = useState(false)
   const places = lobby.clusters.flatMap(({ name: title, seats }, index) =>
     seats.map((other, place) => ({
       value: `${index}.${place}`,
@@ -211,8 +211,8 @@ function Student({
 
 /** One line to one student, or to all. */
 function Message({ session, student, label }: { session: Session; student: string | null; label: string }) {
-  const [text, setText] = useState(''),
-    [sent, setSent] = useState(false)
+  const [text, setText] = useState('')
+  const [sent, setSent] = useState(false)
   const send = async (): Promise<void> => {
     if (text.trim() === '' || !(await session.command({ kind: 'message', student, text: text.trim() }))) return
     setText('')

@@ -140,8 +140,8 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
  * later: it first says how many go.
  */
 export function RemoveAlike({ session, student, onDone }: { session: Session; student: string; onDone: () => void }) {
-  const [asked, setAsked] = useState(false),
-    found = session.alike.value
+  const [asked, setAsked] = useState(false)
+  const found = session.alike.value
   const counted = asked && found?.student === student ? found : null
   const press = async (): Promise<void> => {
     if (counted === null) {

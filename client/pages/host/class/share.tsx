@@ -11,9 +11,9 @@ const words = texts.share
 /** The links of a class: students', the wall's, a co-instructor's, and the host's own for a second device. */
 export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const [own, setOwn] = useState(false)
-  const { code } = session,
-    keys = session.links.value,
-    origin = ownAddress()
+  const { code } = session
+  const keys = session.links.value
+  const origin = ownAddress()
   return (
     <Sheet
       title={words.title}

@@ -18,8 +18,8 @@ const feedMost = 8
 export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterSeen | null }) {
   const seen = session.cockpit.value
   followFacts(session)
-  const [shown, setShown] = useState<FeedItem | null>(null),
-    place = useRef<HTMLElement>(null)
+  const [shown, setShown] = useState<FeedItem | null>(null)
+  const place = useRef<HTMLElement>(null)
   const feed = seen?.feed(feedMost) ?? []
   const total = seen?.clusters.reduce((sum, one) => sum + one.score().breaches, 0) ?? 0
   const heard = useRef(total)

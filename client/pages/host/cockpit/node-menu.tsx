@@ -31,8 +31,8 @@ const edgePx = 8
  * than the menu.
  */
 function place(menu: HTMLElement, at: MenuAt): void {
-  const stage = menu.parentElement?.getBoundingClientRect(),
-    { width, height } = menu.getBoundingClientRect()
+  const stage = menu.parentElement?.getBoundingClientRect()
+  const { width, height } = menu.getBoundingClientRect()
   menu.style.left = `${Math.max(edgePx, Math.min((stage?.left ?? 0) + at.x, innerWidth - width - edgePx))}px`
   menu.style.top = `${Math.max(edgePx, Math.min((stage?.top ?? 0) + at.y, innerHeight - height - edgePx))}px`
 }

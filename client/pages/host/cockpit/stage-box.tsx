@@ -28,8 +28,8 @@ import { clockText } from '#shared/i18n/format.ts'
 /** A stage lower than this, in px, has room for one line below a node. */
 const stageHeightShort = 440
 /** Room that the node menu takes, in px. */
-const menuWidthPx = 452,
-  menuOffPx = 44
+const menuWidthPx = 452
+const menuOffPx = 44
 
 /** Whether a cut is being drawn, and how it was begun. */
 export type Cutting = 'pointer' | 'keyboard' | null
@@ -48,13 +48,13 @@ export interface StageBoxProps extends InRound {
 /** The chosen cluster as it really is, or as one of its nodes knows it. */
 export function StageBox(props: StageBoxProps) {
   const { session, lobby, cluster, cutting, setCutting, menu, setMenu, caught, setCaught, onCatch } = props
-  const box = useRef<HTMLDivElement>(null),
-    look = useRef<{ key: string; look: Look }>({ key: '', look: {} })
-  const seats = lobby.clusters[cluster.cluster]?.seats ?? [],
-    short = useShort(box)
+  const box = useRef<HTMLDivElement>(null)
+  const look = useRef<{ key: string; look: Look }>({ key: '', look: {} })
+  const seats = lobby.clusters[cluster.cluster]?.seats ?? []
+  const short = useShort(box)
   const eyes = seeing.value?.cluster === cluster.cluster ? seeing.value : null
-  const idle = session.idle.value.filter(one => one.cluster === cluster.cluster),
-    key = JSON.stringify([cluster.cluster, seats, menu?.node ?? null, lobby.paused, short, idle])
+  const idle = session.idle.value.filter(one => one.cluster === cluster.cluster)
+  const key = JSON.stringify([cluster.cluster, seats, menu?.node ?? null, lobby.paused, short, idle])
   if (look.current.key !== key)
     look.current = { key, look: { ...lookAt(seats, menu?.node ?? null, lobby.paused, cluster, idle), short } }
   /** One side of the cut that a line would make were it let go now. */
@@ -62,9 +62,9 @@ export function StageBox(props: StageBoxProps) {
   useLooking(session, eyes)
   useTearing(session, cluster)
   const sceneNow = (): StageScene => {
-    const nowMs = cluster.clock.at(performance.now()),
-      mission = session.scenario(),
-      known = eyes === null ? null : knownTo(eyes)
+    const nowMs = cluster.clock.at(performance.now())
+    const mission = session.scenario()
+    const known = eyes === null ? null : knownTo(eyes)
     return eyes !== null && known !== null && mission !== null
       ? seenScene(
           cluster,
@@ -209,8 +209,8 @@ function useLooking(session: Session, eyes: Eyes | null): void {
 /** A cut that opens on the stage is heard. */
 function useTearing(session: Session, cluster: ClusterSeen): void {
   followTime(session)
-  const cuts = cluster.above.cutSpans.length,
-    heard = useRef({ cluster, cuts })
+  const cuts = cluster.above.cutSpans.length
+  const heard = useRef({ cluster, cuts })
   useEffect(() => {
     if (heard.current.cluster === cluster && cuts > heard.current.cuts) play('tear')
     heard.current = { cluster, cuts }
@@ -219,8 +219,8 @@ function useTearing(session: Session, cluster: ClusterSeen): void {
 
 /** Where a node's menu stands: beside the node, not on it. */
 function besideNode(node: string, spot: Spot | null, box: HTMLElement | null): MenuAt {
-  const width = box?.clientWidth ?? 0,
-    { x, y } = spot ?? { x: 0, y: 0 }
+  const width = box?.clientWidth ?? 0
+  const { x, y } = spot ?? { x: 0, y: 0 }
   const fits = x + menuOffPx + menuWidthPx <= width
   return { node, x: fits ? x + menuOffPx : x - menuOffPx - menuWidthPx, y }
 }
@@ -275,8 +275,8 @@ function Clock({ cluster, eyes }: { cluster: ClusterSeen; eyes: Eyes | null }) {
   const place = useRef<HTMLTimeElement>(null)
   useEffect(() => {
     const write = (): void => {
-      const nowMs = cluster.clock.at(performance.now()),
-        known = eyes === null ? null : knownTo(eyes)
+      const nowMs = cluster.clock.at(performance.now())
+      const known = eyes === null ? null : knownTo(eyes)
       if (place.current)
         place.current.textContent = clockText(
           eyes !== null && known !== null ? clockOf(cluster, eyes, known, nowMs) : nowMs,

@@ -15,10 +15,10 @@ const texts = all.judge
  * would have prevented it. The stage stays in sight.
  */
 export function Witness({ session, item, onClose }: { session: Session; item: FeedItem; onClose: () => void }) {
-  const cluster = session.cockpit.value?.clusters.find(one => one.cluster === item.cluster),
-    mission = session.scenario()
-  const facts = witnessOf(session, item),
-    list = useRef<HTMLOListElement>(null)
+  const cluster = session.cockpit.value?.clusters.find(one => one.cluster === item.cluster)
+  const mission = session.scenario()
+  const facts = witnessOf(session, item)
+  const list = useRef<HTMLOListElement>(null)
   const breach = cluster?.fact(item.n)
   const [at, setAt] = useState(0)
   const shown = cluster?.fact(facts[at] ?? -1) ?? null

@@ -23,21 +23,21 @@ export interface Caught {
  * `messages-in-flight.ts` makes it.
  */
 export async function catchPacket(session: Session, cluster: ClusterSeen, key: string): Promise<Caught | null> {
-  const [n = '', copy = '0'] = key.split('/', 1)[0]?.split('.') ?? [],
-    fact = cluster.fact(Number(n))
+  const [n = '', copy = '0'] = key.split('/', 1)[0]?.split('.') ?? []
+  const fact = cluster.fact(Number(n))
   if (fact?.kind !== 'sent') return null
-  const atMs = cluster.clock.at(performance.now()),
-    isHeld = await send(session, cluster, fact, Number(copy), 'hold')
+  const atMs = cluster.clock.at(performance.now())
+  const isHeld = await send(session, cluster, fact, Number(copy), 'hold')
   return isHeld ? { fact, copy: Number(copy), atMs } : null
 }
 
 /** The packet that arrives next, but not at once: for who catches by a key. */
 export function nextPacket(cluster: ClusterSeen): string | null {
-  const nowMs = cluster.clock.at(performance.now()),
-    soonest = cluster.above
-      .packetsBetween(nowMs, nowMs)
-      .filter(({ fate, waits, arriveMs }) => fate === 'delivered' && waits === undefined && arriveMs > nowMs + 500)
-      .toSorted((a, b) => a.arriveMs - b.arriveMs)[0]
+  const nowMs = cluster.clock.at(performance.now())
+  const soonest = cluster.above
+    .packetsBetween(nowMs, nowMs)
+    .filter(({ fate, waits, arriveMs }) => fate === 'delivered' && waits === undefined && arriveMs > nowMs + 500)
+    .toSorted((a, b) => a.arriveMs - b.arriveMs)[0]
   return soonest?.key ?? null
 }
 
@@ -62,14 +62,14 @@ export function CaughtBar({
   onDone: () => void
 }) {
   followTime(session)
-  const place = useRef<HTMLDivElement>(null),
-    [isSent, setSent] = useState(false)
+  const place = useRef<HTMLDivElement>(null)
+  const [isSent, setSent] = useState(false)
   useLayoutEffect(() => {
     // The bar and none of its keys: Space pauses the round, and must not lose the message.
     place.current?.focus()
   }, [])
-  const leftMs = caught.atMs + CAUGHT_MS - cluster.clock.at(performance.now()),
-    isOver = leftMs <= 0
+  const leftMs = caught.atMs + CAUGHT_MS - cluster.clock.at(performance.now())
+  const isOver = leftMs <= 0
   useEffect(() => {
     if (isOver) onDone()
   }, [isOver])
@@ -82,10 +82,10 @@ export function CaughtBar({
     if (isDone) session.say(texts.done[how])
     onDone()
   }
-  const { body, node, to } = caught.fact,
-    name = (session.scenario()?.messages as { readonly [kind: string]: { name: string } | undefined } | undefined)?.[
-      body.kind
-    ]?.name
+  const { body, node, to } = caught.fact
+  const name = (
+    session.scenario()?.messages as { readonly [kind: string]: { name: string } | undefined } | undefined
+  )?.[body.kind]?.name
   return (
     <div class="cut-bar caught-bar" ref={place} tabIndex={-1} role="group" aria-label={texts.label}>
       <p role="status">{texts.inHand(name ?? body.kind, node, to, Math.ceil(Math.max(0, leftMs) / 1_000))}</p>

@@ -64,8 +64,8 @@ export function resolvedFor(
 
 /** Starts a fault with exact parameters, on the chosen cluster or on all. */
 export async function startFault(session: Session, type: string, params: Json): Promise<boolean> {
-  const fault = faults[type],
-    cluster = selectedCluster(session)
+  const fault = faults[type]
+  const cluster = selectedCluster(session)
   if (fault === undefined || cluster === null) return false
   return session.command({
     kind: 'fault',

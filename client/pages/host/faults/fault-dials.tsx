@@ -34,12 +34,12 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
   // Who leads changes, and with it whom a word means.
   followTime(session)
   const [pointed, setPointed] = useState<number | null>(null)
-  const values = formOf(type, fault),
-    lastsMs = durationOf(type, fault),
-    mission = session.scenario()
-  const unled = mission !== null && mission.leading === undefined,
-    presets = presetsFor(fault, unled),
-    preset = pointed === null ? undefined : presets[pointed]
+  const values = formOf(type, fault)
+  const lastsMs = durationOf(type, fault)
+  const mission = session.scenario()
+  const unled = mission !== null && mission.leading === undefined
+  const presets = presetsFor(fault, unled)
+  const preset = pointed === null ? undefined : presets[pointed]
   const preview =
     cluster === null || mission === null
       ? null
@@ -48,8 +48,8 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
     cluster === null || mission === null
       ? texts.faults.noCluster
       : refusalOf(fault, resolvedFor(cluster, fault, values), cluster.nodes, mission)
-  const all = session.cockpit.value?.clusters ?? [],
-    clusters = everywhere.value ? all.length : 1
+  const all = session.cockpit.value?.clusters ?? []
+  const clusters = everywhere.value ? all.length : 1
   const key = JSON.stringify(preview?.refusal === null ? preview.aim : null)
   useEffect(() => {
     aim.value = preview?.refusal === null ? preview.aim : null
@@ -62,8 +62,8 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
     ms: number | null,
     byKeyboard: boolean,
   ): Promise<void> => {
-    const lobby = session.link.lobby.value,
-      inMs = startsIn.value
+    const lobby = session.link.lobby.value
+    const inMs = startsIn.value
     if (inMs > 0 && lobby !== null && cluster !== null) {
       planFault(
         session,
@@ -251,8 +251,8 @@ function studentsTouched(
   params: Fault['presets'][number]['params'] | FormValues,
   clusters: readonly ClusterSeen[],
 ): string {
-  let touched = 0,
-    students = 0
+  let touched = 0
+  let students = 0
   for (const cluster of clusters) {
     const ids = touchedBy(fault, resolvedFor(cluster, fault, params), cluster.nodes)
     for (const seat of session.link.lobby.value?.clusters[cluster.cluster]?.seats ?? []) {

@@ -19,8 +19,8 @@ export function ActiveFaults({ session }: { session: Session }) {
     const atMs = cluster.clock.at(nowMs)
     return { cluster, atMs, here: index === session.selected.value, faults: cluster.above.faultsAt(atMs).toReversed() }
   })
-  const chosen = all.find(one => one.here),
-    elsewhere = all.filter(one => !one.here && one.faults.length > 0)
+  const chosen = all.find(one => one.here)
+  const elsewhere = all.filter(one => !one.here && one.faults.length > 0)
   const total = all.reduce((sum, one) => sum + one.faults.length, 0)
   const undone = all
     .filter(one => everywhere.value || one.here)

@@ -11,8 +11,8 @@ import type { Session } from '../state/session.ts'
 
 /** Every fault of the registry, by what it breaks; choosing one opens its form. */
 export function Palette({ session, cluster }: { session: Session; cluster: ClusterSeen | null }) {
-  const type = chosenFault.value,
-    fault = type === null ? undefined : faults[type]
+  const type = chosenFault.value
+  const fault = type === null ? undefined : faults[type]
   const place = useRef<HTMLDivElement>(null)
   /** Where the keyboard was: it goes into the form and comes back to the same key. */
   const by = useRef<{ keyboard: boolean; type: string | null }>({ keyboard: false, type: null })

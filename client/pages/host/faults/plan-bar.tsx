@@ -24,8 +24,8 @@ export function PlanBar({
   nameOf: (type: string) => string
   keepFocus: (place: number) => void
 }) {
-  const place = chosenStep.value,
-    one = place === null ? undefined : comingIn(cluster, lobby.durationMs)[place]
+  const place = chosenStep.value
+  const one = place === null ? undefined : comingIn(cluster, lobby.durationMs)[place]
   const close = (): void => {
     chosenStep.value = null
     forgetUndo()

@@ -89,8 +89,8 @@ export function moveStep(
   place: number,
   byMs: number,
 ): number {
-  const coming = comingIn(cluster, lobby.durationMs),
-    key = coming[place]?.key ?? ''
+  const coming = comingIn(cluster, lobby.durationMs)
+  const key = coming[place]?.key ?? ''
   const next = moved(coming, key, byMs, nowOf(cluster), lobby.durationMs)
   edit(session, lobby, cluster, next)
   return Math.max(
@@ -100,8 +100,8 @@ export function moveStep(
 }
 
 export function removeStep(session: Session, lobby: LobbyView, cluster: ClusterSeen, place: number): void {
-  const coming = comingIn(cluster, lobby.durationMs),
-    key = coming[place]?.key
+  const coming = comingIn(cluster, lobby.durationMs)
+  const key = coming[place]?.key
   if (key !== undefined) edit(session, lobby, cluster, without(coming, key))
   chosenStep.value = null
 }

@@ -43,12 +43,12 @@ interface ScriptProps {
 export function Script({ session, lobby, cluster }: ScriptProps) {
   followTime(session)
   followFacts(session)
-  const nowMs = cluster.clock.at(performance.now()),
-    { plans } = cluster,
-    file = loaded.value
+  const nowMs = cluster.clock.at(performance.now())
+  const { plans } = cluster
+  const file = loaded.value
   const mission = session.scenario()
-  const place = useRef<HTMLElement>(null),
-    [link, setLink] = useState<string | null>(null)
+  const place = useRef<HTMLElement>(null)
+  const [link, setLink] = useState<string | null>(null)
   const scriptNow = (): ChaosPlan =>
     scriptOf(
       texts.plans.savedTitle(lobby.title, lobby.round, cluster.name),
@@ -79,18 +79,18 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
       loaded.value = null
   }
   const share = async (): Promise<void> => {
-    const plan = file?.plan ?? scriptNow(),
-      fragment = plan.steps.length === 0 ? null : await planFragment(plan)
+    const plan = file?.plan ?? scriptNow()
+    const fragment = plan.steps.length === 0 ? null : await planFragment(plan)
     if (fragment === null) {
       loaded.value = { plan: null, error: plan.steps.length === 0 ? texts.plans.nothing : texts.plans.tooLong }
       return
     }
     setLink(`${ownAddress()}/host${fragment}`)
   }
-  const low = innerHeight <= lowPx,
-    everyMs = tickEveryMs(lobby.durationMs),
-    coming = comingIn(cluster, lobby.durationMs),
-    editing = chosenStep.value !== null || canUndo(cluster)
+  const low = innerHeight <= lowPx
+  const everyMs = tickEveryMs(lobby.durationMs)
+  const coming = comingIn(cluster, lobby.durationMs)
+  const editing = chosenStep.value !== null || canUndo(cluster)
   // The band that stands there then, else the one before it, else what is left of the bar: the keyboard is never left
   // nowhere.
   const keepFocus = (at: number): void => {
@@ -271,8 +271,8 @@ export function waitsFor(when: PlanCondition): string {
 /** A step that has not begun: dashed. One with a condition says what it waits for. */
 function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit?: BandEdit): TimelineBand[] {
   if (fromMs >= endMs) return []
-  const changed = edit === undefined ? {} : { edit },
-    waits = step.when === undefined ? '' : `, ${waitsFor(step.when)}`
+  const changed = edit === undefined ? {} : { edit }
+  const waits = step.when === undefined ? '' : `, ${waitsFor(step.when)}`
   if (step.do === 'halt')
     return [
       {

@@ -19,8 +19,8 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 /** Where a session has put faults of its own in place of the mission's, the runbook keeps to them. */
 function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry) => Already | null): readonly Due[] {
-  const faults = session.running.value?.plan.mission.faults ?? 'mission',
-    hasOwn = faults !== 'mission' && planRuns.value && (session.plan.value?.steps.length ?? 0) > 0
+  const faults = session.running.value?.plan.mission.faults ?? 'mission'
+  const hasOwn = faults !== 'mission' && planRuns.value && (session.plan.value?.steps.length ?? 0) > 0
   return hasOwn ? onlyCaused(due, entry => by(entry) !== null) : due
 }
 
@@ -32,14 +32,14 @@ function runbookOf(session: Session): readonly RunbookEntry[] {
 
 /** The runbook's line that holds at this moment of the round in a cluster, or null. */
 export function runbookNow(session: Session, lobby: LobbyView, cluster = selectedCluster(session)) {
-  const runbook = runbookOf(session),
-    nowMs = elapsedAt(lobby, performance.now()),
-    faults = cluster?.above.faults ?? [],
-    coming = cluster === null ? [] : comingIn(cluster, lobby.durationMs),
-    by = (entry: RunbookEntry): Already | null => already(runbook, entry, faults, coming, nowMs),
-    due = fitted(session, dueIn(runbook, lobby.durationMs, faults, coming, nowMs), by),
-    now = due.findLast(({ atMs }) => atMs !== null && atMs <= nowMs) ?? null,
-    next = due[now === null ? 0 : due.indexOf(now) + 1] ?? null
+  const runbook = runbookOf(session)
+  const nowMs = elapsedAt(lobby, performance.now())
+  const faults = cluster?.above.faults ?? []
+  const coming = cluster === null ? [] : comingIn(cluster, lobby.durationMs)
+  const by = (entry: RunbookEntry): Already | null => already(runbook, entry, faults, coming, nowMs)
+  const due = fitted(session, dueIn(runbook, lobby.durationMs, faults, coming, nowMs), by)
+  const now = due.findLast(({ atMs }) => atMs !== null && atMs <= nowMs) ?? null
+  const next = due[now === null ? 0 : due.indexOf(now) + 1] ?? null
   return {
     nowMs,
     entry: now?.entry ?? null,
@@ -66,10 +66,10 @@ export function Runbook({
   cluster: ClusterSeen | null
 }) {
   followTime(session)
-  const { nowMs, entry, next, by } = runbookNow(session, lobby, cluster),
-    question = session.question.value,
-    done = entry === null ? null : by(entry),
-    coming = next === null || next.atMs !== null ? null : by(next.entry)
+  const { nowMs, entry, next, by } = runbookNow(session, lobby, cluster)
+  const question = session.question.value
+  const done = entry === null ? null : by(entry)
+  const coming = next === null || next.atMs !== null ? null : by(next.entry)
   return (
     <div class="runbook">
       <RoundGuide session={session} />
@@ -109,11 +109,11 @@ export function Runbook({
 
 /** The whole runbook, to be read before the round; with what the plan of the round will do by itself. */
 export function RunbookList({ session }: { session: Session }) {
-  const mission = session.scenario(),
-    runbook = runbookOf(session)
-  const lobby = session.link.lobby.value,
-    // The lobby's own length is that of a round which was begun already.
-    endMs = mission === null || lobby === null ? Infinity : simulatedMs(mission, lobby.level, lobby.minutes)
+  const mission = session.scenario()
+  const runbook = runbookOf(session)
+  const lobby = session.link.lobby.value
+  // The lobby's own length is that of a round which was begun already.
+  const endMs = mission === null || lobby === null ? Infinity : simulatedMs(mission, lobby.level, lobby.minutes)
   const coming = planRuns.value
     ? (session.plan.value?.steps ?? mission?.chaos ?? []).map(step => ({ step, atMs: step.atMs }))
     : []

@@ -21,11 +21,11 @@ export function askCard(session: Session, id: string): void {
  * shown, where its question is better left open, and while the class is asked something.
  */
 export function useCardQuestion({ session, lobby }: InRound): (() => void) | null {
-  const slide = lobby.shown?.slide,
-    id = slide?.kind === 'card' && isCardId(slide.card) ? slide.card : null,
-    question = session.question.value,
-    ask = id === null || deck[id].vote === null || question !== null ? null : () => askCard(session, id),
-    isVoteDone = id !== null && question?.text === deck[id].ask
+  const slide = lobby.shown?.slide
+  const id = slide?.kind === 'card' && isCardId(slide.card) ? slide.card : null
+  const question = session.question.value
+  const ask = id === null || deck[id].vote === null || question !== null ? null : () => askCard(session, id)
+  const isVoteDone = id !== null && question?.text === deck[id].ask
   useLayoutEffect(() => {
     const running = session.running.peek()
     if (isVoteDone && running !== null) markVoted(running)

@@ -12,10 +12,10 @@ import type { Led } from './strip.tsx'
 
 /** Below every page between rounds: the steps, what to leave out, and what the space bar does. */
 export function SessionDock({ session, lobby, hasGuide }: InRound & { hasGuide: boolean }) {
-  const running = session.running.value,
-    next = nextMove({ session, lobby }),
-    back = backMove({ session, lobby }),
-    skip = skipVoteMove({ session, lobby })
+  const running = session.running.value
+  const next = nextMove({ session, lobby })
+  const back = backMove({ session, lobby })
+  const skip = skipVoteMove({ session, lobby })
   if (next === null) return lobby.phase === 'lobby' && lobby.round === 0 ? <Offer session={session} /> : null
   return (
     <footer class="session-dock">
@@ -68,8 +68,8 @@ function Offer({ session }: { session: Session }) {
 
 /** What is on the wall in this step, what students do, and what to say. */
 export function Guide({ session, running }: Led) {
-  const { plan, at } = running,
-    cue = cueAt(plan, at)
+  const { plan, at } = running
+  const cue = cueAt(plan, at)
   if (cue === undefined) return null
   const { students, say } = wordsNow(running)
   return (
@@ -100,9 +100,9 @@ export function Guide({ session, running }: Led) {
 export function RoundGuide({ session }: { session: Session }) {
   const running = session.running.value
   if (running === null) return null
-  const { say } = wordsNow(running),
-    [next] = placesFrom(running, running.at, 1),
-    cue = next && cueAt(running.plan, next)
+  const { say } = wordsNow(running)
+  const [next] = placesFrom(running, running.at, 1)
+  const cue = next && cueAt(running.plan, next)
   return (
     <>
       {say !== '' && (
@@ -117,16 +117,16 @@ export function RoundGuide({ session }: { session: Session }) {
 
 /** The page that a cue asks the instructor to open: the lab, or the replay of the cluster with the worst breach. */
 function OtherPages({ session, running: { plan, at } }: { session: Session; running: RunningSession }) {
-  const kind = cueAt(plan, at)?.kind,
-    link = (path: string, words: string) => (
-      <a class="link" href={pathTo(path)} target="_blank" rel="noopener">
-        {words}
-      </a>
-    )
+  const kind = cueAt(plan, at)?.kind
+  const link = (path: string, words: string) => (
+    <a class="link" href={pathTo(path)} target="_blank" rel="noopener">
+      {words}
+    </a>
+  )
   if (kind === 'lab') return link('/lab', texts.presenter.openLab)
   if (kind !== 'replay') return null
-  const worst = session.cockpit.value?.feed(1)[0],
-    recording = session.recordings.value?.recordings.find(({ cluster }) => cluster === (worst?.cluster ?? 0))
+  const worst = session.cockpit.value?.feed(1)[0]
+  const recording = session.recordings.value?.recordings.find(({ cluster }) => cluster === (worst?.cluster ?? 0))
   return recording === undefined
     ? null
     : link(

@@ -9,10 +9,10 @@ import './session.css'
 /** The page of the class's phase with what a session adds to it, or in its place the presenter's view or the wall. */
 export function SessionFrame({ session, lobby, children }: InRound & { children: ComponentChildren }) {
   useSessionKeys({ session, lobby })
-  const { shown } = lobby,
-    isLed = session.running.value !== null || shown !== undefined,
-    slides = useLoaded(() => (isLed ? import('./presenter.tsx') : undefined), [isLed]),
-    wall = useLoaded(() => (isOneScreen.value ? import('./one-screen.tsx') : undefined), [isOneScreen.value])
+  const { shown } = lobby
+  const isLed = session.running.value !== null || shown !== undefined
+  const slides = useLoaded(() => (isLed ? import('./presenter.tsx') : undefined), [isLed])
+  const wall = useLoaded(() => (isOneScreen.value ? import('./one-screen.tsx') : undefined), [isOneScreen.value])
   if (isOneScreen.value) return wall && <wall.OneScreen session={session} lobby={lobby} />
   if (lobby.phase === 'round') return <>{children}</>
   const presenter =

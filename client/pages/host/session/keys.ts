@@ -7,9 +7,9 @@ import { backMove, isOneScreen, nextMove, switchBlank, switchScreen } from './le
 
 /** What a key does now; undefined for nothing. A presenter's remote sends the keys for pages, and a full stop. */
 function actionOf(key: string, props: InRound): (() => void) | undefined {
-  const { session, lobby } = props,
-    running = session.running.peek(),
-    step = running === null ? null : stepToShorten(running)
+  const { session, lobby } = props
+  const running = session.running.peek()
+  const step = running === null ? null : stepToShorten(running)
   if (key === 'w' || (key === 'escape' && isOneScreen.peek())) return switchScreen
   if (lobby.phase === 'round') return undefined
   if (key === 'l' && step !== null) return () => void session.command({ kind: 'session-shorten', step, on: true })
@@ -27,10 +27,10 @@ export function useSessionKeys(props: InRound): void {
   latest.current = props
   useLayoutEffect(() => {
     const press = (event: KeyboardEvent): void => {
-      const { session, lobby } = latest.current,
-        isLed = session.running.peek() !== null || lobby.shown !== undefined || isOneScreen.peek(),
-        key = (event.key.length === 1 && event.key !== ' ' ? latinKey(event) : event.key).toLowerCase(),
-        action = isLed && !isTaken(event) ? actionOf(key, latest.current) : undefined
+      const { session, lobby } = latest.current
+      const isLed = session.running.peek() !== null || lobby.shown !== undefined || isOneScreen.peek()
+      const key = (event.key.length === 1 && event.key !== ' ' ? latinKey(event) : event.key).toLowerCase()
+      const action = isLed && !isTaken(event) ? actionOf(key, latest.current) : undefined
       if (action === undefined) return
       event.preventDefault()
       event.stopPropagation()

@@ -54,13 +54,13 @@ function afterQuestion(session: Session, question: AskedQuestion): Move {
 
 /** The space bar. Null in a round, and where there is neither a session nor a slide. */
 export function nextMove({ session, lobby }: InRound): Move | null {
-  const running = session.running.value,
-    question = session.question.value
+  const running = session.running.value
+  const question = session.question.value
   if (lobby.phase === 'round' || (running === null && lobby.shown === undefined)) return null
   if (question !== null) return afterQuestion(session, question)
   if (running === null) return commanding(session, texts.next.takeOff, { kind: 'show', slide: null })
-  const { plan, at } = running,
-    card = cardToVoteOn({ session, lobby })
+  const { plan, at } = running
+  const card = cardToVoteOn({ session, lobby })
   // The cards are no part of what a cockpit loads at first.
   if (card !== null)
     return {
@@ -84,9 +84,9 @@ export function skipVoteMove(props: InRound): Move | null {
 
 /** To the next cue, and after the last one to the marks. */
 function onwards(session: Session, running: RunningSession): Move {
-  const { plan, at } = running,
-    [next] = placesFrom(running, at, 1),
-    cue = next && cueAt(plan, next)
+  const { plan, at } = running
+  const [next] = placesFrom(running, at, 1)
+  const cue = next && cueAt(plan, next)
   if (next !== undefined && cue !== undefined) return { words: cueName(plan, cue), run: () => void goTo(session, next) }
   // The marks have names, which a projector must not show.
   if (isOneScreen.value) return { words: texts.presenter.notesAgain, run: switchScreen }
@@ -98,8 +98,8 @@ function onwards(session: Session, running: RunningSession): Move {
 
 /** The left arrow; null at the first cue, and in a round. */
 export function backMove({ session, lobby }: InRound): Move | null {
-  const running = session.running.value,
-    before = running === null || lobby.phase === 'round' ? undefined : placesFrom(running, running.at, -1)[0]
+  const running = session.running.value
+  const before = running === null || lobby.phase === 'round' ? undefined : placesFrom(running, running.at, -1)[0]
   return before === undefined ? null : { words: texts.next.back, run: () => void goTo(session, before) }
 }
 

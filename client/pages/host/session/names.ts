@@ -37,8 +37,8 @@ export const planNameAndLength = (plan: SessionPlan): string => texts.titles.lon
 
 /** Steps of one kind are numbered where there are several. */
 export function stepName({ steps }: SessionPlan, index: number): string {
-  const kind = steps[index]?.kind ?? 'orient',
-    alike = steps.flatMap((step, at) => (step.kind === kind ? [at] : []))
+  const kind = steps[index]?.kind ?? 'orient'
+  const alike = steps.flatMap((step, at) => (step.kind === kind ? [at] : []))
   return alike.length > 1 ? `${texts.steps[kind]} ${alike.indexOf(index) + 1}` : texts.steps[kind]
 }
 
@@ -65,8 +65,8 @@ export function wordsOfStep({ script, students, say }: SessionStep): { students:
 
 /** The same, as far as it holds at the cue where a session stands. */
 export function wordsNow(running: RunningSession): { students: string; say: string } {
-  const { plan, at } = running,
-    step = plan.steps[at.step]
+  const { plan, at } = running
+  const step = plan.steps[at.step]
   const now = (line: 'students' | 'say'): string =>
     step !== undefined && holdsAt(step, line, at.cue, firstCue(running, at.step)) ? wordsOfStep(step)[line] : ''
   return { students: now('students'), say: now('say') }

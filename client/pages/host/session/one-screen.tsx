@@ -12,10 +12,10 @@ import '../../wall/after-round.css'
 
 /** For an instructor whose only screen is the projector: the wall itself, without names, above one line of keys. */
 export function OneScreen({ session, lobby }: InRound) {
-  const link = useMemo(() => wallLink({ code: session.code, key: session.secret }), [session]),
-    running = session.running.value,
-    next = nextMove({ session, lobby }),
-    ask = useCardQuestion({ session, lobby })
+  const link = useMemo(() => wallLink({ code: session.code, key: session.secret }), [session])
+  const running = session.running.value
+  const next = nextMove({ session, lobby })
+  const ask = useCardQuestion({ session, lobby })
   useEffect(() => () => link.close(), [link])
   return (
     <div class="one-screen" data-theme="light">

@@ -30,8 +30,8 @@ interface PresenterProps extends InRound {
 /** The cockpit while a slide is shown: what the wall has, and beside it the notes that only the instructor sees. */
 export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
   followTime(session)
-  const running = session.running.value,
-    handedIn = useHandedIn(session, slide.kind === 'sheet')
+  const running = session.running.value
+  const handedIn = useHandedIn(session, slide.kind === 'sheet')
   return (
     <div class="presenter">
       <PresenterBar session={session} lobby={lobby} />
@@ -65,9 +65,9 @@ export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
 }
 
 function PresenterBar({ session, lobby }: InRound) {
-  const running = session.running.value,
-    ask = useCardQuestion({ session, lobby }),
-    cues = running?.plan.steps[running.at.step]?.cues.length ?? 0
+  const running = session.running.value
+  const ask = useCardQuestion({ session, lobby })
+  const cues = running?.plan.steps[running.at.step]?.cues.length ?? 0
   return (
     <header class="presenter-bar">
       <Wordmark />

@@ -61,8 +61,8 @@ export function SessionStrip({ session, lobby }: InRound) {
 
 function Steps({ session, lobby, running }: Led) {
   followTime(session)
-  const { plan, at, shortened } = running,
-    usedShare = 1 - stepLeftMs(running, session.serverMs()) / (Math.max(1, stepMinutes(running, at.step)) * 60_000)
+  const { plan, at, shortened } = running
+  const usedShare = 1 - stepLeftMs(running, session.serverMs()) / (Math.max(1, stepMinutes(running, at.step)) * 60_000)
   const go = (step: number): void => {
     if (lobby.phase === 'round') session.say(texts.inRound)
     else void goTo(session, { step, cue: firstCue(running, step) })
@@ -91,12 +91,13 @@ function Steps({ session, lobby, running }: Led) {
 /** What to leave out, with the key that does so: quiet while the session keeps its time, and loud once it is late. */
 export function WhenLate({ session, running }: Led) {
   followTime(session)
-  const { plan, at, shortened } = running,
-    lateMs = behindMs(running, session.serverMs()),
-    isLate = lateMs >= LATE_MS,
-    step = stepToShorten(running),
-    undone = shortened.findLast(one => one >= at.step),
-    shorten = (which: number, on: boolean): void => void session.command({ kind: 'session-shorten', step: which, on })
+  const { plan, at, shortened } = running
+  const lateMs = behindMs(running, session.serverMs())
+  const isLate = lateMs >= LATE_MS
+  const step = stepToShorten(running)
+  const undone = shortened.findLast(one => one >= at.step)
+  const shorten = (which: number, on: boolean): void =>
+    void session.command({ kind: 'session-shorten', step: which, on })
   const what = step === null ? '' : lateWords(plan, plan.steps[step]?.cues.slice(step === at.step ? at.cue : 0) ?? [])
   return (
     <div class={isLate ? 'session-late is-late' : 'session-late'}>

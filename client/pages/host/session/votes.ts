@@ -14,8 +14,8 @@ export function markVoted(running: RunningSession): void {
 
 /** The card on the wall, where the plan has a vote on it that is still to come; else null. */
 export function cardToVoteOn({ session, lobby }: InRound): string | null {
-  const running = session.running.value,
-    slide = lobby.shown?.slide
+  const running = session.running.value
+  const slide = lobby.shown?.slide
   if (running === null || session.question.value !== null || voted.value.includes(cueKey(running))) return null
   const cue = cueAt(running.plan, running.at)
   return cue?.kind === 'card' && cue.isVoted === true && slide?.kind === 'card' && slide.card === cue.card

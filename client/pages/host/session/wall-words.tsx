@@ -17,8 +17,8 @@ interface WallWordsProps {
 
 /** What the wall shows and asks after a round, with the answer before the class has it. */
 export function WallWords({ mission, ids, part }: WallWordsProps) {
-  const recordings = useRecordings(ids),
-    highlight = useSteps(() => (recordings?.length ? highlightSteps(mission, recordings) : null), [recordings])
+  const recordings = useRecordings(ids)
+  const highlight = useSteps(() => (recordings?.length ? highlightSteps(mission, recordings) : null), [recordings])
   if (highlight === null) return recordings?.length === 0 ? null : <p class="session-moment quiet">{reveal.lifting}</p>
   const { title, promise, question, answer } = highlightWords(highlight, mission)
   return (

@@ -25,15 +25,15 @@ interface CourseSheetProps {
 
 /** The map of the course over the cockpit. It proposes the class's next mission; nothing changes until one is taken. */
 export function CourseSheet({ session, current, onTake, onClose }: CourseSheetProps) {
-  const [played, setPlayed] = useState<readonly string[] | 'unknown'>([]),
-    [picked, setPicked] = useState<string | null>(null)
+  const [played, setPlayed] = useState<readonly string[] | 'unknown'>([])
+  const [picked, setPicked] = useState<string | null>(null)
   useEffect(() => {
     void askRounds(session.code, session.secret).then(rounds =>
       setPlayed(typeof rounds === 'string' ? 'unknown' : rounds.map(round => round.scenario)),
     )
   }, [session])
-  const progress = { course: followed.value, played: new Set(played === 'unknown' ? [] : played) },
-    chosen = stopOf(picked ?? nextStop(stops, progress)?.id ?? current)
+  const progress = { course: followed.value, played: new Set(played === 'unknown' ? [] : played) }
+  const chosen = stopOf(picked ?? nextStop(stops, progress)?.id ?? current)
   if (chosen === undefined) return null
   const plan = coursePlans.find(({ mission }) => mission.scenario === chosen.id)
   const run = (wanted: SessionPlan): void => {

@@ -17,8 +17,8 @@ export function MissionField({
   /** `position`: the id of one of its start positions. */
   onChoose: (id: string, position?: string) => void
 }) {
-  const [showsMap, setShowsMap] = useState(false),
-    listId = useId()
+  const [showsMap, setShowsMap] = useState(false)
+  const listId = useId()
   // A choice sets up what fits its mission at once. So the others are loaded from here on, behind the page.
   const isLoading = stops.map(({ id }) => missionNow(id)).includes(null)
   return (

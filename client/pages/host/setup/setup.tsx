@@ -40,8 +40,8 @@ const roundMinutes: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 60]
 
 /** What is played next: mission, help, size, and who breaks things. */
 export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }) {
-  const mission = session.scenario(),
-    speed = mission?.speed(lobby.level) ?? 1
+  const mission = session.scenario()
+  const speed = mission?.speed(lobby.level) ?? 1
   const wished = useRef<Wish | null>(null)
   const setUp = (change: Partial<Wish>): void => {
     const wish: Wish = {
@@ -55,9 +55,9 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
       ...wished.current,
       ...change,
     }
-    const { scenario } = wish,
-      next = missionNow(scenario),
-      { min = 3, max = 7 } = next?.nodes ?? {}
+    const { scenario } = wish
+    const next = missionNow(scenario)
+    const { min = 3, max = 7 } = next?.nodes ?? {}
     const size = (wish.clusterSize =
       positionOf(next, wish.position)?.nodes ?? Math.max(min, Math.min(max, wish.clusterSize)))
     if (next !== null) wish.minutes = Math.min(wish.minutes, minutesMost(next, wish.level))
@@ -75,18 +75,18 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
     if (next !== null && whoOf(session) === 'monkey' && (size !== lobby.clusterSize || scenario !== lobby.scenario))
       void session.command({ kind: 'plan', plan: monkey(next, size) })
   }
-  const only = positionOf(mission, lobby.position)?.nodes,
-    least = only ?? mission?.nodes.min ?? 3,
-    sizes = Array.from({ length: (only ?? mission?.nodes.max ?? 7) - least + 1 }, (_, index) => least + index)
+  const only = positionOf(mission, lobby.position)?.nodes
+  const least = only ?? mission?.nodes.min ?? 3
+  const sizes = Array.from({ length: (only ?? mission?.nodes.max ?? 7) - least + 1 }, (_, index) => least + index)
   return (
     <div class="setup">
       <MissionField
         session={session}
         current={lobby.scenario}
         onChoose={(scenario, position) => {
-          const next = missionNow(scenario),
-            { usualLevel } = next ?? {},
-            { minutes } = positionOf(next, position) ?? {}
+          const next = missionNow(scenario)
+          const { usualLevel } = next ?? {}
+          const { minutes } = positionOf(next, position) ?? {}
           setUp({
             scenario,
             position,
@@ -200,8 +200,8 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
     setError(read.error)
     if (read.plan !== null) await use(read.plan)
   }
-  const who = whoOf(session),
-    carried = loaded.value
+  const who = whoOf(session)
+  const carried = loaded.value
   return (
     <div class="setup-field setup-breaker">
       <span>{words.breaker}</span>
@@ -278,9 +278,9 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
 
 /** What will break by itself in the next round, in a sentence. */
 export function planWords(session: Session, lobby: LobbyView): string {
-  const plan = session.plan.value,
-    mission = session.scenario(),
-    durationMs = mission === null ? 0 : simulatedMs(mission, lobby.level, lobby.minutes)
+  const plan = session.plan.value
+  const mission = session.scenario()
+  const durationMs = mission === null ? 0 : simulatedMs(mission, lobby.level, lobby.minutes)
   const steps =
     mission === null
       ? []
@@ -288,9 +288,9 @@ export function planWords(session: Session, lobby: LobbyView): string {
         ? fittedSteps(mission, durationMs, lobby.position)
         : chosenSteps(plan, mission, lobby.clusterSize, durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
-  const faults = words.faults(count),
-    // The chaos plan of a session has an id for its title.
-    title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
+  const faults = words.faults(count)
+  // The chaos plan of a session has an id for its title.
+  const title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
   switch (whoOf(session)) {
     case 'none':
       return words.ofNobody

@@ -17,9 +17,9 @@ export function putAway(held: HeldClass): void {
 export function takeAddress(): { code: string; secret: string | null } | null {
   const asked = readHash(location.hash)
   if (asked === null) return null
-  const { code } = asked,
-    held = heldClass(code),
-    secret = asked.secret ?? held?.secret ?? null
+  const { code } = asked
+  const held = heldClass(code)
+  const secret = asked.secret ?? held?.secret ?? null
   if (secret !== null && secret === (held?.secret ?? secret)) putAway({ code, secret, title: held?.title ?? code })
   return { code, secret }
 }

@@ -53,9 +53,9 @@ export function seenScene(
   nowMs: SimMs,
   isBot: (node: string) => boolean,
 ): StageScene {
-  const { self, frozen } = known,
-    crashed = known.crashed !== null,
-    clockMs = clockOf(cluster, eyes, known, nowMs)
+  const { self, frozen } = known
+  const crashed = known.crashed !== null
+  const clockMs = clockOf(cluster, eyes, known, nowMs)
   const flights = frozen || crashed ? [] : passing(cluster.above, eyes.node, nowMs)
   return sceneOf(self.id, self.peers, scenario.view({ ...self, clockMs }), {
     clockMs,

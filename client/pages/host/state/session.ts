@@ -70,19 +70,19 @@ export interface Session {
 }
 
 export function openSession(code: string, secret: string): Session {
-  const shown = signal<Cockpit | null>(null),
-    recordings = signal<ToClient['recordings'] | null>(null),
-    plan = signal<ChaosPlan | null>(null)
-  const selected = signal(0),
-    tick = signal(0),
-    said = signal<string | null>(null)
-  const question = signal<AskedQuestion | null>(null),
-    sittings = signal<ToClient['sittings']>({ before: null, after: null }),
-    links = signal<ToClient['hostWelcome']['links']>(null),
-    hosts = signal(1),
-    idle = signal<readonly IdleSeat[]>([]),
-    alike = signal<ToClient['alike'] | null>(null),
-    sheet = signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>(null)
+  const shown = signal<Cockpit | null>(null)
+  const recordings = signal<ToClient['recordings'] | null>(null)
+  const plan = signal<ChaosPlan | null>(null)
+  const selected = signal(0)
+  const tick = signal(0)
+  const said = signal<string | null>(null)
+  const question = signal<AskedQuestion | null>(null)
+  const sittings = signal<ToClient['sittings']>({ before: null, after: null })
+  const links = signal<ToClient['hostWelcome']['links']>(null)
+  const hosts = signal(1)
+  const idle = signal<readonly IdleSeat[]>([])
+  const alike = signal<ToClient['alike'] | null>(null)
+  const sheet = signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>(null)
   const running = signal<RunningSession | null>(null)
   /** What the server's clock is ahead of this computer's. */
   let aheadMs = 0

@@ -24,9 +24,9 @@ const icons: Record<Filed['is'], IconName> = {
 
 /** Where codes are pasted or dropped, and what became of each. */
 export function Codes({ tray }: { tray: Tray }) {
-  const [text, setText] = useState(''),
-    count = (...kinds: (Filed['is'] | undefined)[]): number =>
-      tray.entries.filter(({ filed }) => kinds.includes(filed?.is)).length
+  const [text, setText] = useState('')
+  const count = (...kinds: (Filed['is'] | undefined)[]): number =>
+    tray.entries.filter(({ filed }) => kinds.includes(filed?.is)).length
   return (
     <section class="homework-codes">
       <h2>{texts.title}</h2>
@@ -107,9 +107,9 @@ function Told({ entry, filed, tray }: { entry: Entry; filed: Filed; tray: Tray }
         </>
       )
     case 'asks': {
-      const { parcel, owner, pieces, replaces } = filed,
-        { student } = owner,
-        why = [owner.is === 'namesake' && texts.namesake(student.name), replaces && texts.hasOther(student.name)]
+      const { parcel, owner, pieces, replaces } = filed
+      const { student } = owner
+      const why = [owner.is === 'namesake' && texts.namesake(student.name), replaces && texts.hasOther(student.name)]
       return (
         <>
           <About name={parcel.name} parcel={parcel} words={why.filter(one => one !== false).join(' ')} />

@@ -19,12 +19,12 @@ import { Results } from './results.tsx'
 
 /** One exercise: what it is, its address, and who handed in what. */
 export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
-  const { access, work, refresh } = props,
-    { exercise, mission } = task,
-    url = ownAddress() + exercisePath(access.code, exercise),
-    [day, setDay] = useState(dayOf(exercise.dueAtMs)),
-    [isWithdrawing, setWithdrawing] = useState(false),
-    [refused, setRefused] = useState<string | null>(null)
+  const { access, work, refresh } = props
+  const { exercise, mission } = task
+  const url = ownAddress() + exercisePath(access.code, exercise)
+  const [day, setDay] = useState(dayOf(exercise.dueAtMs))
+  const [isWithdrawing, setWithdrawing] = useState(false)
+  const [refused, setRefused] = useState<string | null>(null)
   const hear = async (told: Asked<unknown>): Promise<void> => {
     setRefused(told.ok ? null : told.reason)
     setWithdrawing(false)

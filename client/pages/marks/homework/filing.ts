@@ -48,9 +48,11 @@ export function* parcelSteps(code: string, tasks: readonly Task[]): Generator<un
     const said = cleanName(checked.name ?? '')
     return { is: 'refused', refusal: checked.refusal, name: said.ok ? said.name : null }
   }
-  const { task, solution, outcome } = checked,
-    named = cleanName(solution.name),
-    pieces: Piece[] = [{ item: roundItemOf(task.exercise), content: roundCodeOf(task, solution, solution.madeAtMs) }]
+  const { task, solution, outcome } = checked
+  const named = cleanName(solution.name)
+  const pieces: Piece[] = [
+    { item: roundItemOf(task.exercise), content: roundCodeOf(task, solution, solution.madeAtMs) },
+  ]
   if (!named.ok) return { is: 'refused', refusal: { code: 'unreadable' }, name: null }
   for (const [place, blank] of (yield* blankSheetSteps(task, outcome)).entries()) {
     const work = withAnswers(blank, solution.sheets[place] ?? '')
@@ -112,9 +114,9 @@ export async function file(access: Access, parcel: Parcel): Promise<Filed> {
   if (!passes.ok) return { is: 'failed', parcel, reason: passes.reason }
   const owner = ownerOf(parcel, work.value.students, passes.value)
   if (owner.is === 'new') return put(access, parcel, owner.free)
-  const held = heldBy(work.value, owner.student),
-    pieces = await newFor(access, parcel, owner.student, held),
-    replaces = pieces.some(({ item }) => held.has(itemKey(item)))
+  const held = heldBy(work.value, owner.student)
+  const pieces = await newFor(access, parcel, owner.student, held)
+  const replaces = pieces.some(({ item }) => held.has(itemKey(item)))
   if (pieces.length === 0) return { is: 'known', parcel, name: owner.student.name }
   return owner.is === 'seat' && !replaces
     ? put(access, parcel, owner.student, pieces)

@@ -23,11 +23,11 @@ type Shown = 'form' | 'codes' | { exercise: string }
 
 /** Reckons par of the first exercise that has none, and has it kept with the class; then of the next one. */
 function useMissingPar({ access, refresh }: TabProps, tasks: readonly Task[]): void {
-  const task = tasks.find(({ exercise }) => exercise.par === null),
-    par = useSteps(
-      () => (task === undefined ? null : exerciseParSteps(task.mission, task.exercise)),
-      [task?.exercise.id],
-    )
+  const task = tasks.find(({ exercise }) => exercise.par === null)
+  const par = useSteps(
+    () => (task === undefined ? null : exerciseParSteps(task.mission, task.exercise)),
+    [task?.exercise.id],
+  )
   useEffect(() => {
     if (task !== undefined && par !== null) void changeExercise(access, task.exercise.id, { par }).then(refresh)
   }, [par])
@@ -35,16 +35,16 @@ function useMissingPar({ access, refresh }: TabProps, tasks: readonly Task[]): v
 
 /** The homework of a class: what is set, what came of it, and the place for codes. */
 export function HomeworkTab(props: TabProps) {
-  const { work } = props,
-    tasks = work.exercises.toReversed().flatMap((exercise): Task[] => {
-      const mission = scenarios[exercise.mission]
-      return mission === undefined ? [] : [{ exercise, mission }]
-    }),
-    named = pieceInAddress(work.pieces),
-    first = tasks.find(({ exercise }) => named !== undefined && isPieceOf(exercise, named.item)) ?? tasks[0],
-    [shown, setShown] = useState<Shown>(first === undefined ? 'form' : { exercise: first.exercise.id }),
-    task = typeof shown === 'string' ? undefined : tasks.find(({ exercise }) => exercise.id === shown.exercise),
-    tray = useTray(props, tasks)
+  const { work } = props
+  const tasks = work.exercises.toReversed().flatMap((exercise): Task[] => {
+    const mission = scenarios[exercise.mission]
+    return mission === undefined ? [] : [{ exercise, mission }]
+  })
+  const named = pieceInAddress(work.pieces)
+  const first = tasks.find(({ exercise }) => named !== undefined && isPieceOf(exercise, named.item)) ?? tasks[0]
+  const [shown, setShown] = useState<Shown>(first === undefined ? 'form' : { exercise: first.exercise.id })
+  const task = typeof shown === 'string' ? undefined : tasks.find(({ exercise }) => exercise.id === shown.exercise)
+  const tray = useTray(props, tasks)
   useEffect(followOrigins, [])
   useMissingPar(props, tasks)
   useFileDrop((...files) => {

@@ -11,8 +11,9 @@ export function refusalText(refusal: CodeRefusal): string {
     case 'cut-off':
       return say.cutOff[refusal.at]
     case 'impossible': {
-      const why = refusal.why?.code ?? 'over',
-        reason = why === 'over' || why === 'crashed' || why === 'letter-gone' || why === 'request-gone' ? why : 'value'
+      const why = refusal.why?.code ?? 'over'
+      const reason =
+        why === 'over' || why === 'crashed' || why === 'letter-gone' || why === 'request-gone' ? why : 'value'
       return `${say.impossible(refusal.move, clockText(refusal.atMs, 'm:ss'))} ${say.why[reason]}`
     }
     case 'does-not-follow':

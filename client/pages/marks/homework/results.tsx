@@ -29,22 +29,22 @@ function textOf({ task, outcome: { recording } }: Accepted): string {
 
 /** Who handed in, by name, with what came of playing their round again; and who has not. */
 export function Results({ access, work, task }: TabProps & { task: Task }) {
-  const { exercise } = task,
-    { par } = exercise,
-    pieces = work.pieces.filter(({ item }) => isPieceOf(exercise, item)),
-    rounds = pieces.filter(({ item }) => item.kind === 'round'),
-    replayed = useReplayed(access, task, rounds),
-    [trouble, setTrouble] = useState<string | null>(null)
-  const students = work.students.toSorted((a, b) => a.name.localeCompare(b.name, language)),
-    rows = students.flatMap(student => {
-      const piece = rounds.find(one => one.student === student.id)
-      return piece === undefined ? [] : [{ student, handed: piece.handed, checked: replayed(piece) }]
-    }),
-    missing = students.filter(student => !rows.some(row => row.student === student)),
-    tries = rows.flatMap(({ student, checked }) =>
-      checked?.ok === true ? [[student.name, checked.solution.moves] as const] : [],
-    ),
-    copies = useMemo(() => copiesAmong(new Map(tries)), [work, tries.length])
+  const { exercise } = task
+  const { par } = exercise
+  const pieces = work.pieces.filter(({ item }) => isPieceOf(exercise, item))
+  const rounds = pieces.filter(({ item }) => item.kind === 'round')
+  const replayed = useReplayed(access, task, rounds)
+  const [trouble, setTrouble] = useState<string | null>(null)
+  const students = work.students.toSorted((a, b) => a.name.localeCompare(b.name, language))
+  const rows = students.flatMap(student => {
+    const piece = rounds.find(one => one.student === student.id)
+    return piece === undefined ? [] : [{ student, handed: piece.handed, checked: replayed(piece) }]
+  })
+  const missing = students.filter(student => !rows.some(row => row.student === student))
+  const tries = rows.flatMap(({ student, checked }) =>
+    checked?.ok === true ? [[student.name, checked.solution.moves] as const] : [],
+  )
+  const copies = useMemo(() => copiesAmong(new Map(tries)), [work, tries.length])
   const watch = async (accepted: Accepted): Promise<void> => {
     const failed = await openReplay(textOf(accepted), '#above')
     setTrouble(failed === null ? null : texts[failed])
@@ -64,12 +64,12 @@ export function Results({ access, work, task }: TabProps & { task: Task }) {
           </thead>
           <tbody>
             {rows.map(({ student, handed, checked }) => {
-              const result = resultOf(exercise, handed),
-                same = copies.get(student.name) ?? [],
-                sheets = pieces.filter(one => one.student === student.id && one.item.kind === 'sheet'),
-                lateSheets = sheets.filter(
-                  one => result.lateness.is === 'in-time' && one.handed.atMs > exercise.dueAtMs,
-                )
+              const result = resultOf(exercise, handed)
+              const same = copies.get(student.name) ?? []
+              const sheets = pieces.filter(one => one.student === student.id && one.item.kind === 'sheet')
+              const lateSheets = sheets.filter(
+                one => result.lateness.is === 'in-time' && one.handed.atMs > exercise.dueAtMs,
+              )
               return (
                 <tr key={student.id}>
                   <th scope="row">
@@ -105,8 +105,8 @@ const Flag = ({ words }: { words: string }) => (
 )
 
 function Figures({ result }: { result: HomeworkResult }) {
-  const { earned, par, agreed, offered } = result,
-    share = qualityShare(result)
+  const { earned, par, agreed, offered } = result
+  const share = qualityShare(result)
   return (
     <>
       <td>

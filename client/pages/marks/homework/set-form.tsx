@@ -40,15 +40,15 @@ function usualChoice(id: string, done: ReadonlySet<string>): Choice {
 /** Sets an exercise. `onSet` is given its id, once the class's work has it. */
 export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (id: string) => void }) {
   const done = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
-  const [choice, setChoice] = useState(() => usualChoice(stops[0]?.id ?? '', done)),
-    [minutes, setMinutes] = useState(3),
-    [seedText, setSeedText] = useState(() => String(freshSeed())),
-    [day, setDay] = useState(() => dayOf(Date.now() + WEEK_MS)),
-    [isBusy, setBusy] = useState(false),
-    [refused, setRefused] = useState<string | null>(null)
-  const { mission, level, sheets } = choice,
-    seed = Number(seedText),
-    offered = sheetsAfter(mission.id)
+  const [choice, setChoice] = useState(() => usualChoice(stops[0]?.id ?? '', done))
+  const [minutes, setMinutes] = useState(3)
+  const [seedText, setSeedText] = useState(() => String(freshSeed()))
+  const [day, setDay] = useState(() => dayOf(Date.now() + WEEK_MS))
+  const [isBusy, setBusy] = useState(false)
+  const [refused, setRefused] = useState<string | null>(null)
+  const { mission, level, sheets } = choice
+  const seed = Number(seedText)
+  const offered = sheetsAfter(mission.id)
   const toggle = (id: string): void =>
     setChoice({ ...choice, sheets: offered.filter(one => sheets.includes(one) !== (one === id)) })
   const set = async (): Promise<void> => {

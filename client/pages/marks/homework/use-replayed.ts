@@ -18,8 +18,8 @@ export function useReplayed(
   task: Task,
   pieces: readonly HandedPiece[],
 ): (piece: HandedPiece) => Checked | undefined {
-  const [done, setDone] = useState<ReadonlyMap<string, Checked>>(new Map()),
-    next = pieces.find(piece => !done.has(keyOf(piece)))
+  const [done, setDone] = useState<ReadonlyMap<string, Checked>>(new Map())
+  const next = pieces.find(piece => !done.has(keyOf(piece)))
   useEffect(() => {
     if (next === undefined) return
     const mine = new AbortController()
@@ -27,12 +27,12 @@ export function useReplayed(
       const told = await askPiece(access, next)
       if (mine.signal.aborted) return
       if (!told.ok) return void setTimeout(begin, ASK_AGAIN_MS)
-      const { content } = told.value,
-        checked = await inSlices(
-          checkSteps(typeof content === 'string' ? content : '', [task]),
-          mine.signal,
-          () => undefined,
-        )
+      const { content } = told.value
+      const checked = await inSlices(
+        checkSteps(typeof content === 'string' ? content : '', [task]),
+        mine.signal,
+        () => undefined,
+      )
       setDone(before => new Map([...before, [keyOf(next), checked]]))
     }
     const begin = (): void => {

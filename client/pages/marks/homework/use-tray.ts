@@ -33,9 +33,9 @@ export interface Tray {
 }
 
 export function useTray({ access, refresh }: TabProps, tasks: readonly Task[]): Tray {
-  const [entries, setEntries] = useState<readonly Entry[]>([]),
-    [troubles, setTroubles] = useState<readonly string[]>([]),
-    next = entries.find(({ filed }) => filed === null)
+  const [entries, setEntries] = useState<readonly Entry[]>([])
+  const [troubles, setTroubles] = useState<readonly string[]>([])
+  const next = entries.find(({ filed }) => filed === null)
   const settle: Tray['settle'] = async ({ n }, doing) => {
     const filed = await doing(access)
     setEntries(all => all.map(one => (one.n === n ? { ...one, filed } : one)))

@@ -34,18 +34,18 @@ interface MarkingProps {
 /** One pile: who is in it, one sheet, and the keys that mark it. */
 export function Marking({ access, pile: { pieces, sheet: sheetId }, students, give }: MarkingProps) {
   // As it was when it was opened: a sheet that is handed in again does not change under its reader's eyes.
-  const [opened, setOpened] = useState(() => pieceInAddress(pieces) ?? nextWaiting(pieces, null) ?? pieces[0] ?? null),
-    [trail, setTrail] = useState<readonly string[]>([]),
-    [lines, setLines] = useState<ReadonlyMap<string, string>>(new Map()),
-    [said, setSaid] = useState('')
-  const at = pieces.findIndex(({ student }) => student === opened?.student),
-    piece = pieces[at],
-    next = nextWaiting(pieces, opened?.student ?? null),
-    { sheet, trouble, again } = useSheet(access, opened, next)
-  const nameOf = ({ student }: HandedPiece): string => students.find(({ id }) => id === student)?.name ?? '',
-    isCurrent = sheet !== null && sheet.n === piece?.handed.n,
-    line = lines.get(piece?.student ?? '') ?? piece?.mark?.line ?? '',
-    before = pieces.find(({ student }) => student === trail.at(-1)) ?? pieces[at - 1]
+  const [opened, setOpened] = useState(() => pieceInAddress(pieces) ?? nextWaiting(pieces, null) ?? pieces[0] ?? null)
+  const [trail, setTrail] = useState<readonly string[]>([])
+  const [lines, setLines] = useState<ReadonlyMap<string, string>>(new Map())
+  const [said, setSaid] = useState('')
+  const at = pieces.findIndex(({ student }) => student === opened?.student)
+  const piece = pieces[at]
+  const next = nextWaiting(pieces, opened?.student ?? null)
+  const { sheet, trouble, again } = useSheet(access, opened, next)
+  const nameOf = ({ student }: HandedPiece): string => students.find(({ id }) => id === student)?.name ?? ''
+  const isCurrent = sheet !== null && sheet.n === piece?.handed.n
+  const line = lines.get(piece?.student ?? '') ?? piece?.mark?.line ?? ''
+  const before = pieces.find(({ student }) => student === trail.at(-1)) ?? pieces[at - 1]
 
   // The keys that scroll are the sheet's, unless somebody is choosing a pile or a tab with them.
   const paper = useRef<HTMLElement>(null)
@@ -74,8 +74,8 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
     open(next)
   }
   useKeys(event => {
-    const { key, target } = event,
-      level = MARK_LEVELS[Number(key) - 1]
+    const { key, target } = event
+    const level = MARK_LEVELS[Number(key) - 1]
     if (level !== undefined) mark(level)
     else if (key.toLowerCase() === 'l') document.getElementById(LINE_ID)?.focus()
     else if (key === 'ArrowLeft' && !hasArrows(target)) back()

@@ -22,9 +22,9 @@ interface PileListProps {
 
 /** Who has handed in, with their marks, and who has not. One stop for the keyboard: arrows turn the sheets. */
 export function PileList({ pieces, students, open, onOpen }: PileListProps) {
-  const list = useRef<HTMLElement>(null),
-    names = new Map(students.map(({ id, name }) => [id, name])),
-    missing = students.filter(({ id }) => !pieces.some(({ student }) => student === id))
+  const list = useRef<HTMLElement>(null)
+  const names = new Map(students.map(({ id, name }) => [id, name]))
+  const missing = students.filter(({ id }) => !pieces.some(({ student }) => student === id))
   useEffect(() => {
     list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' })
   }, [open])

@@ -24,8 +24,9 @@ addEventListener('beforeunload', event => {
 })
 
 function pileWords({ item, sheet, pieces }: Pile): string {
-  const occasion = readOccasion(item.occasion),
-    when = occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
+  const occasion = readOccasion(item.occasion)
+  const when =
+    occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
   return [
     sheetTitle(sheet, language),
     `${when}, ${dayOf.format(pieces[0]?.handed.firstAtMs)}`,
@@ -35,9 +36,10 @@ function pileWords({ item, sheet, pieces }: Pile): string {
 
 /** Worksheets are read and marked, one pile at a time. */
 export function SheetsTab({ access, work, refresh }: TabProps) {
-  const piles = pilesOf(work.pieces.map(outbox.withMark)),
-    [chosen, choose] = useState(() => piles.find(({ pieces }) => pieceInAddress(pieces))?.key ?? null),
-    pile = piles.find(({ key }) => key === chosen) ?? piles.findLast(({ pieces }) => pieces.some(waits)) ?? piles.at(-1)
+  const piles = pilesOf(work.pieces.map(outbox.withMark))
+  const [chosen, choose] = useState(() => piles.find(({ pieces }) => pieceInAddress(pieces))?.key ?? null)
+  const pile =
+    piles.find(({ key }) => key === chosen) ?? piles.findLast(({ pieces }) => pieces.some(waits)) ?? piles.at(-1)
   if (pile === undefined)
     return (
       <div class="marks-plain">
@@ -47,9 +49,9 @@ export function SheetsTab({ access, work, refresh }: TabProps) {
     )
   // The pile stays when its last sheet is marked, and when another one is begun.
   if (pile.key !== chosen) choose(pile.key)
-  const post: Post = { send: (piece, wanted) => markPiece(access, piece, wanted), refresh },
-    nameOf = (student: string): string => work.students.find(({ id }) => id === student)?.name ?? '',
-    underWay = outbox.onTheirWay.value.size
+  const post: Post = { send: (piece, wanted) => markPiece(access, piece, wanted), refresh }
+  const nameOf = (student: string): string => work.students.find(({ id }) => id === student)?.name ?? ''
+  const underWay = outbox.onTheirWay.value.size
   return (
     <div class="marking">
       <div class="marking-head">

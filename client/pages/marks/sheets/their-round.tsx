@@ -32,8 +32,8 @@ function reportOf(recording: string): Promise<Report | null> {
 
 /** The round that a sheet is about, in a few lines, and the way to its replay. */
 export function TheirRound({ from }: { from: Origin | null }) {
-  const recording = from?.recording ?? null,
-    report = useLoaded(() => (recording === null ? undefined : reportOf(recording)), [recording])
+  const recording = from?.recording ?? null
+  const report = useLoaded(() => (recording === null ? undefined : reportOf(recording)), [recording])
   if (from === null) return <p class="marking-round quiet">{texts.none}</p>
   const stop = stopOf(from.mission)
   return (
@@ -53,9 +53,9 @@ export function TheirRound({ from }: { from: Origin | null }) {
 }
 
 function Summary({ report: { seats, figures, breaches }, node }: { report: Report; node: string }) {
-  const seat = seats.find(one => one.node === node),
-    quality = seat?.quality ?? null,
-    [worst] = breaches
+  const seat = seats.find(one => one.node === node)
+  const quality = seat?.quality ?? null
+  const [worst] = breaches
   return (
     <>
       <p>

@@ -16,12 +16,12 @@ type Student = GivenSeat['student']
 
 /** The list of the class: the way back into it for a student whose browser has forgotten their seat, and off it. */
 export function StudentsTab({ access, work, refresh }: TabProps) {
-  const [asked, setAsked] = useState<Student | null>(null),
-    [ticked, setTicked] = useState<readonly string[]>([]),
-    [isTakingOff, setTakingOff] = useState(false)
+  const [asked, setAsked] = useState<Student | null>(null)
+  const [ticked, setTicked] = useState<readonly string[]>([])
+  const [isTakingOff, setTakingOff] = useState(false)
   // In the order in which they came.
-  const ids = work.students.map(({ id }) => id),
-    chosen = ids.filter(id => ticked.includes(id))
+  const ids = work.students.map(({ id }) => id)
+  const chosen = ids.filter(id => ticked.includes(id))
   const toggle = (id: string): void =>
     setTicked(chosen.includes(id) ? chosen.filter(one => one !== id) : [...chosen, id])
   useEffect(followOrigins, [])
@@ -65,9 +65,9 @@ export function StudentsTab({ access, work, refresh }: TabProps) {
 
 /** Asks first: the new link ends the old one. */
 function GiveBack({ access, student, onClose }: { access: Access; student: Student; onClose: () => void }) {
-  const [link, setLink] = useState<string | null>(null),
-    [refused, setRefused] = useState(''),
-    [busy, setBusy] = useState(false)
+  const [link, setLink] = useState<string | null>(null)
+  const [refused, setRefused] = useState('')
+  const [busy, setBusy] = useState(false)
   const make = async (): Promise<void> => {
     if (busy) return
     setBusy(true)

@@ -14,10 +14,10 @@ export function TakeOff({
   chosen,
   onClose,
 }: TabProps & { chosen: string[]; onClose: () => void }) {
-  const [refused, setRefused] = useState(''),
-    [busy, setBusy] = useState(false),
-    names = work.students.filter(({ id }) => chosen.includes(id)).map(({ name }) => name),
-    pieces = work.pieces.filter(({ student }) => chosen.includes(student))
+  const [refused, setRefused] = useState('')
+  const [busy, setBusy] = useState(false)
+  const names = work.students.filter(({ id }) => chosen.includes(id)).map(({ name }) => name)
+  const pieces = work.pieces.filter(({ student }) => chosen.includes(student))
   const remove = async (): Promise<void> => {
     if (busy) return
     setBusy(true)

@@ -19,8 +19,8 @@ const ASK_EVERY_MS = 3_000
 export function SurveyTab({ access }: TabProps) {
   const { value: told, trouble } = usePolled(askSittings, access, ASK_EVERY_MS)
   if (told === null) return trouble === null ? null : <Notice kind="error">{trouble}</Notice>
-  const results = resultsOf(told),
-    { before, after } = told
+  const results = resultsOf(told)
+  const { before, after } = told
   return (
     <div class="marks-plain marks-survey">
       <div class="survey-figures">
@@ -53,8 +53,8 @@ export function SurveyTab({ access }: TabProps) {
 }
 
 function Gain({ results }: { results: SurveyResults | null }) {
-  const gain = results?.gain ?? null,
-    hasBoth = results !== null && results.right.before !== null && results.right.after !== null
+  const gain = results?.gain ?? null
+  const hasBoth = results !== null && results.right.before !== null && results.right.after !== null
   return (
     <section>
       <h2>{texts.gain}</h2>

@@ -10,8 +10,8 @@ import { surveyWords } from '../../../localized/survey.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
 
-const texts = all.results,
-  ideas = language === 'en' ? english : (await import('#shared/lesson/survey/words/ideas-es.ts')).ideas
+const texts = all.results
+const ideas = language === 'en' ? english : (await import('#shared/lesson/survey/words/ideas-es.ts')).ideas
 
 export const percentOf = (share: Share): number => Math.round(100 * fractionOf(share))
 

@@ -58,13 +58,13 @@ export function summaryColumns({ rounds, items }: Term, points: Points): Column[
     }
   }
   const ofRounds = [
-      column('rounds', (count, { parts }) => texts.of(count, parts.filter(({ is }) => is !== 'unknown').length), true),
-      column('quality', share => `${share}%`, true),
-    ],
-    ofWork = [
-      column('handedIn', count => texts.of(count, items.length), false),
-      column('pointsMean', mean => mean.toLocaleString(language), false),
-    ]
+    column('rounds', (count, { parts }) => texts.of(count, parts.filter(({ is }) => is !== 'unknown').length), true),
+    column('quality', share => `${share}%`, true),
+  ]
+  const ofWork = [
+    column('handedIn', count => texts.of(count, items.length), false),
+    column('pointsMean', mean => mean.toLocaleString(language), false),
+  ]
   return [...(rounds.length > 0 ? ofRounds : []), ...(items.length > 0 ? ofWork : [])]
 }
 
@@ -72,8 +72,8 @@ const earnedText = (earned: number, par: Played['par']): string =>
   par === null || par === 'pending' ? String(earned) : texts.againstPar(earned, par.total)
 
 function pieceCell(piece: HandedPiece, naming: Naming) {
-  const { mark } = piece,
-    result = homeworkResult(piece, naming)
+  const { mark } = piece
+  const result = homeworkResult(piece, naming)
   const quality = qualityIn(result)
   const notes = [
     ...(quality === null ? [] : [`${quality}%`]),
@@ -126,8 +126,8 @@ const measured: { readonly [M in Measure]: (part: Played) => number | null } = {
 }
 
 function measureShown(part: Played, measure: Measure): ComponentChildren {
-  const value = measured[measure](part),
-    { par, earned, decisions } = part
+  const value = measured[measure](part)
+  const { par, earned, decisions } = part
   if (measure !== 'par') return value === null ? quiet(decisions ? texts.noDecisions : texts.notJudged) : `${value}%`
   if (par === 'pending') return pending()
   if (par === null || value === null) return quiet(texts.noPar)

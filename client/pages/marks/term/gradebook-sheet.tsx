@@ -72,18 +72,18 @@ export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, .
 }
 
 function Matching({ roster, code, title, term, points, naming, waiting }: Grades & { roster: Roster }) {
-  const [choices, setChoices] = useState(() => keptTerm(code).choices),
-    [withRounds, setWithRounds] = useState(false),
-    matches = useMemo(() => matchAll(term.rows, roster.people, choices), [term, roster, choices])
+  const [choices, setChoices] = useState(() => keptTerm(code).choices)
+  const [withRounds, setWithRounds] = useState(false)
+  const matches = useMemo(() => matchAll(term.rows, roster.people, choices), [term, roster, choices])
   const choose = (more: Choices): void => {
     setChoices({ ...choices, ...more })
     keepTerm(code, { choices: { ...choices, ...more } })
   }
-  const matched = [...matches.values()].flatMap(match => personOf(match) ?? []),
-    guesses = [...matches].flatMap(([id, match]) => (match.is === 'guess' ? [[id, match.person.key] as const] : [])),
-    without = roster.people.filter(person => !matched.includes(person)).map(({ name }) => name)
-  const isMarked = term.rows.some(({ pieces }) => pieces.some(piece => piece?.mark)),
-    lacking = withRounds ? waiting : isMarked ? null : texts.nothingMarked
+  const matched = [...matches.values()].flatMap(match => personOf(match) ?? [])
+  const guesses = [...matches].flatMap(([id, match]) => (match.is === 'guess' ? [[id, match.person.key] as const] : []))
+  const without = roster.people.filter(person => !matched.includes(person)).map(({ name }) => name)
+  const isMarked = term.rows.some(({ pieces }) => pieces.some(piece => piece?.mark))
+  const lacking = withRounds ? waiting : isMarked ? null : texts.nothingMarked
   const save = (): void => {
     const text = gradebookCsv(term, roster, matches, {
       points,

@@ -18,16 +18,16 @@ const STEPS: { readonly [key: string]: readonly [rows: number, columns: number] 
 
 /** A thousand links are one stop of the Tab key: arrows go to the next cell that has something to press. */
 function moveFocus(event: KeyboardEvent): void {
-  const step = event.altKey || event.metaKey ? undefined : STEPS[event.key],
-    from = event.target instanceof Element ? event.target.closest<HTMLTableCellElement>('th, td') : null,
-    rows = from?.closest('table')?.rows
+  const step = event.altKey || event.metaKey ? undefined : STEPS[event.key]
+  const from = event.target instanceof Element ? event.target.closest<HTMLTableCellElement>('th, td') : null
+  const rows = from?.closest('table')?.rows
   if (step === undefined || !from || rows === undefined) return
   event.preventDefault()
-  const [down, right] = step,
-    row = from.closest('tr')?.rowIndex ?? 0
+  const [down, right] = step
+  const row = from.closest('tr')?.rowIndex ?? 0
   for (let n = 1; ; n++) {
-    const cell = rows[row + n * down]?.cells[from.cellIndex + n * right],
-      next = cell?.querySelector<HTMLElement>('a, button')
+    const cell = rows[row + n * down]?.cells[from.cellIndex + n * right]
+    const next = cell?.querySelector<HTMLElement>('a, button')
     if (cell === undefined) return
     if (!next) continue
     next.focus({ preventScroll: true })
@@ -45,16 +45,16 @@ interface GridProps {
 /** Students by columns. A heading sorts by its column, and the other way round at the second press. */
 export function Grid({ columns, rows, sorting }: GridProps) {
   const heading = ({ key, title, about }: Pick<Column, 'key' | 'title' | 'about'>, classes?: string) => {
-    const order = sorting?.order.key === key ? sorting.order : null,
-      said = (
-        <>
-          <b>
-            {title}
-            {order !== null && <span aria-hidden="true">{order.descending ? '\u00a0↓' : '\u00a0↑'}</span>}
-          </b>{' '}
-          <small>{about}</small>
-        </>
-      )
+    const order = sorting?.order.key === key ? sorting.order : null
+    const said = (
+      <>
+        <b>
+          {title}
+          {order !== null && <span aria-hidden="true">{order.descending ? '\u00a0↓' : '\u00a0↑'}</span>}
+        </b>{' '}
+        <small>{about}</small>
+      </>
+    )
     return (
       <th
         key={key}

@@ -22,10 +22,10 @@ interface MatchListProps {
 
 /** Each student beside who they are in the platform's list. Rows keep their places while they are mended. */
 export function MatchList({ students, people, matches, onChoose }: MatchListProps) {
-  const [first] = useState(matches),
-    place = ({ id }: StudentRow): number => ORDER.indexOf(first.get(id)?.is ?? 'open'),
-    taken = [...matches.values()].map(personOf),
-    byName = people.toSorted((a, b) => a.name.localeCompare(b.name, language))
+  const [first] = useState(matches)
+  const place = ({ id }: StudentRow): number => ORDER.indexOf(first.get(id)?.is ?? 'open')
+  const taken = [...matches.values()].map(personOf)
+  const byName = people.toSorted((a, b) => a.name.localeCompare(b.name, language))
   const options = (some: readonly Person[]) =>
     some.map(({ key, name, id }) => (
       <option key={key} value={key}>
@@ -33,8 +33,8 @@ export function MatchList({ students, people, matches, onChoose }: MatchListProp
       </option>
     ))
   const row = ({ id, name }: StudentRow, match: Match) => {
-    const fitting = match.is === 'open' ? match.fitting : [],
-      person = personOf(match)
+    const fitting = match.is === 'open' ? match.fitting : []
+    const person = personOf(match)
     return (
       <tr key={id}>
         <th scope="row">

@@ -19,9 +19,9 @@ interface NumbersProps<L extends MarkLevel> {
 
 /** A number for each level. It counts as soon as it is one; what is none stays in its field, and is named. */
 function Numbers<L extends MarkLevel>({ values, most, labelOf, onChange }: NumbersProps<L>) {
-  const [typed, setTyped] = useState<{ [level in MarkLevel]?: string }>({}),
-    levels = MARK_LEVELS.filter((level): level is L => level in values),
-    isWrong = (level: L): boolean => readPoints(typed[level] ?? '0', most) === null
+  const [typed, setTyped] = useState<{ [level in MarkLevel]?: string }>({})
+  const levels = MARK_LEVELS.filter((level): level is L => level in values)
+  const isWrong = (level: L): boolean => readPoints(typed[level] ?? '0', most) === null
   const type = (level: L, text: string): void => {
     const read = readPoints(text, most)
     setTyped({ ...typed, [level]: text })

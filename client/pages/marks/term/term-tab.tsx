@@ -52,28 +52,28 @@ function progressOf(ids: readonly string[], reckoned: Reckoned): { of: keyof Rec
 
 /** Equal rows stay in the order of their names. */
 function inOrder(rows: readonly StudentRow[], columns: readonly Column[], { key, descending }: Order): StudentRow[] {
-  const { compare } = new Intl.Collator(language, { numeric: true }),
-    byName = rows.toSorted((a, b) => compare(a.name, b.name)),
-    column = columns.find(one => one.key === key)
+  const { compare } = new Intl.Collator(language, { numeric: true })
+  const byName = rows.toSorted((a, b) => compare(a.name, b.name))
+  const column = columns.find(one => one.key === key)
   if (column !== undefined) return sortedBy(byName, column.value, descending)
   return key === BY_NAME && descending ? byName.toReversed() : byName
 }
 
 function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
-  const [scale, setScale] = useState<Scale>(() => keptTerm(code)),
-    { points, thresholds } = scale
-  const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id)),
-    reckoned = useReckoned(code, ids),
-    term = useMemo(
-      () => termOf(withHomeworkLevels(work, thresholds), rounds, reckoned),
-      [work, thresholds, rounds, reckoned],
-    ),
-    naming: Naming = { language, words: texts.words, exercises: work.exercises }
-  const [shown, setShown] = useState<(typeof SHOWN)[number]>('all'),
-    [measure, setMeasure] = useState<Measure>('quality'),
-    [order, setOrder] = useState<Order>({ key: BY_NAME, descending: false }),
-    [open, setOpen] = useState<'points' | 'csv' | 'gradebook' | null>(null),
-    [listed, setListed] = useState<Listed>({ roster: null, refusal: null })
+  const [scale, setScale] = useState<Scale>(() => keptTerm(code))
+  const { points, thresholds } = scale
+  const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
+  const reckoned = useReckoned(code, ids)
+  const term = useMemo(
+    () => termOf(withHomeworkLevels(work, thresholds), rounds, reckoned),
+    [work, thresholds, rounds, reckoned],
+  )
+  const naming: Naming = { language, words: texts.words, exercises: work.exercises }
+  const [shown, setShown] = useState<(typeof SHOWN)[number]>('all')
+  const [measure, setMeasure] = useState<Measure>('quality')
+  const [order, setOrder] = useState<Order>({ key: BY_NAME, descending: false })
+  const [open, setOpen] = useState<'points' | 'csv' | 'gradebook' | null>(null)
+  const [listed, setListed] = useState<Listed>({ roster: null, refusal: null })
   const close = (): void => setOpen(null)
   const chooseScale = (chosen: Scale): void => {
     setScale(chosen)
@@ -91,13 +91,13 @@ function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; 
     ...(shown === 'rounds' ? [] : workColumns(term, naming)),
     ...(hasRounds ? roundColumns(term, measure, naming) : []),
   ]
-  const rows = inOrder(term.rows, columns, order),
-    sorted = { ...term, rows },
-    note = `${hasRounds ? texts.explained[measure] : texts.points.rule} ${texts.absentIsNoZero}`
-  const progress = progressOf(ids, reckoned),
-    progressText = progress === null ? null : texts.progress[progress.of](progress.done, ids.length),
-    waiting = progress?.of === 'figures' ? progressText : null,
-    unreadable = ids.filter(id => reckoned.figures.get(id) === null).length
+  const rows = inOrder(term.rows, columns, order)
+  const sorted = { ...term, rows }
+  const note = `${hasRounds ? texts.explained[measure] : texts.points.rule} ${texts.absentIsNoZero}`
+  const progress = progressOf(ids, reckoned)
+  const progressText = progress === null ? null : texts.progress[progress.of](progress.done, ids.length)
+  const waiting = progress?.of === 'figures' ? progressText : null
+  const unreadable = ids.filter(id => reckoned.figures.get(id) === null).length
   return (
     <>
       <div class="term">

@@ -21,11 +21,11 @@ export function Course({
   par: Par | null
   moments: readonly Moment[]
 }) {
-  const over = [0, ...earned.course.map((total, step) => total - (par?.course[step] ?? total))],
-    high = Math.max(SPAN_LEAST / 2, ...over),
-    low = Math.min(-SPAN_LEAST / 2, ...over)
-  const xOf = (ms: number): number => Math.min(100, (100 * ms) / Math.max(1, endMs)),
-    yOf = (points = 0): number => (100 * (high - points)) / (high - low)
+  const over = [0, ...earned.course.map((total, step) => total - (par?.course[step] ?? total))]
+  const high = Math.max(SPAN_LEAST / 2, ...over)
+  const low = Math.min(-SPAN_LEAST / 2, ...over)
+  const xOf = (ms: number): number => Math.min(100, (100 * ms) / Math.max(1, endMs))
+  const yOf = (points = 0): number => (100 * (high - points)) / (high - low)
   const placeOf = (at: number): number =>
     Math.min(...moments.slice(at).map(({ atMs }, later) => xOf(atMs) - later * APART_LEAST))
   const tickMs = 60_000 * Math.max(1, Math.ceil(endMs / 360_000))

@@ -18,8 +18,8 @@ export function Details({
   scenario: Scenario
   onReplay: (hash: string) => void
 }) {
-  const doubtful = moments.filter(isDoubtful),
-    say = texts.bets
+  const doubtful = moments.filter(isDoubtful)
+  const say = texts.bets
   return (
     <>
       {bets.length > 0 && (

@@ -83,24 +83,24 @@ interface Props {
 
 /** The end of a round: the truth around the student's map, three moments, the number, and the ways on. */
 export function FogLifts({ scenario, recording, reveal, par, figures, before, onAgain, onReplay }: Props) {
-  const [isLifting, setLifting] = useState(true),
-    below = useRef<HTMLDivElement>(null),
-    shownMs = useMemo(() => performance.now(), [])
+  const [isLifting, setLifting] = useState(true)
+  const below = useRef<HTMLDivElement>(null)
+  const shownMs = useMemo(() => performance.now(), [])
   useEffect(() => {
     const timer = setTimeout(() => setLifting(false), LIFTING_MS)
     return () => clearTimeout(timer)
   }, [])
-  const own = useMemo(() => chiefMoments(reveal.moments), [reveal]),
-    moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(reveal, par)])), [own, par]),
-    recordings = useMemo(() => [recording], [recording]),
-    position = positionOf(scenario, recording.header.settings.position),
-    say = texts.keys,
-    doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful),
-    forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0),
-    // Par comes first. After good play no future breaks anything.
-    isCounted = par !== null && doubtful !== undefined,
-    broken = useSteps(() => (isCounted ? brokenFutures(scenario, recording, forkMs) : null), [reveal, isCounted]),
-    settled = reveal.bets.flatMap(({ outcome }) => outcome ?? [])
+  const own = useMemo(() => chiefMoments(reveal.moments), [reveal])
+  const moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(reveal, par)])), [own, par])
+  const recordings = useMemo(() => [recording], [recording])
+  const position = positionOf(scenario, recording.header.settings.position)
+  const say = texts.keys
+  const doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful)
+  const forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0)
+  // Par comes first. After good play no future breaks anything.
+  const isCounted = par !== null && doubtful !== undefined
+  const broken = useSteps(() => (isCounted ? brokenFutures(scenario, recording, forkMs) : null), [reveal, isCounted])
+  const settled = reveal.bets.flatMap(({ outcome }) => outcome ?? [])
   const ways = [
     { label: say.again, note: say.beat(reveal.earned.total), go: onAgain },
     { label: say.above, note: say.whole, go: () => onReplay('#above') },

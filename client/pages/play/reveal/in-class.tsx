@@ -40,19 +40,19 @@ export function ClassReveal({
   onDone: (how: 'shown' | 'failed') => void
   onAgain: (choice: SoloChoice) => void
 }) {
-  const recordings = useRecordings(id === null ? [] : [id]),
-    recording = recordings?.[0] ?? null,
-    seat = NODE_IDS.indexOf(node),
-    scenario = recording === null ? null : missionNow(recording.header.scenario),
-    reveal = useReveal(scenario, recording, seat, () => onDone('failed'))
+  const recordings = useRecordings(id === null ? [] : [id])
+  const recording = recordings?.[0] ?? null
+  const seat = NODE_IDS.indexOf(node)
+  const scenario = recording === null ? null : missionNow(recording.header.scenario)
+  const reveal = useReveal(scenario, recording, seat, () => onDone('failed'))
   useEffect(() => {
     if (reveal !== null) onDone('shown')
     else if (id !== null && recordings?.length === 0) onDone('failed')
   }, [reveal, recordings])
   if (recording === null || scenario === null || reveal === null) return <StillFog />
-  const { seed, settings } = recording.header,
-    // The plan of a start position waits for what the nodes do, which takes another time in another try.
-    steps = positionOf(scenario, settings.position)?.chaos ?? reveal.faults
+  const { seed, settings } = recording.header
+  // The plan of a start position waits for what the nodes do, which takes another time in another try.
+  const steps = positionOf(scenario, settings.position)?.chaos ?? reveal.faults
   const again = (): void =>
     onAgain({
       mission: scenario,
@@ -97,18 +97,18 @@ const WARM_UP_MS = 200_000
 /** Reveals a made-up round and throws it away: code that runs for the first time takes several times as long. */
 export async function warmUp(scenario: Scenario, signal: AbortSignal): Promise<void> {
   const settings = settingsFor(
-      scenario,
-      1,
-      scenario.nodes.usual,
-      WARM_UP_MS,
-      'L2',
-      nodeIds(scenario.nodes.usual).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
-    ),
-    recording = playableIn(
-      encodeRecording({
-        header: headerOf(scenario, 1, settings, 'Practice', 1),
-        entries: [{ t: 'input', input: { kind: 'end', atMs: WARM_UP_MS } }],
-      }),
-    )
+    scenario,
+    1,
+    scenario.nodes.usual,
+    WARM_UP_MS,
+    'L2',
+    nodeIds(scenario.nodes.usual).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
+  )
+  const recording = playableIn(
+    encodeRecording({
+      header: headerOf(scenario, 1, settings, 'Practice', 1),
+      entries: [{ t: 'input', input: { kind: 'end', atMs: WARM_UP_MS } }],
+    }),
+  )
   if (recording !== null) await inSlices(revealSteps(scenario, recording, 0), signal, () => undefined)
 }

@@ -18,11 +18,11 @@ const STAGE = { width: 726, height: 399 }
 /** Peers stay on the side and in the row where they were; the distances follow the room that there is. */
 function spotsOf({ nodes }: Sight, own: NodeId, width: number, height: number): Record<NodeId, Spot> {
   const before = layoutNodes(
-      { viewport: 'student', nodes: nodes.map(({ id }) => ({ id, own: id === own })) },
-      STAGE.width,
-      STAGE.height,
-    ),
-    r = Math.min(44, height / (nodes.length > 5 ? 12 : 10.5))
+    { viewport: 'student', nodes: nodes.map(({ id }) => ({ id, own: id === own })) },
+    STAGE.width,
+    STAGE.height,
+  )
+  const r = Math.min(44, height / (nodes.length > 5 ? 12 : 10.5))
   return Object.fromEntries(
     Object.entries(before).map(([id, { x, y }]) => [
       id,
@@ -37,13 +37,13 @@ function spotsOf({ nodes }: Sight, own: NodeId, width: number, height: number): 
 
 /** The student's map with the truth around it: at their greatest error, or at the end. */
 export function LiftedMap({ reveal }: { reveal: Reveal }) {
-  const { last, worst, node } = reveal,
-    [isEnd, setEnd] = useState(false),
-    sight = isEnd ? last : (worst ?? last),
-    place = useRef<HTMLDivElement>(null),
-    { width, height } = useSize(place),
-    spots = spotsOf(sight, node, width, height),
-    [believed, was] = headlineOf(sight)
+  const { last, worst, node } = reveal
+  const [isEnd, setEnd] = useState(false)
+  const sight = isEnd ? last : (worst ?? last)
+  const place = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(place)
+  const spots = spotsOf(sight, node, width, height)
+  const [believed, was] = headlineOf(sight)
   return (
     <div class="lifted">
       <h2>
@@ -78,8 +78,8 @@ export function LiftedMap({ reveal }: { reveal: Reveal }) {
         </TrueMapPicture>
         <ul>
           {sight.peers.map(peer => {
-            const { x = 0, y = 0, r = 0 } = spots[peer.id] ?? {},
-              words = peerWords(sight, node, peer)
+            const { x = 0, y = 0, r = 0 } = spots[peer.id] ?? {}
+            const words = peerWords(sight, node, peer)
             return (
               <li
                 key={peer.id}

@@ -25,8 +25,8 @@ export function useRevealReady(scenario: Scenario | null): void {
   const parts = loaded.value
   useEffect(() => {
     if (scenario === null) return
-    const timer = setTimeout(() => void loadAhead(load), 5_000 + Math.random() * 10_000),
-      mine = new AbortController()
+    const timer = setTimeout(() => void loadAhead(load), 5_000 + Math.random() * 10_000)
+    const mine = new AbortController()
     // It fails when the round ends first.
     parts?.warmUp(scenario, mine.signal).catch(() => undefined)
     return () => {

@@ -25,9 +25,9 @@ export function MomentList({
   return (
     <ol class="moment-list">
       {moments.map((moment, at) => {
-        const [what, why] = momentWords(moment, scenario),
-          time = clockText(moment.atMs, 'm:ss'),
-          broken = moment.kind === 'decision' ? scenario.claims[moment.broke ?? ''] : undefined
+        const [what, why] = momentWords(moment, scenario)
+        const time = clockText(moment.atMs, 'm:ss')
+        const broken = moment.kind === 'decision' ? scenario.claims[moment.broke ?? ''] : undefined
         return (
           <li key={at}>
             <button

@@ -25,22 +25,22 @@ export function Result({
   before: number | undefined
   figures: FiguresTold['values'] | null
 }) {
-  const say = texts.number,
-    paid = scenario.figures[scenario.pay.figure ?? ''],
-    ownCost = moments
-      .filter(one => one.kind !== 'breach' || scenario.pay.payer?.(one.breach) === node)
-      .reduce((sum, { cost }) => sum + cost, 0),
-    missed = Object.entries(scenario.figures).flatMap(([id, figure]) =>
-      meets(figure, figures?.[id] ?? null) === false
-        ? [
-            say.missedBy(
-              figure.title,
-              figureText({ unit: figure.unit, value: figures?.[id] ?? null }, ''),
-              objectiveText(figure) ?? '',
-            ),
-          ]
-        : [],
-    )
+  const say = texts.number
+  const paid = scenario.figures[scenario.pay.figure ?? '']
+  const ownCost = moments
+    .filter(one => one.kind !== 'breach' || scenario.pay.payer?.(one.breach) === node)
+    .reduce((sum, { cost }) => sum + cost, 0)
+  const missed = Object.entries(scenario.figures).flatMap(([id, figure]) =>
+    meets(figure, figures?.[id] ?? null) === false
+      ? [
+          say.missedBy(
+            figure.title,
+            figureText({ unit: figure.unit, value: figures?.[id] ?? null }, ''),
+            objectiveText(figure) ?? '',
+          ),
+        ]
+      : [],
+  )
   return (
     <div class="result">
       <p class="result-par" aria-live="polite">

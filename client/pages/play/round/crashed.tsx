@@ -37,16 +37,16 @@ export function Crashed({ game, speed }: { game: Game; speed: number }) {
 /** In the dock: one question about what the node will know when it is up again. It is answered by what comes. */
 export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
   const [question] = useState(() => predictionOf(seat.scenario.view(seat.self).plate))
-  const [guess, setGuess] = useState(''),
-    [sure, setSure] = useState<Confidence>(75)
+  const [guess, setGuess] = useState('')
+  const [sure, setSure] = useState<Confidence>(75)
   const last = useRef({ guess, sure })
   last.current = { guess, sure }
   useEffect(
     () => () => {
       const { guess: guessed, sure: how } = last.current
       if (question === null || guessed === '') return
-      const place = question.asks === 'kept' ? texts.onDisk : texts.inMemory,
-        was = texts.youWereSure[how]
+      const place = question.asks === 'kept' ? texts.onDisk : texts.inMemory
+      const was = texts.youWereSure[how]
       game.student.say(
         guessed === question.answer
           ? texts.predictionRight(question.answer, place, was)

@@ -35,9 +35,9 @@ export function glossedParts(text: string, glossary: Glossary): Part[] {
     .split(finder)
     .filter(part => part !== '')
     .map(part => {
-      const lower = part.toLowerCase(),
-        term =
-          Object.keys(glossary).find(each => ['', 's', 'es'].some(end => lower === each.toLowerCase() + end)) ?? null
+      const lower = part.toLowerCase()
+      const term =
+        Object.keys(glossary).find(each => ['', 's', 'es'].some(end => lower === each.toLowerCase() + end)) ?? null
       return { text: part, term, meaning: term === null ? null : (glossary[term] ?? null) }
     })
 }
@@ -66,8 +66,8 @@ export function Glossed({ text, glossary }: { text: string; glossary: Glossary }
  * none where there are none.
  */
 export function Explained({ label, children }: { label: string; children: ComponentChildren }) {
-  const place = useRef<HTMLDivElement>(null),
-    [some, setSome] = useState(false)
+  const place = useRef<HTMLDivElement>(null)
+  const [some, setSome] = useState(false)
   useLayoutEffect(() => {
     setSome(place.current?.querySelector('[data-meaning]') !== null)
   })
@@ -93,20 +93,20 @@ function explaining(of: Element, places: Iterable<Element>): Explaining | null {
 }
 
 /** The widest that an explanation may be, and how far it keeps from the window's edge, in px. */
-const widthMax = 340,
-  edge = 8
+const widthMax = 340
+const edge = 8
 
 /** What the keyboard asked for stays until it goes on, whatever moves below a mouse that stands still. */
 const unlessFocused = (now: Explaining | null): Explaining | null => (now?.of === document.activeElement ? now : null)
 
 /** Explains the terms of a page, one place at a time; Escape puts it away. It lies over everything, sheets included. */
 export function Meanings() {
-  const [shown, setShown] = useState<Explaining | null>(null),
-    box = useRef<HTMLDivElement>(null)
+  const [shown, setShown] = useState<Explaining | null>(null)
+  const box = useRef<HTMLDivElement>(null)
   // Before a term can be touched, not a frame later.
   useLayoutEffect(() => {
-    const stops = new AbortController(),
-      listen = { signal: stops.signal, capture: true }
+    const stops = new AbortController()
+    const listen = { signal: stops.signal, capture: true }
     document.addEventListener(
       'pointerover',
       ({ target, pointerType }) => {
@@ -142,8 +142,8 @@ export function Meanings() {
     box.current?.showPopover?.()
   }, [shown !== null])
   if (shown === null) return null
-  const { left, top, bottom } = shown.of.getBoundingClientRect(),
-    above = top > innerHeight - bottom
+  const { left, top, bottom } = shown.of.getBoundingClientRect()
+  const above = top > innerHeight - bottom
   return (
     <div
       ref={box}

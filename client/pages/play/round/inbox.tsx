@@ -26,9 +26,9 @@ function Slip({
   const spec = scenario.messages[card.letter.message.kind]
   if (spec === undefined) return null
   const answered = card.letter.handled ? game.student.answered.get(card.letter.n) : undefined
-  const pickable = card.choices.length > 0 && card.state !== 'hot',
-    { glossary } = scenario.lesson,
-    why = answered === undefined ? card.told.why : texts.youDid(answered)
+  const pickable = card.choices.length > 0 && card.state !== 'hot'
+  const { glossary } = scenario.lesson
+  const why = answered === undefined ? card.told.why : texts.youDid(answered)
   return (
     <Card
       packet={{ family: spec.family, letter: spec.letter, hollow: spec.hollow?.(card.letter.message) ?? false }}

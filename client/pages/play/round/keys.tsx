@@ -31,8 +31,8 @@ export function StampInput({
   value: readonly number[]
   onInput: (value: number[]) => void
 }) {
-  const own = NODE_IDS.slice(0, peers.length + 1),
-    names = [texts.clockBox, ...own]
+  const own = NODE_IDS.slice(0, peers.length + 1)
+  const names = [texts.clockBox, ...own]
   return (
     <fieldset class="stamp-input">
       <legend>{label}</legend>
@@ -128,8 +128,8 @@ function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; pee
       aria-label={choice.label}
       onKeyDown={event => {
         // A peer's own letter names it.
-        const peer = peers.find(id => id === latinKey(event).toUpperCase()),
-          asked = choice.asks.find(({ field }) => field.type === 'peer')
+        const peer = peers.find(id => id === latinKey(event).toUpperCase())
+        const asked = choice.asks.find(({ field }) => field.type === 'peer')
         if (peer !== undefined && asked !== undefined) settle(asked.name, peer)
       }}
       onSubmit={event => {
@@ -179,8 +179,8 @@ export function Keys({
   return (
     <>
       {choices.map(choice => {
-        const warned = hands.warned.value === choice.id,
-          sending = hands.sending.value.has(choice.id)
+        const warned = hands.warned.value === choice.id
+        const sending = hands.sending.value.has(choice.id)
         // On a screen that stands still a key stays down, and its words do not change.
         const underWay = !game.student.frozen.value && hands.underWay.value.has(choice.id)
         const refusal = lost ? texts.goneShort : choice.refusal

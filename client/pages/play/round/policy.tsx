@@ -16,8 +16,8 @@ import { RuleCard } from './rule-card.tsx'
 
 /** What there is to do at L3, in a sentence or two. */
 export function policyLine({ scenario }: Seat): { seen: string[]; spoken: string } {
-  const can = settable(scenario),
-    seen = can === 'nothing' ? [texts.nothingToSet] : [scenario.chart?.task ?? texts.setNow(RECENT_MS / 60_000)]
+  const can = settable(scenario)
+  const seen = can === 'nothing' ? [texts.nothingToSet] : [scenario.chart?.task ?? texts.setNow(RECENT_MS / 60_000)]
   if (can === 'peers too') seen.push(texts.pickPeer)
   return { seen, spoken: seen.join(' ') }
 }
@@ -25,15 +25,15 @@ export function policyLine({ scenario }: Seat): { seen: string[]; spoken: string
 /** L3: the numbers that the student sets, and what comes of them. */
 export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Seat }) {
   const { dials, link, student } = game
-  const lost = link.state.value !== 'live',
-    asked = student.question.value?.open === true
+  const lost = link.state.value !== 'live'
+  const asked = student.question.value?.open === true
   return (
     <div class="policy">
       {desk.dials.length > 0 && (
         <div class="dials" role="group" aria-label={texts.numbers}>
           {desk.dials.map((dial, index) => {
-            const value = dials.at(dial),
-              state = dials.state(dial)
+            const value = dials.at(dial)
+            const state = dials.state(dial)
             // A screen that stands still shows nothing new, not even this.
             const becomes =
               student.frozen.value || state === 'still'
@@ -122,9 +122,9 @@ export function MissionFigures({ scenario, values, before = null, over = false }
     <table class="policy-figures" aria-label={texts.clusterFigures}>
       <tbody>
         {Object.entries(scenario.figures).map(([id, figure]) => {
-          const value = values?.[id] ?? null,
-            was = before?.[id] ?? null,
-            met = meets(figure, value)
+          const value = values?.[id] ?? null
+          const was = before?.[id] ?? null
+          const met = meets(figure, value)
           return (
             <tr key={id}>
               <th scope="row">{figure.title}</th>

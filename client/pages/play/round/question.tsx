@@ -68,8 +68,8 @@ export const pressAnswer = (figure: number): void => answerKey(figure)
  */
 export function QuestionSheet({ game }: { game: Game }) {
   const question = game.student.question.value
-  const [sure, setSure] = useState<Confidence>(75),
-    [refusal, setRefusal] = useState<string | null>(null)
+  const [sure, setSure] = useState<Confidence>(75)
+  const [refusal, setRefusal] = useState<string | null>(null)
   // It comes while the class votes.
   const result = useLoaded(
     () => (question === null ? undefined : import('../../../components/class/vote-result.tsx')),

@@ -40,8 +40,8 @@ export function Requests({
   /** What fills a quiet minute. */
   children: ComponentChildren
 }) {
-  const outcomes = game.student.outcomes.value.slice(0, logged),
-    { panels = [], untrue = [] } = desk.view
+  const outcomes = game.student.outcomes.value.slice(0, logged)
+  const { panels = [], untrue = [] } = desk.view
   if (!asked)
     return (
       <section class="side side-right" aria-label={texts.youKnow}>

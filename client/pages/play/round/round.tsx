@@ -35,10 +35,10 @@ import { Asleep, ASLEEP_AFTER_MS, pressGuess } from '../asleep.tsx'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
 import { BetCard } from '../bet.tsx'
 
-const panelsEveryMs = 250,
-  clockEveryMs = 100,
-  timerEveryMs = 500,
-  leapShownMs = 8_000
+const panelsEveryMs = 250
+const clockEveryMs = 100
+const timerEveryMs = 500
+const leapShownMs = 8_000
 
 function Timer({ lobby, game }: { lobby: LobbyView; game: Game }) {
   useTick(timerEveryMs)
@@ -51,8 +51,8 @@ function Timer({ lobby, game }: { lobby: LobbyView; game: Game }) {
 
 function OwnClock({ game }: { game: Game }) {
   useTick(clockEveryMs)
-  const woke = game.student.woke.value,
-    speed = game.link.lobby.value?.speed ?? 1
+  const woke = game.student.woke.value
+  const speed = game.link.lobby.value?.speed ?? 1
   return (
     <div class="own-clock">
       <ClockDigits
@@ -169,25 +169,25 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   // Before a key can be pressed on this desk, not a frame later.
   useLayoutEffect(() => hands.see(desk, question?.open === true ? `question ${question.n}` : null))
   // The instructor's question lies on the node's screen, and has to be read. A replay shows the node's screen alone.
-  const asleepMs = student.asleepMs() ?? 0,
-    isAsleep = asleepMs >= ASLEEP_AFTER_MS && question === null && watched !== true
+  const asleepMs = student.asleepMs() ?? 0
+  const isAsleep = asleepMs >= ASLEEP_AFTER_MS && question === null && watched !== true
   const alarms = useMemo(alarmWatch, [])
   useSounds(game, desk, self.clockMs, seat.level, watched !== true)
-  const { glossary } = seat.scenario.lesson,
-    glossed = (text: string) => <Glossed text={text} glossary={glossary} />,
-    nodes = self.peers.length + 1,
-    asked = isAskedAt(seat.scenario, nodes, self.id, self.roles),
-    told = useMemo(() => inRole(seat.scenario, self.role), [seat.scenario, self.role]),
-    framed = seat.scenario.drawing !== undefined,
-    figuresAside = hasFiguresAside(seat)
+  const { glossary } = seat.scenario.lesson
+  const glossed = (text: string) => <Glossed text={text} glossary={glossary} />
+  const nodes = self.peers.length + 1
+  const asked = isAskedAt(seat.scenario, nodes, self.id, self.roles)
+  const told = useMemo(() => inRole(seat.scenario, self.role), [seat.scenario, self.role])
+  const framed = seat.scenario.drawing !== undefined
+  const figuresAside = hasFiguresAside(seat)
   const openRules = useMemo(() => () => setRulesOpen(true), [])
   useKeys(event => {
     if (watched !== true) hearKey(event, game, desk, openRules)
   })
 
   const scene = (): StageScene => {
-    const clockMs = student.clockMs(),
-      now = student.seat.value ?? seat
+    const clockMs = student.clockMs()
+    const now = student.seat.value ?? seat
     return sceneOf(now.self.id, now.self.peers, now.scenario.view({ ...now.self, clockMs }), {
       clockMs,
       shownMs: student.shownMs(),

@@ -100,9 +100,9 @@ export function RuleSheet({
   asked: boolean
   onClose: () => void
 }) {
-  const { brief, ruleCard, glossary } = scenario.lesson,
-    terms = Object.entries(glossary),
-    cards = useCardLinks()
+  const { brief, ruleCard, glossary } = scenario.lesson
+  const terms = Object.entries(glossary)
+  const cards = useCardLinks()
   return (
     <Sheet title={scenario.title} closeWords={texts.rulesClose} onClose={onClose}>
       <div class="rule-sheet">

@@ -12,14 +12,14 @@ const slowMs = 400
 /** The bar of real things: it is the same in all phases, and goes on when the node stands still. */
 export function Top({ game, keys, children }: { game: Game; keys?: ComponentChildren; children?: ComponentChildren }) {
   const { link, theme } = game
-  const rttMs = link.rttMs.value,
-    state = link.blocked.value
-      ? 'blocked'
-      : link.state.value === 'lost'
-        ? 'gone'
-        : rttMs !== null && rttMs > slowMs
-          ? 'slow'
-          : 'fine'
+  const rttMs = link.rttMs.value
+  const state = link.blocked.value
+    ? 'blocked'
+    : link.state.value === 'lost'
+      ? 'gone'
+      : rttMs !== null && rttMs > slowMs
+        ? 'slow'
+        : 'fine'
   const other = theme.value === 'dark' ? 'light' : 'dark'
   return (
     <TopBar

@@ -23,9 +23,9 @@ export function ShownToStudent({
   lobby: LobbyView
   shown: Shown
 }) {
-  const [hiddenMs, setHiddenMs] = useState<number | null>(null),
-    content = contentOf(slide, sinceMs, lobby),
-    isAsked = game.student.question.value !== null || isSurveyOnScreen.value
+  const [hiddenMs, setHiddenMs] = useState<number | null>(null)
+  const content = contentOf(slide, sinceMs, lobby)
+  const isAsked = game.student.question.value !== null || isSurveyOnScreen.value
   if (content === null || isAsked) return null
   return hiddenMs === sinceMs ? (
     <aside class="shown-again" aria-label={texts.student.label}>

@@ -9,9 +9,9 @@ import { isSurveyOnScreen } from '../survey/on-screen.ts'
 function newsOf({ link, student }: Game): ClassNews | null {
   const lobby = link.lobby.value
   if (lobby === null || lobby.phase === 'closed' || link.state.value === 'refused') return null
-  const { shown } = lobby,
-    slide = shown?.slide,
-    isAsked = student.question.value?.open === true || isSurveyOnScreen.value
+  const { shown } = lobby
+  const slide = shown?.slide
+  const isAsked = student.question.value?.open === true || isSurveyOnScreen.value
   return {
     calls: isAsked ? 'question' : lobby.phase === 'round' ? 'round' : null,
     sheets: slide?.kind === 'sheet' ? [slide.sheet] : slide?.kind === 'home' ? slide.sheets : [],
@@ -22,9 +22,9 @@ function newsOf({ link, student }: Game): ClassNews | null {
 /** Keeps the tabs of worksheets informed, also while this one is hidden. It draws nothing. */
 export function TellSheets({ game, code }: { game: Game; code: string }): null {
   useEffect(() => {
-    const teller = classTeller(code),
-      stop = effect(() => teller.tell(newsOf(game))),
-      leave = (): void => teller.tell(null)
+    const teller = classTeller(code)
+    const stop = effect(() => teller.tell(newsOf(game)))
+    const leave = (): void => teller.tell(null)
     addEventListener('pagehide', leave)
     return () => {
       removeEventListener('pagehide', leave)

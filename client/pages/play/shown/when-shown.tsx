@@ -4,10 +4,10 @@ import type { Game } from '../../../model/student/game.ts'
 
 /** Loads the cards when the instructor first shows something, and the news for worksheets once there can be one. */
 export function WhenShown({ game }: { game: Game }) {
-  const lobby = game.link.lobby.value,
-    shown = game.link.state.value === 'refused' || lobby?.phase === 'closed' ? undefined : lobby?.shown,
-    part = useLoaded(() => shown && import('./shown.tsx'), [shown === undefined]),
-    hasSheets = useRef(false)
+  const lobby = game.link.lobby.value
+  const shown = game.link.state.value === 'refused' || lobby?.phase === 'closed' ? undefined : lobby?.shown
+  const part = useLoaded(() => shown && import('./shown.tsx'), [shown === undefined])
+  const hasSheets = useRef(false)
   hasSheets.current ||= shown !== undefined || (lobby?.round ?? 0) > (lobby?.phase === 'round' ? 1 : 0)
   const teller = useLoaded(() => (hasSheets.current ? import('./tell-sheets.ts') : undefined), [hasSheets.current])
   return (

@@ -14,7 +14,7 @@ export function keepDraft(occasion: string, choices: readonly number[]): void {
 
 /** None where the draft is of another occasion, or cannot be read. */
 export function keptDraft(occasion: string): number[] {
-  const kept = inMemory ?? keptInTab('survey-draft') ?? '',
-    choices = kept.startsWith(`${occasion} `) ? Array.from(kept.slice(occasion.length + 1), Number) : []
+  const kept = inMemory ?? keptInTab('survey-draft') ?? ''
+  const choices = kept.startsWith(`${occasion} `) ? Array.from(kept.slice(occasion.length + 1), Number) : []
   return choices.length <= SURVEY_QUESTIONS.length && choices.every(option => option <= DO_NOT_KNOW) ? choices : []
 }

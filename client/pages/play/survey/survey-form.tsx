@@ -10,8 +10,8 @@ import { texts as all } from '../../../texts/survey.ts'
 import { OptionKeys } from '../round/question.tsx'
 import { keepDraft, keptDraft } from './draft.ts'
 
-const texts = all.student,
-  count = SURVEY_QUESTIONS.length
+const texts = all.student
+const count = SURVEY_QUESTIONS.length
 
 interface SurveyFormProps {
   game: Game
@@ -22,20 +22,20 @@ interface SurveyFormProps {
 
 /** One question at a time: a figure chooses, Enter goes on. All answers are sent together, after the last. */
 export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
-  const [orders] = useState(() => SURVEY_QUESTIONS.map(() => shuffledOptions(Math.random))),
-    [choices, setChoices] = useState(() => keptDraft(occasion)),
-    [at, setAt] = useState(Math.min(choices.length, count - 1)),
-    [isSending, setIsSending] = useState(false),
-    [refusal, setRefusal] = useState<string | null>(null)
+  const [orders] = useState(() => SURVEY_QUESTIONS.map(() => shuffledOptions(Math.random)))
+  const [choices, setChoices] = useState(() => keptDraft(occasion))
+  const [at, setAt] = useState(Math.min(choices.length, count - 1))
+  const [isSending, setIsSending] = useState(false)
+  const [refusal, setRefusal] = useState<string | null>(null)
   const heading = useRef<HTMLHeadingElement>(null)
   // After the sheet has opened, which puts the keyboard on its first button.
   useEffect(() => void requestAnimationFrame(() => heading.current?.focus()), [at])
-  const id = SURVEY_QUESTIONS[at],
-    order = orders[at]
+  const id = SURVEY_QUESTIONS[at]
+  const order = orders[at]
   if (id === undefined || order === undefined) return null
-  const { ask, options } = surveyWords[id],
-    chosen = choices[at],
-    isLast = at === count - 1
+  const { ask, options } = surveyWords[id]
+  const chosen = choices[at]
+  const isLast = at === count - 1
 
   const choose = (place: number): void => {
     const option = order[place]

@@ -25,8 +25,8 @@ export function Survey({ game, told }: { game: Game; told: SurveyTold }) {
 
 /** `occasion` names a student and what they are shown: two may share a laptop. */
 function Occasion({ game, told, occasion }: { game: Game; told: SurveyTold; occasion: string }) {
-  const isDone = told.stage === 'open' && told.hasAnswered,
-    [isShown, setIsShown] = useState(() => !isDone && keptInTab('survey-put-away') !== occasion)
+  const isDone = told.stage === 'open' && told.hasAnswered
+  const [isShown, setIsShown] = useState(() => !isDone && keptInTab('survey-put-away') !== occasion)
   useEffect(() => {
     isSurveyOnScreen.value = isShown
     return () => {

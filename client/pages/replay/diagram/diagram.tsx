@@ -36,16 +36,16 @@ import { latinKey } from '../../../model/student/digit-key.ts'
 
 const texts = all.spaceTime
 /** One press of plus or minus, and one of a shifted arrow. */
-const zoomBy = 1.5,
-  panBy = 0.25
+const zoomBy = 1.5
+const panBy = 0.25
 /**
  * How much room the switch of the views leaves the bar, what its buttons take, and what one node and one kind of
  * message do, in px.
  */
-const switchPx = 310,
-  barPx = 350,
-  nodePx = 26,
-  kindPx = 32
+const switchPx = 310
+const barPx = 350
+const nodePx = 26
+const kindPx = 32
 /** A lower diagram has lanes that touch. */
 const heightPxMin = 150
 
@@ -87,28 +87,28 @@ export function Diagram({
   onSeek,
   onFact,
 }: DiagramProps) {
-  const root = useRef<HTMLDivElement>(null),
-    plot = useRef<HTMLDivElement>(null),
-    lower = useRef<HTMLCanvasElement>(null),
-    upper = useRef<HTMLCanvasElement>(null),
-    field = useRef<HTMLInputElement>(null)
-  const { width, height } = useSize(root),
-    ids = useId()
+  const root = useRef<HTMLDivElement>(null)
+  const plot = useRef<HTMLDivElement>(null)
+  const lower = useRef<HTMLCanvasElement>(null)
+  const upper = useRef<HTMLCanvasElement>(null)
+  const field = useRef<HTMLInputElement>(null)
+  const { width, height } = useSize(root)
+  const ids = useId()
   const {
     facts,
     recording: {
       header: { nodes },
     },
   } = round.replayed
-  const [axisKind, setAxisKind] = useState<AxisKind>('true'),
-    [filter, setFilter] = useState<Filter>(NO_FILTER),
-    [lights, setLights] = useState(false),
-    [open, setOpen] = useState(false)
+  const [axisKind, setAxisKind] = useState<AxisKind>('true')
+  const [filter, setFilter] = useState<Filter>(NO_FILTER)
+  const [lights, setLights] = useState(false)
+  const [open, setOpen] = useState(false)
   const search = useSearch(round)
-  const lines = useMemo(() => linesOf(round), [round]),
-    chart = useChart(round, axisKind, lines)
-  const place = cursorPlace(chart.axis, facts, index, nowMs),
-    node = facts[index]?.node ?? null
+  const lines = useMemo(() => linesOf(round), [round])
+  const chart = useChart(round, axisKind, lines)
+  const place = cursorPlace(chart.axis, facts, index, nowMs)
+  const node = facts[index]?.node ?? null
   const [view, show] = useView(chart, walk, place)
   const lit = useMemo(
     () => (lights && index >= 0 ? litBy(index, facts, nodes, knowledge) : null),
@@ -123,8 +123,8 @@ export function Diagram({
       ),
     [walk],
   )
-  const horizon = useSteadyHorizon(given),
-    students = useStudents(round, index)
+  const horizon = useSteadyHorizon(given)
+  const students = useStudents(round, index)
   const words = useMemo(() => ({ crashed: texts.crashed, paused: texts.paused }), [])
   const picture = useMemo(
     () => pictureOf({ round, chart, view, filter, lit, horizon, witness, matches: search.matches, students, words }),
@@ -132,12 +132,12 @@ export function Diagram({
   )
   const hops = useMemo(() => hopsOf(chart, facts, way), [chart, way])
   const geometry = useMemo(() => geometryOf(width, height, view, nodes.length), [width, height, view, nodes])
-  const shown = width > 0 && height >= heightPxMin,
-    says = useMemo(() => summaryOf(picture), [picture])
+  const shown = width > 0 && height >= heightPxMin
+  const says = useMemo(() => summaryOf(picture), [picture])
 
   useDrawing(() => {
-    const canvas = lower.current,
-      context = contextOf(canvas, width, height)
+    const canvas = lower.current
+    const context = contextOf(canvas, width, height)
     if (canvas === null || context === null || !shown) return
     const beganMs = performance.now()
     paintDiagram(context, picture, geometry, readPalette(canvas))
@@ -154,8 +154,8 @@ export function Diagram({
     })
   }, [picture, geometry, shown, theme])
   useDrawing(() => {
-    const canvas = upper.current,
-      context = contextOf(canvas, width, height)
+    const canvas = upper.current
+    const context = contextOf(canvas, width, height)
     if (canvas === null || context === null || !shown) return
     const marks = paintCursor(
       context,

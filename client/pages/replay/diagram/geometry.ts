@@ -1,10 +1,10 @@
 import type { View } from '../../../model/diagram/view.ts'
 
 /** Room round the lanes, in px: letters to the left; bar and times above; the legend below. */
-const leftPx = 52,
-  rightPx = 14,
-  topPx = 62,
-  bottomPx = 30
+const leftPx = 52
+const rightPx = 14
+const topPx = 62
+const bottomPx = 30
 
 /** Where things stand in a picture of some size that shows a stretch of an axis, all in CSS px. */
 export interface Geometry {
@@ -24,12 +24,12 @@ export interface Geometry {
 }
 
 export function geometryOf(width: number, height: number, view: View, lanes: number): Geometry {
-  const left = leftPx,
-    right = Math.max(leftPx + 1, width - rightPx),
-    top = topPx,
-    bottom = Math.max(topPx + 1, height - bottomPx)
-  const lanePx = (bottom - top) / Math.max(1, lanes),
-    perUnit = (right - left) / Math.max(1e-6, view.to - view.from)
+  const left = leftPx
+  const right = Math.max(leftPx + 1, width - rightPx)
+  const top = topPx
+  const bottom = Math.max(topPx + 1, height - bottomPx)
+  const lanePx = (bottom - top) / Math.max(1, lanes)
+  const perUnit = (right - left) / Math.max(1e-6, view.to - view.from)
   return {
     width,
     height,

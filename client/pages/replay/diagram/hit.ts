@@ -4,8 +4,8 @@ import { endsOf } from './paint/paint-messages.ts'
 import type { Picture } from './picture.ts'
 
 /** How near a press must be, in px. */
-const dotPxMax = 10,
-  linePxMax = 6
+const dotPxMax = 10
+const linePxMax = 6
 
 /** The fact below a point: an event's, or the end of a message that is nearer; null for none. */
 export function factAt({ events, lines, chart }: Picture, geometry: Geometry, px: number, py: number): FactNo | null {
@@ -16,8 +16,8 @@ export function factAt({ events, lines, chart }: Picture, geometry: Geometry, px
   }
   if (best !== null) return best.fact
   for (const one of lines ?? []) {
-    const { x1, y1, x2, y2 } = endsOf(one, geometry, chart.axis.kind === 'logical'),
-      squared = (x2 - x1) ** 2 + (y2 - y1) ** 2
+    const { x1, y1, x2, y2 } = endsOf(one, geometry, chart.axis.kind === 'logical')
+    const squared = (x2 - x1) ** 2 + (y2 - y1) ** 2
     const share =
       squared === 0 ? 0 : Math.max(0, Math.min(1, ((px - x1) * (x2 - x1) + (py - y1) * (y2 - y1)) / squared))
     const away = Math.hypot(x1 + (x2 - x1) * share - px, y1 + (y2 - y1) * share - py)

@@ -9,9 +9,9 @@ export function contextOf(
 ): CanvasRenderingContext2D | null {
   const context = canvas?.getContext('2d') ?? null
   if (canvas === null || context === null) return null
-  const fine = devicePixelRatio,
-    wide = Math.round(width * fine),
-    tall = Math.round(height * fine)
+  const fine = devicePixelRatio
+  const wide = Math.round(width * fine)
+  const tall = Math.round(height * fine)
   // Setting a size throws away what was drawn, so only when it changes.
   if (canvas.width !== wide || canvas.height !== tall) {
     canvas.width = wide
@@ -23,8 +23,8 @@ export function contextOf(
 
 /** Draws in the next frame after something it depends on changed, and at most once a frame. */
 export function useDrawing(draw: () => void, depends: readonly unknown[]): void {
-  const latest = useRef(draw),
-    asked = useRef(0)
+  const latest = useRef(draw)
+  const asked = useRef(0)
   latest.current = draw
   useLayoutEffect(() => {
     if (asked.current !== 0) return

@@ -44,8 +44,8 @@ export function usePointer({ picture, geometry, show, onSeek, onFact }: Hand) {
       held.current = { x: point.x, view: picture.view, dragged: false }
     },
     move(event: PointerEvent): void {
-      const point = pointOf(event),
-        hand = held.current
+      const point = pointOf(event)
+      const hand = held.current
       if (point === null) return
       if (hand === null) {
         const fact = factAt(picture, geometry, point.x, point.y)
@@ -59,8 +59,8 @@ export function usePointer({ picture, geometry, show, onSeek, onFact }: Hand) {
       if (hand.dragged) show(panned(axis, hand.view, (hand.x - point.x) / (geometry.right - geometry.left)))
     },
     up(event: PointerEvent): void {
-      const point = pointOf(event),
-        hand = held.current
+      const point = pointOf(event)
+      const hand = held.current
       held.current = null
       if (point === null || hand === null || hand.dragged) return
       const place = Math.max(

@@ -19,16 +19,16 @@ export function cursorPlace(axis: Axis, facts: readonly Fact[], index: FactNo, n
 
 /** The round on an axis; each is laid out once, when it is first asked for. */
 export function useChart(round: Round, kind: AxisKind, lines: readonly Line[]): Chart {
-  const made = useMemo(() => new Map<AxisKind, Chart>(), [lines]),
-    chart = made.get(kind) ?? chartOf(round, kind, lines)
+  const made = useMemo(() => new Map<AxisKind, Chart>(), [lines])
+  const chart = made.get(kind) ?? chartOf(round, kind, lines)
   made.set(kind, chart)
   return chart
 }
 
 /** What is shown: another breach or another axis brings its own stretch, and a cursor that leaves turns the page. */
 export function useView(chart: Chart, walk: BreachWalk | null, place: number): [View, (view: View) => void] {
-  const held = useRef<{ chart: Chart; walk: BreachWalk | null; place: number; view: View } | null>(null),
-    [, drawAgain] = useState(0)
+  const held = useRef<{ chart: Chart; walk: BreachWalk | null; place: number; view: View } | null>(null)
+  const [, drawAgain] = useState(0)
   const before = held.current
   if (before === null || before.chart !== chart || before.walk !== walk)
     held.current = { chart, walk, place, view: fitted(chart.axis, walk, place) }

@@ -7,9 +7,9 @@ const texts = all.spaceTime
 
 /** What the window shows, in words, for who cannot see it. */
 export function summaryOf({ chart, view, lines }: Picture): string {
-  const { axis } = chart,
-    from = Math.max(0, view.from),
-    to = Math.min(axis.end, view.to)
+  const { axis } = chart
+  const from = Math.max(0, view.from)
+  const to = Math.min(axis.end, view.to)
   const stretch =
     axis.kind === 'true'
       ? texts.stretch(clockText(from), clockText(to))

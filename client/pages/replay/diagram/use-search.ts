@@ -14,10 +14,10 @@ export interface Search {
 
 /** Searches a round. Its words are made once somebody asks for any, in slices. */
 export function useSearch(round: Round): Search {
-  const [query, setQuery] = useState(''),
-    [read, setRead] = useState<{ round: Round; texts: readonly string[] } | null>(null)
-  const texts = read?.round === round ? read.texts : null,
-    wanted = query !== ''
+  const [query, setQuery] = useState('')
+  const [read, setRead] = useState<{ round: Round; texts: readonly string[] } | null>(null)
+  const texts = read?.round === round ? read.texts : null
+  const wanted = query !== ''
   useEffect(() => {
     if (!wanted || texts !== null) return
     const mine = new AbortController()

@@ -32,20 +32,20 @@ export function Export({
   onClose: () => void
 }) {
   const [refused, setRefused] = useState<string | null>(null)
-  const stem = name.replace(/\.(jsonl|json|txt)$/, ''),
-    { replayed, scenario } = round
+  const stem = name.replace(/\.(jsonl|json|txt)$/, '')
+  const { replayed, scenario } = round
   const save = (form: FormatName): void => {
     const written = formats[form].write(
-        {
-          header: replayed.recording.header,
-          scenario,
-          facts: replayed.facts,
-          endMs: replayed.endMs,
-          damage: replayed.damage,
-        },
-        { key: null, locale: spreadsheetLocale() },
-      ),
-      [ending, type] = files[form]
+      {
+        header: replayed.recording.header,
+        scenario,
+        facts: replayed.facts,
+        endMs: replayed.endMs,
+        damage: replayed.damage,
+      },
+      { key: null, locale: spreadsheetLocale() },
+    )
+    const [ending, type] = files[form]
     setRefused(written.ok ? null : written.error)
     if (written.ok) saveFile(`${stem}${ending}`, [...written.parts], type)
   }

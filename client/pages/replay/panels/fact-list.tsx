@@ -7,8 +7,8 @@ import { factsAround } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
-const before = 3,
-  after = 5
+const before = 3
+const after = 5
 
 /** What happened round the cursor, one sentence a fact. */
 export function FactList({
@@ -33,8 +33,8 @@ export function FactList({
   onPick: (fact: FactNo) => void
 }) {
   const shown = factsAround(facts, index, before, after, node)
-  const now = facts[index],
-    label = title ?? texts.facts.label
+  const now = facts[index]
+  const label = title ?? texts.facts.label
   return (
     <section class="fact-list" aria-label={label}>
       <h3>

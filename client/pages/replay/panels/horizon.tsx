@@ -21,8 +21,8 @@ export function Horizon({
   index: FactNo
   onPick: (fact: FactNo) => void
 }) {
-  const { facts } = round.replayed,
-    { way } = news
+  const { facts } = round.replayed
+  const { way } = news
   // Only where it changes hands: what a node did meanwhile carried nothing on. It begins with the event, which is said
   // anyway; of a breach that is one of several.
   const steps = way.filter((n, at) =>
@@ -55,8 +55,8 @@ export function Horizon({
 }
 
 function saysOf(news: News, node: NodeId, index: FactNo, cameMs: number): string {
-  const isThere = (news.way.at(-1) ?? Infinity) <= index,
-    clock = clockText(cameMs)
+  const isThere = (news.way.at(-1) ?? Infinity) <= index
+  const clock = clockText(cameMs)
   switch (news.kind) {
     case 'came':
       return isThere ? texts.knew(node, clock) : texts.notYet(node, clock)

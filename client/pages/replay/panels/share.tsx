@@ -56,12 +56,12 @@ export function ShareSheet({ id, about, text, name, onClose }: ShareSheetProps) 
 
 /** The links of a recording: another one, and those there are, the newest first of those made here. */
 function Links({ id }: { id: string }) {
-  const [names, setNames] = useState<'with' | 'without'>('without'),
-    [days, setDays] = useState<(typeof daysOffered)[number]>(7)
+  const [names, setNames] = useState<'with' | 'without'>('without')
+  const [days, setDays] = useState<(typeof daysOffered)[number]>(7)
   const [links, setLinks] = useState<readonly RecordingShare[]>([])
-  const [said, setSaid] = useState(''),
-    [refused, setRefused] = useState(''),
-    status = useRef<HTMLParagraphElement>(null)
+  const [said, setSaid] = useState('')
+  const [refused, setRefused] = useState('')
+  const status = useRef<HTMLParagraphElement>(null)
   useEffect(() => {
     followOrigins()
     void listShares(id).then(listed => {

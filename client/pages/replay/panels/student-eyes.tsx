@@ -25,8 +25,8 @@ export interface EyesProps {
  * pressed, and it says whose it was to nobody, since a replay is mostly watched together.
  */
 export function Eyes({ round, node, student, player, playing, nowMs, theme }: EyesProps) {
-  const place = useRef<HTMLDivElement>(null),
-    { width, height } = useSize(place)
+  const place = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(place)
   const eyes = useMemo(() => {
     const made = eyesOf(round, node)
     made.to(player.at(performance.now()))
@@ -47,9 +47,9 @@ export function Eyes({ round, node, student, player, playing, nowMs, theme }: Ey
     follow()
     return () => cancelAnimationFrame(frame)
   }, [eyes, playing, version])
-  const page = usePageSize(),
-    scale = Math.min(1, width / page.width, height / page.height),
-    seat = eyes.game.student.seat.value
+  const page = usePageSize()
+  const scale = Math.min(1, width / page.width, height / page.height)
+  const seat = eyes.game.student.seat.value
   return (
     <div class="eyes" role="group" aria-label={texts.label(node, clockText(nowMs))}>
       <p class="eyes-words">

@@ -46,9 +46,9 @@ export function Truth({
   player,
   onPick,
 }: TruthProps) {
-  const place = useRef<HTMLDivElement>(null),
-    { height } = useSize(place),
-    bare = height < HEIGHT_PX_FOR_WORDS
+  const place = useRef<HTMLDivElement>(null)
+  const { height } = useSize(place)
+  const bare = height < HEIGHT_PX_FOR_WORDS
   return (
     <div class={bare ? 'replay-stage is-bare' : 'replay-stage'} ref={place}>
       {badges !== null && (

@@ -82,15 +82,15 @@ function Steps({
   onFact,
   onTry,
 }: Omit<WalkProps, 'round' | 'chosen' | 'onChoose' | 'children'> & { walk: BreachWalk }) {
-  const { steps } = walk,
-    how = texts.walk.how(walk.claim)
+  const { steps } = walk
+  const how = texts.walk.how(walk.claim)
   const current = steps.findIndex(one => one.fact.n === index)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
     list.current?.querySelector('.is-current')?.scrollIntoView({ block: 'nearest' })
   }, [index, walk])
-  const before = witnessBeside(walk, index, -1),
-    next = witnessBeside(walk, index, 1)
+  const before = witnessBeside(walk, index, -1)
+  const next = witnessBeside(walk, index, 1)
   return (
     <section class="walk-steps" aria-label={how.join(' ').trim()}>
       <h3>

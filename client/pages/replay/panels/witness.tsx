@@ -8,9 +8,9 @@ import { flightAt } from '../../../stage/flight.ts'
 import { layoutNodes } from '../../../stage/layout.ts'
 import type { Spot, StagePacket } from '../../../stage/scene.ts'
 
-const markPx = 20,
-  ringPxMost = 21,
-  ringPerRadius = 0.8
+const markPx = 20
+const ringPxMost = 21
+const ringPerRadius = 0.8
 
 /**
  * The witness of a breach, numbered on the stage: nodes where its facts happened, ways of its messages, packets under
@@ -45,12 +45,12 @@ export function Witness({
     const draw = (): void => {
       const group = rings.current
       if (group === null) return
-      const ms = now(),
-        flight = { x: 0, y: 0, alpha: 1, angle: 0 }
+      const ms = now()
+      const flight = { x: 0, y: 0, alpha: 1, angle: 0 }
       packets.forEach((packet, at) => {
         const ring = group.children[at]
-        const from = packet === null ? undefined : spots[packet.from],
-          to = packet === null ? undefined : spots[packet.to]
+        const from = packet === null ? undefined : spots[packet.from]
+        const to = packet === null ? undefined : spots[packet.to]
         const seen =
           packet !== null &&
           from !== undefined &&
@@ -103,8 +103,8 @@ export function Witness({
         if (node === null || spot === undefined) return null
         const toRight = (left.get(node) ?? 1) - 1
         left.set(node, toRight)
-        const x = spot.x - spot.r - markPx * 0.9 - toRight * (markPx + 3),
-          y = spot.y - spot.r * 0.75
+        const x = spot.x - spot.r - markPx * 0.9 - toRight * (markPx + 3)
+        const y = spot.y - spot.r * 0.75
         const state = fact.n === index ? 'is-current' : fact.n > index ? 'is-ahead' : ''
         return (
           <g key={`mark ${at}`} class={`witness-mark ${state}`} transform={`translate(${x} ${y})`}>
@@ -140,10 +140,10 @@ function sentOf(fact: FactOf<'delivered'>, facts: readonly Fact[]): FactOf<'sent
 /** From edge to edge of two nodes. */
 function wayOf(from: Spot | undefined, to: Spot | undefined): [number, number, number, number] | null {
   if (from === undefined || to === undefined) return null
-  const dx = to.x - from.x,
-    dy = to.y - from.y,
-    length = Math.hypot(dx, dy) || 1
-  const start = (from.r + 8) / length,
-    end = (to.r + 8) / length
+  const dx = to.x - from.x
+  const dy = to.y - from.y
+  const length = Math.hypot(dx, dy) || 1
+  const start = (from.r + 8) / length
+  const end = (to.r + 8) / length
   return [from.x + dx * start, from.y + dy * start, to.x - dx * end, to.y - dy * end]
 }

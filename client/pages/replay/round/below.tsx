@@ -11,10 +11,10 @@ import type { Page } from './use-page.ts'
 
 /** Below the picture: the branch that is open, or the facts of the round, or what else could have happened. */
 export function Below({ page, states, name }: { page: Page; states: Cursor; name: string }) {
-  const { round, cursor, branches, picked, below } = page,
-    { branch } = branches,
-    { nowMs, index, playing, seek, goTo } = cursor,
-    { replayed, scenario } = round
+  const { round, cursor, branches, picked, below } = page
+  const { branch } = branches
+  const { nowMs, index, playing, seek, goTo } = cursor
+  const { replayed, scenario } = round
   if (branch !== null)
     return (
       <BranchPanel

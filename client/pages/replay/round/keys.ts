@@ -55,8 +55,8 @@ function taken(event: KeyboardEvent, clicked: boolean): boolean {
  * page has nothing to do with one.
  */
 function handedOn(event: KeyboardEvent): boolean {
-  const isIts = /^[+=\-_lLtT/]$/.test(latinKey(event)) || (event.shiftKey && event.key.startsWith('Arrow')),
-    plot = document.querySelector('.diagram-plot')
+  const isIts = /^[+=\-_lLtT/]$/.test(latinKey(event)) || (event.shiftKey && event.key.startsWith('Arrow'))
+  const plot = document.querySelector('.diagram-plot')
   const isInside = event.target instanceof Element && event.target.closest('.diagram') !== null
   if (isInside) return isIts || event.key === '0' || event.key === '9'
   if (!isIts || plot === null) return false

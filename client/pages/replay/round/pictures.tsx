@@ -32,9 +32,9 @@ export function TruthSeen({ page, seen }: { page: Page; seen: Seen }) {
 
 /** The large picture: the round beside another history, or one of its views. */
 export function Pictures({ page, seen }: { page: Page; seen: Seen }) {
-  const { round, cursor, theme, view, wall } = page,
-    { branch } = page.branches,
-    { looker } = seen
+  const { round, cursor, theme, view, wall } = page
+  const { branch } = page.branches
+  const { looker } = seen
   if (branch !== null)
     return (
       <div class="replay-stage is-two">

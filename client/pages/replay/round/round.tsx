@@ -33,16 +33,16 @@ export function RoundPage({
   name: string
   onFile: (file: File) => void
 }) {
-  const page = usePage(round),
-    seen = useSeen(page),
-    about = useAbout(id),
-    [sheet, setSheet] = useState<SheetName | null>(null)
+  const page = usePage(round)
+  const seen = useSeen(page)
+  const about = useAbout(id)
+  const [sheet, setSheet] = useState<SheetName | null>(null)
   // Two cursors over the state: the stage's runs ahead of the words', and neither must drag the other back.
   const wordsCursor = useMemo(() => cursorOf(round.replayed), [round])
-  const { cursor, branches, picked, view, wall } = page,
-    { nowMs, index, seek, goTo } = cursor,
-    { branch } = branches,
-    warned = warnings(round.replayed)
+  const { cursor, branches, picked, view, wall } = page
+  const { nowMs, index, seek, goTo } = cursor
+  const { branch } = branches
+  const warned = warnings(round.replayed)
   return (
     <div class={`replay ${branch === null && view === 'eyes' ? 'is-eyes' : ''} ${wall ? 'is-wall' : ''}`}>
       <RoundTop page={page} id={id} onSheet={setSheet} onFile={onFile} />

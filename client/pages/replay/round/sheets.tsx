@@ -28,8 +28,8 @@ export interface SheetsProps {
 
 /** The sheets of the page: one that was asked for, and the one in which a branch is put together. */
 export function Sheets({ page, open, id, about, text, name, onClose }: SheetsProps) {
-  const { round, moments, branches, picked, cursor } = page,
-    { header } = round.replayed.recording
+  const { round, moments, branches, picked, cursor } = page
+  const { header } = round.replayed.recording
   const file = useMemo(() => (open === 'share' || open === 'save' ? moments.inFile(text) : text), [open, text])
   return (
     <>

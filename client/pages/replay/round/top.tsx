@@ -19,8 +19,8 @@ export interface RoundTopProps {
 
 /** Which round this is and whether it replays as it was, whom to look at, and the tools. */
 export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
-  const { replayed, scenario } = page.round,
-    { header } = replayed.recording
+  const { replayed, scenario } = page.round
+  const { header } = replayed.recording
   return (
     <TopBar
       left={

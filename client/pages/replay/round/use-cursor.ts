@@ -26,18 +26,18 @@ export interface PageCursor {
 }
 
 export function useCursor(round: Round, picked: NodeId | null): PageCursor {
-  const { facts } = round.replayed,
-    play = useMemo(() => player(round.endMs), [round]),
-    playing = play.playing.value
-  const [nowMs, setNowMs] = useState<SimMs>(0),
-    [pinned, setPinned] = useState<{ index: FactNo; atMs: SimMs } | null>(null)
+  const { facts } = round.replayed
+  const play = useMemo(() => player(round.endMs), [round])
+  const playing = play.playing.value
+  const [nowMs, setNowMs] = useState<SimMs>(0)
+  const [pinned, setPinned] = useState<{ index: FactNo; atMs: SimMs } | null>(null)
   const index = pinned !== null && pinned.atMs === nowMs ? pinned.index : factIndexAt(facts, nowMs)
 
   useEffect(() => {
     if (!playing) return
     const timer = setInterval(() => {
-      const now = performance.now(),
-        ms = play.at(now)
+      const now = performance.now()
+      const ms = play.at(now)
       setNowMs(ms)
       if (ms >= round.endMs) play.pause(now)
     }, wordsEveryMs)

@@ -40,10 +40,10 @@ const storage: Keeping = {
 /** Bookmarks of the recording and of this browser, which keeps its own by the round's digest. */
 export function useMoments({ replayed }: Round): MomentsHeld {
   const { digest, recording } = replayed
-  const recorded = useMemo(() => recordedBookmarks(recording), [recording]),
-    asked = useMemo(() => askedIn(recording), [recording])
-  const [own, setOwn] = useState<readonly Bookmark[]>(() => keptBookmarks(digest, storage)),
-    [said, setSaid] = useState('')
+  const recorded = useMemo(() => recordedBookmarks(recording), [recording])
+  const asked = useMemo(() => askedIn(recording), [recording])
+  const [own, setOwn] = useState<readonly Bookmark[]>(() => keptBookmarks(digest, storage))
+  const [said, setSaid] = useState('')
   const keep = (marks: readonly Bookmark[] | null): void => {
     if (marks === null) return setSaid(texts.full)
     setOwn(marks)

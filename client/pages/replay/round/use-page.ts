@@ -15,20 +15,20 @@ import { useWall } from './wall.tsx'
 export type Page = ReturnType<typeof usePage>
 
 export function usePage(round: Round) {
-  const { replayed, breaches } = round,
-    { header } = replayed.recording
-  const [picked, setPicked] = useState<NodeId | null>(null),
-    cursor = useCursor(round, picked),
-    { nowMs, index, seek, goTo } = cursor
-  const [walk, setWalk] = useState<number | null>(() => byWorst(round)[0] ?? null),
-    chosen = walk === null ? null : (breaches[walk] ?? null)
-  const [below, setBelow] = useState<'facts' | 'whatIf'>('facts'),
-    [view, setView] = useState<View>(location.hash === '#above' ? 'stage' : 'diagram'),
-    [wall, toggleWall] = useWall()
+  const { replayed, breaches } = round
+  const { header } = replayed.recording
+  const [picked, setPicked] = useState<NodeId | null>(null)
+  const cursor = useCursor(round, picked)
+  const { nowMs, index, seek, goTo } = cursor
+  const [walk, setWalk] = useState<number | null>(() => byWorst(round)[0] ?? null)
+  const chosen = walk === null ? null : (breaches[walk] ?? null)
+  const [below, setBelow] = useState<'facts' | 'whatIf'>('facts')
+  const [view, setView] = useState<View>(location.hash === '#above' ? 'stage' : 'diagram')
+  const [wall, toggleWall] = useWall()
   // What another version recorded cannot be played on as it would have gone.
   const canFork = !replayed.fromCache && replayed.version === 'same'
-  const branches = useBranches(round, cursor, picked, canFork && below === 'whatIf'),
-    { branch, setBranch } = branches
+  const branches = useBranches(round, cursor, picked, canFork && below === 'whatIf')
+  const { branch, setBranch } = branches
   const moments = useMoments(round)
 
   const choose = (breach: number): void => {

@@ -13,25 +13,25 @@ import type { Page } from './use-page.ts'
 export type Seen = ReturnType<typeof useSeen>
 
 export function useSeen({ round, cursor: { player, playing, index }, branches: { branch }, picked, view }: Page) {
-  const { facts, recording } = round.replayed,
-    { header } = recording
-  const students = useRef<readonly boolean[]>([]),
-    /** Of the scene that was drawn last. */
-    badges = useSignal<readonly Badge[]>([])
+  const { facts, recording } = round.replayed
+  const { header } = recording
+  const students = useRef<readonly boolean[]>([])
+  /** Of the scene that was drawn last. */
+  const badges = useSignal<readonly Badge[]>([])
   const look = useMemo(
     (): Look => ({ selected: picked, still: !playing, students: seat => students.current[seat] ?? false }),
     [picked, playing],
   )
   const scene = (): StageScene => {
-    const ms = player.at(performance.now()),
-      state = round.cursor.at(ms)
+    const ms = player.at(performance.now())
+    const state = round.cursor.at(ms)
     students.current = state.students
     badges.value = state.badges
     return round.above.sceneAt(ms, state.badges, look)
   }
   const otherScene = (): StageScene => {
-    const ms = player.at(performance.now()),
-      one = branch?.round ?? round
+    const ms = player.at(performance.now())
+    const one = branch?.round ?? round
     return one.above.sceneAt(ms, one.cursor.at(ms).badges, look)
   }
   const knowledge = useMemo(() => new Knowledge(facts, header.nodes), [round])

@@ -64,9 +64,9 @@ export function useWall(): [boolean, () => void] {
 
 /** The last row: what happens at the cursor, where no list below the stage says so, and the keys that work. */
 export function WallCaption({ round, index, below }: { round: Round; index: FactNo; below: keyof typeof KEYS }) {
-  const fact = round.replayed.facts[index],
-    nodes = Math.min(9, round.replayed.recording.header.nodes.length),
-    keys: KeyList = KEYS[below]
+  const fact = round.replayed.facts[index]
+  const nodes = Math.min(9, round.replayed.recording.header.nodes.length)
+  const keys: KeyList = KEYS[below]
   return (
     <footer class="wall-caption">
       {below === 'facts' && (

@@ -6,13 +6,13 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 
 const texts = all.scrub
-const COLUMN_PX = 5,
-  BARS_PX = 14
+const COLUMN_PX = 5
+const BARS_PX = 14
 
 /** How much happened when, as bars: a path for an SVG that is as wide as told and `BARS_PX` high. */
 function barsOf(bars: readonly number[], widthPx: number): string {
-  const most = Math.max(1, ...bars),
-    step = widthPx / Math.max(1, bars.length)
+  const most = Math.max(1, ...bars)
+  const step = widthPx / Math.max(1, bars.length)
   return bars
     .map((count, at) =>
       count === 0
@@ -24,8 +24,8 @@ function barsOf(bars: readonly number[], widthPx: number): string {
 
 /** Bars at the foot of a line of time. */
 export function Activity({ round, fromMs, toMs }: { round: Round; fromMs: SimMs; toMs: SimMs }) {
-  const place = useRef<HTMLDivElement>(null),
-    { width } = useSize(place)
+  const place = useRef<HTMLDivElement>(null)
+  const { width } = useSize(place)
   const path = useMemo(
     () => barsOf(activityOf(round.replayed.facts, fromMs, toMs, Math.max(1, Math.floor(width / COLUMN_PX))), width),
     [round, fromMs, toMs, width],
@@ -56,8 +56,8 @@ export function Overview({
   marks: readonly SimMs[]
   onSeek: (ms: SimMs) => void
 }) {
-  const place = useRef<HTMLDivElement>(null),
-    { endMs } = round
+  const place = useRef<HTMLDivElement>(null)
+  const { endMs } = round
   const percent = (ms: SimMs): string => `${Math.max(0, Math.min(1, ms / Math.max(1, endMs))) * 100}%`
   const seek = (event: PointerEvent): void => {
     const box = place.current?.getBoundingClientRect()

@@ -49,12 +49,12 @@ export function Scrub({
   partsMs,
   onMoments,
 }: ScrubProps) {
-  const playing = player.playing.value,
-    speed = player.speed.value
+  const playing = player.playing.value
+  const speed = player.speed.value
   const faster = (): void =>
     player.setSpeed(PLAYER_SPEEDS[(PLAYER_SPEEDS.indexOf(speed) + 1) % PLAYER_SPEEDS.length] ?? 1, performance.now())
-  const isLong = round.endMs > LONG_MS,
-    part = isLong ? partAt(nowMs, round.endMs) : { fromMs: 0, toMs: round.endMs }
+  const isLong = round.endMs > LONG_MS
+  const part = isLong ? partAt(nowMs, round.endMs) : { fromMs: 0, toMs: round.endMs }
   const marks = [
     ...moments.bookmarks.map(mark => ({
       key: `mark ${mark.own} ${mark.atMs}`,

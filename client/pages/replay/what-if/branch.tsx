@@ -46,13 +46,13 @@ export function BranchPanel({
   onParting,
   onClose,
 }: BranchPanelProps) {
-  const { facts } = branch.round.replayed,
-    parts = branch.firstDifference
-  const { scenario } = round,
-    { fork } = branch
+  const { facts } = branch.round.replayed
+  const parts = branch.firstDifference
+  const { scenario } = round
+  const { fork } = branch
   // Of the facts of one moment the other list stands on the one in which the histories part.
-  const its = parts?.its ?? -1,
-    itsIndex = facts[its]?.atMs === nowMs ? its : factIndexAt(facts, nowMs)
+  const its = parts?.its ?? -1
+  const itsIndex = facts[its]?.atMs === nowMs ? its : factIndexAt(facts, nowMs)
   return (
     <div class={fork === null ? 'replay-branch is-compared' : 'replay-branch'}>
       <FactList

@@ -20,8 +20,8 @@ export interface CompareProps {
 
 /** Chooses another cluster's round to stand beside this one: of the same class, or a file of this computer. */
 export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
-  const [said, setSaid] = useState(''),
-    running = useRef(new AbortController())
+  const [said, setSaid] = useState('')
+  const running = useRef(new AbortController())
   useEffect(() => () => running.current.abort(), [])
   const take = (loading: Loading): void => {
     if (loading.state !== 'ready') return setSaid(loading.state === 'idle' ? '' : loading.words)

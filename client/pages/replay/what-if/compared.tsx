@@ -23,9 +23,9 @@ export interface ComparedProps {
 
 /** Two clusters in figures and breaches, beside what happened in each: where they part, and how each fared. */
 export function Compared({ round, branch, onSeek, onParting, onClose }: ComparedProps) {
-  const names = namesOf(round, branch.round),
-    parts = branch.firstDifference,
-    { decision } = branch
+  const names = namesOf(round, branch.round)
+  const parts = branch.firstDifference
+  const { decision } = branch
   return (
     <section class="compared" aria-label={texts.both(...names)}>
       <h2>{texts.both(...names)}</h2>

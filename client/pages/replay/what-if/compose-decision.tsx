@@ -32,8 +32,8 @@ export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProp
   return (
     <ul class="compose-decisions">
       {decisions.map(decision => {
-        const open = decision.open.map(one => ({ one, key: `${decision.input} ${one.action.kind}` })),
-          asked = open.find(({ key }) => key === asking)
+        const open = decision.open.map(one => ({ one, key: `${decision.input} ${one.action.kind}` }))
+        const asked = open.find(({ key }) => key === asking)
         return (
           <li key={decision.input}>
             <p>
@@ -88,10 +88,10 @@ function ValuesForm({
   open: OpenAction
   onAdd: (part: Alternative) => void
 }) {
-  const [values, setValues] = useState<Values>(open.values),
-    refusalOf = useMemo(() => refuserAt(round, decision.input), [round, decision.input])
-  const refusal = refusalOf({ ...open.action, ...values }),
-    peers = round.replayed.recording.header.nodes.filter(one => one !== decision.node)
+  const [values, setValues] = useState<Values>(open.values)
+  const refusalOf = useMemo(() => refuserAt(round, decision.input), [round, decision.input])
+  const refusal = refusalOf({ ...open.action, ...values })
+  const peers = round.replayed.recording.header.nodes.filter(one => one !== decision.node)
   const input = ({ name, field }: Asked) => {
     const set = (value: Values[string]): void => setValues({ ...values, [name]: value })
     switch (field.type) {
@@ -114,11 +114,11 @@ function ValuesForm({
         )
       case 'peer':
       case 'choice': {
-        const label = field.type === 'peer' ? play.toWhom : field.label,
-          options =
-            field.type === 'peer'
-              ? peers.map(value => ({ value, label: value }))
-              : field.options.map(value => ({ value, label: field.names?.[value] ?? value }))
+        const label = field.type === 'peer' ? play.toWhom : field.label
+        const options =
+          field.type === 'peer'
+            ? peers.map(value => ({ value, label: value }))
+            : field.options.map(value => ({ value, label: field.names?.[value] ?? value }))
         return (
           <div key={name} class="compose-value">
             <span>{label}</span>

@@ -42,8 +42,8 @@ export interface ComposeProps {
 
 /** Puts a what-if together: faults, players and decisions that are otherwise from the cursor on. */
 export function Compose({ round, atMs, node, decisions, onDone, onClose }: ComposeProps) {
-  const [parts, setParts] = useState<readonly Alternative[]>([]),
-    [kind, setKind] = useState<'fault' | 'without' | 'player' | 'decision'>('fault')
+  const [parts, setParts] = useState<readonly Alternative[]>([])
+  const [kind, setKind] = useState<'fault' | 'without' | 'player' | 'decision'>('fault')
   const add = (part: Alternative): void => setParts(now => withPart(now, part))
   return (
     <Sheet title={texts.title(clockText(atMs))} closeWords={texts.close} onClose={onClose}>
@@ -106,20 +106,20 @@ function FaultPart({
   atMs,
   onAdd,
 }: Pick<ComposeProps, 'round' | 'atMs'> & { onAdd: (part: Alternative) => void }) {
-  const { nodes } = round.replayed.recording.header,
-    leader = useMemo(() => leaderAt(round, atMs), [round, atMs]),
-    offered = grouped(
-      Object.entries(faults).filter(([, fault]) => neverAllowed(fault, round.scenario) === null),
-      ([, fault]) => fault,
-    )
-  const [type, setType] = useState('partition'),
-    fault = faults[type] ?? offered[0]?.entries[0]?.[1]
-  const [values, setValues] = useState<FormValues>(fault === undefined ? {} : usualValues(fault)),
-    [wantedMs, setWantedMs] = useState<number | null>(USUAL_MS)
+  const { nodes } = round.replayed.recording.header
+  const leader = useMemo(() => leaderAt(round, atMs), [round, atMs])
+  const offered = grouped(
+    Object.entries(faults).filter(([, fault]) => neverAllowed(fault, round.scenario) === null),
+    ([, fault]) => fault,
+  )
+  const [type, setType] = useState('partition')
+  const fault = faults[type] ?? offered[0]?.entries[0]?.[1]
+  const [values, setValues] = useState<FormValues>(fault === undefined ? {} : usualValues(fault))
+  const [wantedMs, setWantedMs] = useState<number | null>(USUAL_MS)
   if (fault === undefined) return null
-  const params = paramsFor(fault, values, castOf(nodes, leader, 0)),
-    preview = previewOf(fault, params, nodes, round.scenario),
-    lastsMs = durationFor(fault, wantedMs)
+  const params = paramsFor(fault, values, castOf(nodes, leader, 0))
+  const preview = previewOf(fault, params, nodes, round.scenario)
+  const lastsMs = durationFor(fault, wantedMs)
   const choose = (next: string): void => {
     setType(next)
     const chosen = faults[next]
@@ -197,8 +197,8 @@ function WithoutPart({
   parts: readonly Alternative[]
   onParts: (parts: readonly Alternative[]) => void
 }) {
-  const recorded = useMemo(() => faultsFrom(round, atMs), [round, atMs]),
-    gone = goneIn(parts)
+  const recorded = useMemo(() => faultsFrom(round, atMs), [round, atMs])
+  const gone = goneIn(parts)
   if (recorded.length === 0) return <p class="quiet">{texts.noFault}</p>
   const take = (isGone: (no: InputNo) => boolean): void =>
     onParts(withoutFaults(parts, recorded, new Set(recorded.flatMap(({ no }) => (isGone(no) ? [no] : [])))))
@@ -230,10 +230,10 @@ function WithoutPart({
 }
 
 function PlayerPart({ round, onAdd }: { round: Round; onAdd: (part: Alternative) => void }) {
-  const { nodes } = round.replayed.recording.header,
-    { misconceptions } = round.scenario
-  const [node, setNode] = useState<NodeId>(nodes[0] ?? ''),
-    [belief, setBelief] = useState('')
+  const { nodes } = round.replayed.recording.header
+  const { misconceptions } = round.scenario
+  const [node, setNode] = useState<NodeId>(nodes[0] ?? '')
+  const [belief, setBelief] = useState('')
   return (
     <form
       class="compose-form"

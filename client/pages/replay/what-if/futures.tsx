@@ -6,11 +6,11 @@ import { texts as all } from '../../../texts/replay.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
-const leftPx = 30,
-  rightPx = 12,
-  topPx = 8,
-  bottomPx = 20,
-  dotPx = 5
+const leftPx = 30
+const rightPx = 12
+const topPx = 8
+const bottomPx = 20
+const dotPx = 5
 
 export interface FutureCurveProps {
   points: readonly { atMs: SimMs; percent: number }[]
@@ -22,13 +22,13 @@ export interface FutureCurveProps {
 
 /** The share of futures that break, over the fork time. A press goes to that time. */
 export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: FutureCurveProps) {
-  const place = useRef<HTMLDivElement>(null),
-    { width, height } = useSize(place)
-  const x = (ms: SimMs): number => leftPx + (ms / Math.max(1, endMs)) * (width - leftPx - rightPx),
-    y = (percent: number): number => topPx + (1 - percent / 100) * (height - topPx - bottomPx)
-  const first = points[0],
-    last = points.at(-1),
-    near = points.findLast(({ atMs }) => atMs <= nowMs) ?? first
+  const place = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(place)
+  const x = (ms: SimMs): number => leftPx + (ms / Math.max(1, endMs)) * (width - leftPx - rightPx)
+  const y = (percent: number): number => topPx + (1 - percent / 100) * (height - topPx - bottomPx)
+  const first = points[0]
+  const last = points.at(-1)
+  const near = points.findLast(({ atMs }) => atMs <= nowMs) ?? first
   const press = (event: PointerEvent): void => {
     const box = place.current?.getBoundingClientRect()
     if (box !== undefined)

@@ -43,11 +43,11 @@ export function useBranches(
   picked: NodeId | null,
   isAsked: boolean,
 ): Branches {
-  const [branch, setBranch] = useState<Beside | null>(null),
-    [making, setMaking] = useState<AbortController | null>(null)
-  const [own, setOwn] = useState<readonly Alternative[]>([]),
-    [composing, setComposing] = useState<SimMs | null>(null),
-    [wish, setWish] = useState<{ key: string } | null>(null)
+  const [branch, setBranch] = useState<Beside | null>(null)
+  const [making, setMaking] = useState<AbortController | null>(null)
+  const [own, setOwn] = useState<readonly Alternative[]>([])
+  const [composing, setComposing] = useState<SimMs | null>(null)
+  const [wish, setWish] = useState<{ key: string } | null>(null)
   // A cursor of its own: looking at a decision must not drag the others there.
   const asideCursor = useMemo(() => cursorOf(round.replayed), [round])
   const selfAt: SelfAt = (ms, seat) => asideCursor.at(ms).selves[seat] ?? null

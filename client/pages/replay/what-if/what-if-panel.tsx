@@ -13,9 +13,9 @@ import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
 /** The cursor is dragged: futures are asked for when it has stood still for so long. */
-const STILL_MS = 40,
-  /** Where two histories part is reckoned on the page itself: once the hand rests. */
-  REST_MS = 400
+const STILL_MS = 40
+/** Where two histories part is reckoned on the page itself: once the hand rests. */
+const REST_MS = 400
 /** No claim is called so. */
 const ANY = ''
 
@@ -62,8 +62,8 @@ export function WhatIfPanel({
   useEffect(() => () => whatIf.end(), [whatIf])
   const chosen = alternatives.find(one => one.key === key) ?? alternatives[0]
   choice.current = chosen ?? null
-  const atMs = Math.round(nowMs),
-    asked = alternatives.map(one => one.key).join()
+  const atMs = Math.round(nowMs)
+  const asked = alternatives.map(one => one.key).join()
   useEffect(() => {
     if (playing) return
     const timer = setTimeout(() => whatIf.look(atMs, alternatives, chosen?.key ?? ''), STILL_MS)
@@ -75,19 +75,19 @@ export function WhatIfPanel({
   // It follows the walk until somebody asks about another claim.
   const [claim, setClaim] = useState(walked)
   useEffect(() => setClaim(walked), [walked])
-  const shares = whatIf.shares.value,
-    own = chosen === undefined ? undefined : shares.get(chosen.key),
-    done = whatIf.done.value,
-    stopped = whatIf.stopped.value,
-    curve = whatIf.curve.value
-  const asPlayed = alternatives.find(one => one.key === AS_PLAYED),
-    before = shares.get(AS_PLAYED),
-    isOther = chosen !== undefined && asPlayed !== undefined && chosen !== asPlayed,
-    // Few futures differ by luck alone.
-    [most] =
-      isOther && own !== undefined && before !== undefined && Math.min(own.of, before.of) >= FIRST_FUTURES
-        ? claimsDiffer(before, own)
-        : []
+  const shares = whatIf.shares.value
+  const own = chosen === undefined ? undefined : shares.get(chosen.key)
+  const done = whatIf.done.value
+  const stopped = whatIf.stopped.value
+  const curve = whatIf.curve.value
+  const asPlayed = alternatives.find(one => one.key === AS_PLAYED)
+  const before = shares.get(AS_PLAYED)
+  const isOther = chosen !== undefined && asPlayed !== undefined && chosen !== asPlayed
+  // Few futures differ by luck alone.
+  const [most] =
+    isOther && own !== undefined && before !== undefined && Math.min(own.of, before.of) >= FIRST_FUTURES
+      ? claimsDiffer(before, own)
+      : []
   const [partsMs, setPartsMs] = useState<SimMs | null>(null)
   useEffect(() => {
     setPartsMs(null)
@@ -95,16 +95,16 @@ export function WhatIfPanel({
     const timer = setTimeout(() => setPartsMs(partingMs(round, asPlayed, chosen, atMs)), REST_MS)
     return () => clearTimeout(timer)
   }, [round, atMs, playing, chosen?.key])
-  const seen = claimsIn([...shares.values(), ...curve.map(point => point.shares)]),
-    claims = Object.keys(round.scenario.claims).filter(one => one === claim || seen.has(one))
+  const seen = claimsIn([...shares.values(), ...curve.map(point => point.shares)])
+  const claims = Object.keys(round.scenario.claims).filter(one => one === claim || seen.has(one))
   return (
     <section class="what-if" aria-label={texts.head(clockText(nowMs))}>
       <div class="what-if-choose">
         <h3>{texts.head(clockText(nowMs))}</h3>
         <div role="radiogroup" aria-label={texts.head(clockText(nowMs))}>
           {alternatives.map(one => {
-            const share = shares.get(one.key),
-              percent = share === undefined ? null : percentOf(share, claim)
+            const share = shares.get(one.key)
+            const percent = share === undefined ? null : percentOf(share, claim)
             return (
               <label key={one.key} class={one === chosen ? 'is-chosen' : ''}>
                 <input type="radio" name="what-if" checked={one === chosen} onChange={() => setKey(one.key)} />

@@ -209,8 +209,8 @@ export function reportLines(report: FileReport, title: string): string[] {
 
 /** E.g. `null, 4 or 2`. */
 function statesWords(states: readonly Json[]): string {
-  const told = states.slice(0, STATES_PRINTED_MAX).map(valueWords),
-    more = states.length - told.length
+  const told = states.slice(0, STATES_PRINTED_MAX).map(valueWords)
+  const more = states.length - told.length
   if (told.length === 1 && more === 0) return told.join('')
   return `${told.slice(0, -1).join(', ')}${more > 0 ? `, ${told.at(-1)}, or one of ${more} more, which --json lists` : ` or ${told.at(-1)}`}`
 }

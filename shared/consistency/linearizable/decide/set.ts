@@ -18,8 +18,8 @@ export function setConflict(operations: readonly Operation[], init: Json): reado
   const reads = byCall
     .filter(({ f, status, result }) => f === 'read' && status === 'ok' && result !== undefined)
     .sort((a, b) => sizeOf(a.result) - sizeOf(b.result))
-  const adds = byCall.filter(({ f }) => f === 'add'),
-    addsOf = grouped(adds, ({ arg }) => identityOf(arg))
+  const adds = byCall.filter(({ f }) => f === 'add')
+  const addsOf = grouped(adds, ({ arg }) => identityOf(arg))
 
   let previous: Operation | undefined
   /** Of the reads so far, the one whose earliest moment is the latest. */
@@ -27,8 +27,8 @@ export function setConflict(operations: readonly Operation[], init: Json): reado
   /** The conflict, if one of those that stand after all reads so far was over too soon for that. */
   const overTooSoon = (later: readonly Operation[]): readonly Operation[] | null => {
     if (latest === undefined) return null
-    const { read, moment } = latest,
-      early = later.find(({ ret }) => ret !== null && ret < moment)
+    const { read, moment } = latest
+    const early = later.find(({ ret }) => ret !== null && ret < moment)
     return early === undefined ? null : [early, read]
   }
 

@@ -18,15 +18,15 @@ interface Stay {
 }
 
 function itemsOf(operations: readonly Operation[], init: readonly Json[]): Item[] {
-  const atStart = grouped(init, identityOf),
-    enqueues = grouped(
-      operations.filter(({ f }) => f === 'enqueue'),
-      ({ arg }) => identityOf(arg),
-    ),
-    dequeues = grouped(
-      operations.filter(({ status, result = null }) => status === 'ok' && result !== null),
-      ({ result }) => identityOf(result),
-    )
+  const atStart = grouped(init, identityOf)
+  const enqueues = grouped(
+    operations.filter(({ f }) => f === 'enqueue'),
+    ({ arg }) => identityOf(arg),
+  )
+  const dequeues = grouped(
+    operations.filter(({ status, result = null }) => status === 'ok' && result !== null),
+    ({ result }) => identityOf(result),
+  )
   return [...new Set([...atStart.keys(), ...enqueues.keys(), ...dequeues.keys()])].map(item => ({
     atStart: atStart.get(item)?.length ?? 0,
     enqueues: enqueues.get(item) ?? [],
@@ -59,8 +59,8 @@ function staysOf(items: readonly Item[], unanswered: readonly Operation[]): Stay
 
 /** The first of the operations, which come in the order of their calls, that lies wholly within stays. */
 function firstCovered(operations: readonly Operation[], stays: readonly Stay[]): Operation | undefined {
-  let next = 0,
-    emptyAt = -Infinity
+  let next = 0
+  let emptyAt = -Infinity
   return operations.find(({ call, ret }) => {
     emptyAt = Math.max(emptyAt, call)
     for (; next < stays.length && stays[next]!.begin < emptyAt; next++) emptyAt = Math.max(emptyAt, stays[next]!.end)
@@ -81,20 +81,20 @@ export function queueConflict(
   operations: readonly Operation[],
   init: readonly Json[],
 ): readonly Operation[] | null | 'unknown' {
-  const byCall = operations.filter(({ status }) => status !== 'fail').sort((a, b) => a.call - b.call),
-    items = itemsOf(byCall, init),
-    overdrawn = items.find(isOverdrawn)
+  const byCall = operations.filter(({ status }) => status !== 'fail').sort((a, b) => a.call - b.call)
+  const items = itemsOf(byCall, init)
+  const overdrawn = items.find(isOverdrawn)
   if (overdrawn !== undefined) return [...overdrawn.enqueues, ...overdrawn.dequeues]
 
-  const dequeues = byCall.filter(({ f }) => f === 'dequeue'),
-    empties = dequeues.filter(({ result }) => result === null)
+  const dequeues = byCall.filter(({ f }) => f === 'dequeue')
+  const empties = dequeues.filter(({ result }) => result === null)
   if (dequeues.some(({ status, result }) => (status === 'ok') === (result === undefined))) return 'unknown'
   if (empties.length === 0) return null
   if (items.some(({ atStart, enqueues }) => atStart + enqueues.length > 1)) return 'unknown'
 
-  const unanswered = dequeues.filter(({ status }) => status === 'info'),
-    stays = staysOf(items, unanswered),
-    empty = firstCovered(empties, stays)
+  const unanswered = dequeues.filter(({ status }) => status === 'info')
+  const stays = staysOf(items, unanswered)
+  const empty = firstCovered(empties, stays)
   if (empty === undefined) return null
   const cameAndWent = ({ end, operations: own }: Stay): boolean => own.length === 2 && end < empty.call
   const waiting = stays.filter(stay => stay.begin < empty.ret! && !cameAndWent(stay))

@@ -136,8 +136,8 @@ export function find(shape: string, type: string, scene: Scene): Telling | null 
  * A sort of break is looked for among up to so many operations; that takes cubic time at worst, or quadratic for texts
  * and counts. Of a set only the answered ones count: the others take linear time.
  */
-const NAMED_MAX = 100,
-  NAMED_MAX_OF: { readonly [type: string]: number } = { kv: 1_000, counter: 1_000 }
+const NAMED_MAX = 100
+const NAMED_MAX_OF: { readonly [type: string]: number } = { kv: 1_000, counter: 1_000 }
 
 function namesOf(type: string, scene: Scene): readonly string[] {
   const { length } = type === 'set' ? answered(scene) : scene.operations
@@ -181,8 +181,8 @@ export function explain(type: string, scene: Scene, words: Words = plainWords): 
     const telling = find(shape, type, scene)
     if (telling !== null) return { shape, sentence: telling.sentence(words), cast: telling.cast }
   }
-  const { operations } = scene,
-    told = operations.slice(0, LISTED_MAX)
+  const { operations } = scene
+  const told = operations.slice(0, LISTED_MAX)
   const more = operations.length - told.length
   const list = told.map(one => `${didWords(one, words)}${overWords(one)}`).join('; ')
   return {

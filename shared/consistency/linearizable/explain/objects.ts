@@ -15,8 +15,8 @@ import type { Words } from './words.ts'
 function twice(f: 'acquire' | 'release', done: string, missing: string): Shape {
   return {
     find(scene) {
-      const same = answered(scene).filter(one => one.f === f),
-        others = scene.operations.filter(one => one.f !== f)
+      const same = answered(scene).filter(one => one.f === f)
+      const others = scene.operations.filter(one => one.f !== f)
       return firstOf(same, one =>
         firstOf(same, other => {
           if (one.call >= other.call) return null
@@ -79,9 +79,9 @@ interface Crowd {
 
 /** The fewest that are too many. Cubic. */
 function fewestTooMany(scene: Scene, f: 'acquire' | 'release'): Crowd | null {
-  const done = answered(scene).filter(one => one.f === f),
-    ended = done.toSorted((a, b) => a.ret! - b.ret!),
-    others = scene.operations.filter(one => one.f !== f)
+  const done = answered(scene).filter(one => one.f === f)
+  const ended = done.toSorted((a, b) => a.ret! - b.ret!)
+  const others = scene.operations.filter(one => one.f !== f)
   // None of the other sort is needed before the first, unless the lock was not so at the start.
   const needsFirst = scene.from.every(state => state === (f === 'acquire'))
   let best: Crowd | null = null
@@ -110,8 +110,8 @@ export const tooOften = (...deeds: readonly ('acquire' | 'release')[]): Shape =>
     return firstOf(deeds, f => {
       const crowd = fewestTooMany(scene, f)
       if (crowd === null) return null
-      const { many, back, fromStart } = crowd,
-        other = f === 'acquire' ? 'released' : 'acquired'
+      const { many, back, fromStart } = crowd
+      const other = f === 'acquire' ? 'released' : 'acquired'
       return {
         cast: [...many, ...back],
         sentence: words =>
@@ -218,8 +218,8 @@ interface LeftOver {
 function leftOver(scene: Scene, one: Operation, put: readonly Operation[]): LeftOver | null {
   const others = scene.operations.filter(other => other !== one && other.f === 'dequeue' && !scene.before(one, other))
   // Of these nobody knows what they took.
-  const takers = others.filter(({ result }) => result === undefined),
-    left: Operation[] = []
+  const takers = others.filter(({ result }) => result === undefined)
+  const left: Operation[] = []
   for (const [, alike] of grouped(put, ({ arg }) => JSON.stringify(arg))) {
     const taking = others.filter(({ result }) => sameJson(result, alike[0]!.arg))
     if (taking.length >= alike.length) continue
@@ -266,9 +266,9 @@ export const itemFromThinAir: Shape = {
 export const itemBeforeEnqueue: Shape = {
   find(scene) {
     return firstOf(dequeues(scene), one => {
-      const value = one.result!,
-        all = value === null ? [] : enqueues(scene, value),
-        first = all[0]
+      const value = one.result!
+      const all = value === null ? [] : enqueues(scene, value)
+      const first = all[0]
       return first === undefined || waiting(scene, value) > 0 || !all.every(other => scene.before(one, other))
         ? null
         : {
@@ -287,8 +287,8 @@ export const doubleDequeue: Shape = {
     return firstOf(dequeues(scene), ({ result }) => {
       const value = result!
       if (value === null) return null
-      const taking = dequeues(scene).filter(one => sameJson(one.result, value)),
-        came = enqueues(scene, value).length + waiting(scene, value)
+      const taking = dequeues(scene).filter(one => sameJson(one.result, value))
+      const came = enqueues(scene, value).length + waiting(scene, value)
       return taking.length <= came
         ? null
         : {

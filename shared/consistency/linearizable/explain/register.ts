@@ -31,8 +31,8 @@ const brought = new WeakMap<readonly Operation[], { values: Numbering; by: Opera
 function bringers({ operations }: Scene, value: Json): readonly Operation[] {
   let known = brought.get(operations)
   if (known === undefined) {
-    const values = new Numbering(),
-      by: Operation[][] = []
+    const values = new Numbering()
+    const by: Operation[][] = []
     for (const one of operations) {
       const left = leaves(one)
       if (left === undefined) continue
@@ -102,8 +102,8 @@ export const thinAir: Shape = {
 export const readBeforeWrite: Shape = {
   find(scene) {
     return firstOf(meetings(scene), ({ one, value }) => {
-      const all = bringers(scene, value),
-        first = all[0]
+      const all = bringers(scene, value)
+      const first = all[0]
       if (first === undefined || atStart(scene, value) || !all.every(bringer => scene.before(one, bringer))) return null
       return {
         cast: [one, first],
@@ -165,8 +165,8 @@ export const newOldInversion: Shape = {
           scene.before(bringer, earlier) ||
           (bringNewer.length > 0 && bringNewer.every(other => scene.before(bringer, other)))
         if (canCome(scene, value, [heldAfter(earlier)!], over, one)) return null
-        const older = lastWriter(scene, value, earlier),
-          olderStill = older !== null || bringNewer.length === 0 ? null : lastWriter(scene, value, ...bringNewer)
+        const older = lastWriter(scene, value, earlier)
+        const olderStill = older !== null || bringNewer.length === 0 ? null : lastWriter(scene, value, ...bringNewer)
         const ending = (words: Words): string =>
           older !== null
             ? `${valueWords(value)} had last been written before ${words.client(earlier.client)} asked, by ${words.client(older.client)}`
@@ -264,8 +264,8 @@ interface Turns {
 
 /** The turns of a value in which it comes most often. Quadratic. */
 function mostTurns(scene: Scene, value: Json): Turns | null {
-  const there = new Map<Operation, Turns>(),
-    gone = new Map<Operation, Turns>()
+  const there = new Map<Operation, Turns>()
+  const gone = new Map<Operation, Turns>()
   let most: Turns | null = null
   const better = (a: Turns | undefined, b: Turns): Turns => (a === undefined || b.came > a.came ? b : a)
   /** The best turns that end at one of the others, which comes before, and then go on to `one`. */
@@ -300,9 +300,9 @@ export const cameBack: Shape = {
     return firstOf(valuesMet(scene), value => {
       const turns = mostTurns(scene, value)
       if (turns === null) return null
-      const { came, chain } = turns,
-        first = chain[0]!,
-        last = chain.at(-1)!
+      const { came, chain } = turns
+      const first = chain[0]!
+      const last = chain.at(-1)!
       const fromStart = sameJson(found(first), value) || sameJson(heldAfter(first), value)
       // What was there may have come before the first of them; all other comings lie between.
       const sinceEver = fromStart && !atStart(scene, value)
@@ -332,8 +332,8 @@ export const casTwice: Shape = {
     return firstOf(valuesMet(scene), value => {
       const taking = certain(scene).filter(one => one.f === 'cas' && sameJson(found(one), value))
       // The first may find what was there before them all.
-      const start = atStart(scene, value),
-        came = bringers(scene, value).filter(one => !start || !taking.every(other => scene.before(one, other)))
+      const start = atStart(scene, value)
+      const came = bringers(scene, value).filter(one => !start || !taking.every(other => scene.before(one, other)))
       return taking.length <= came.length + (start ? 1 : 0)
         ? null
         : {
@@ -371,8 +371,8 @@ export const casRefused: Shape = {
           }
         }
         return firstOf(answered(scene), shows => {
-          const after = leaves(shows),
-            left = after === undefined ? found(shows) : after
+          const after = leaves(shows)
+          const left = after === undefined ? found(shows) : after
           if (
             left === undefined ||
             !sameJson(left, value) ||

@@ -129,8 +129,8 @@ export const setsDisagree: Shape = {
     const all = reads(scene)
     return firstOf(all, one =>
       firstOf(all, other => {
-        const here = onlyIn(one, other),
-          there = onlyIn(other, one)
+        const here = onlyIn(one, other)
+        const there = onlyIn(other, one)
         if (here === undefined || there === undefined) return null
         return {
           cast: [one, other],

@@ -6,8 +6,8 @@ import type { Operation } from '../../history.ts'
  * operations, each as often as needed. At most the text's length times the number of different lengths of appends.
  */
 function lengthsOnTheWay(text: string, operations: readonly Operation[], from: readonly Json[]): Uint8Array {
-  const pieces = new Set<string>(),
-    starts = from.map(String)
+  const pieces = new Set<string>()
+  const starts = from.map(String)
   for (const { f, arg } of operations) {
     if (f === 'append') pieces.add(arg as string)
     else if (f === 'put') starts.push(arg as string)

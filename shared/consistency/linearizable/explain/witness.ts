@@ -44,8 +44,8 @@ const RELAXED_MAX = 200
  * A witness of up to so many operations is told from the start of the history, if it can be; and it is looked for only
  * in histories of up to so many.
  */
-const PLAIN_MAX = 4,
-  PLAIN_HISTORY_MAX = 100
+const PLAIN_MAX = 4
+const PLAIN_HISTORY_MAX = 100
 
 /**
  * A small witness of a break and its sentence. If the history, up to where it breaks first, shows a break of a sort
@@ -103,8 +103,8 @@ export function witnessOf(subject: Subject): Witness {
   const end =
     before === inTime && subject.fromStart !== true ? cutOff(type, known.operations, from, breaks, rules) : null
   if (end === null) return whole ?? told(smallest(known))
-  const rest = sceneOf(end.operations, end.from),
-    short = toldByName(rest) ?? told(smallest(rest))
+  const rest = sceneOf(end.operations, end.from)
+  const short = toldByName(rest) ?? told(smallest(rest))
   return whole === null ? short : plainer(whole, short)
 }
 
@@ -121,9 +121,9 @@ function plainer(whole: Witness, end: Witness): Witness {
 
 /** A scene of a value out of thin air with those that began to write it later; null if nobody did. */
 function withLaterWrite({ type, model, operations, breaks }: Subject, scene: Scene): Scene | null {
-  const { from, before } = scene,
-    { idle } = rulesFor(type, model, before),
-    answered = scene.operations.filter(({ status }) => status === 'ok')
+  const { from, before } = scene
+  const { idle } = rulesFor(type, model, before)
+  const answered = scene.operations.filter(({ status }) => status === 'ok')
   const later = operations
     .filter(
       one =>
@@ -152,8 +152,8 @@ export function tell(
   scene: Scene,
   as: Explained = explain(type, scene, words),
 ): Witness {
-  const { shape, sentence, cast } = as,
-    { idle, helpful } = rulesFor(type, model, scene.before)
+  const { shape, sentence, cast } = as
+  const { idle, helpful } = rulesFor(type, model, scene.before)
   if (shape === 'no-order')
     return { operations: scene.operations, partition, from: scene.from, edges: [], shape, sentence }
   // What the sentence speaks of may be there though it explains nothing, such as a write that came too late.
@@ -166,8 +166,11 @@ export function tell(
   }
   const isSame = (some: readonly Operation[]): boolean =>
     find(shape, type, { ...scene, operations: some })?.sentence(words) === sentence
-  const isCast = new Set(cast),
-    few = [(one: Operation): boolean => !isCast.has(one), (one: Operation): boolean => !isCast.has(one) && idle(one)]
+  const isCast = new Set(cast)
+  const few = [
+    (one: Operation): boolean => !isCast.has(one),
+    (one: Operation): boolean => !isCast.has(one) && idle(one),
+  ]
   const start = few.map(which => relaxed(scene.operations, which, rules)).find(isSame) ?? scene.operations
   let operations = start.length <= RELAXED_MAX ? relax(start, isSame, rules, 1) : start
   // `relax` also leaves out what a step makes useless, without which the sentence may be another. Here that stays.

@@ -22,11 +22,11 @@ interface Change {
  */
 export function changeOf(pair: Pair, model: string): Change {
   const {
-      invoke: { f },
-      end,
-    } = pair,
-    asked = askedOf(pair),
-    answer = answerOf(pair)
+    invoke: { f },
+    end,
+  } = pair
+  const asked = askedOf(pair)
+  const answer = answerOf(pair)
   if (end?.type !== 'ok') return { arg: asked ?? (keywordOf(end?.value) === null ? (end?.value ?? null) : null) }
   if (answer === null || sameEdn(answer, asked)) return { arg: asked }
   if (f === 'cas' && answer === false)

@@ -27,15 +27,15 @@ export interface Dialect {
   onlyByName?: true
 }
 
-const reads: Reading = { kind: 'reads' },
-  sets: Reading = { kind: 'sets' },
-  plain: Reading = { kind: 'plain' }
+const reads: Reading = { kind: 'reads' }
+const sets: Reading = { kind: 'sets' }
+const plain: Reading = { kind: 'plain' }
 // A compare-and-set that found another value has `:fail` and no effect; one with `:ok` was done.
 const cas: Reading = { ...sets, result: true }
-const register = { read: reads, write: sets, delete: { ...plain, f: 'write' } },
-  store = { get: { ...reads, f: 'read' }, put: { ...sets, f: 'write' }, delete: register.delete },
-  lock = { acquire: plain, release: plain },
-  queue = { enqueue: sets, dequeue: { kind: 'takes' }, drain: { kind: 'takes' } } as const
+const register = { read: reads, write: sets, delete: { ...plain, f: 'write' } }
+const store = { get: { ...reads, f: 'read' }, put: { ...sets, f: 'write' }, delete: register.delete }
+const lock = { acquire: plain, release: plain }
+const queue = { enqueue: sets, dequeue: { kind: 'takes' }, drain: { kind: 'takes' } } as const
 
 /** The likelier first. */
 const dialects: readonly Dialect[] = [
@@ -90,8 +90,8 @@ export function dialectsOf(
     const having = left.filter(({ readings }) => Object.hasOwn(readings, f))
     if (having.length > 0) left = having
     else if (model === null) {
-      const known = left.map(one => `${one.model}: ${Object.keys(one.readings).join(', ')}`),
-        names = new Set(invocations.map(one => one.f))
+      const known = left.map(one => `${one.model}: ${Object.keys(one.readings).join(', ')}`)
+      const names = new Set(invocations.map(one => one.f))
       throw new Unreadable(
         `expected the operations of one model (${known.join('; ')}); found ${quoted([...names].join(', '))}`,
         at,

@@ -32,8 +32,8 @@ function dequeuesOf(drain: Pair): Pair[] {
 }
 
 function renumbered(pairs: readonly Pair[]): Pair[] {
-  const positions = pairs.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret])).sort((a, b) => a - b),
-    ranks = new Map(positions.map((position, rank) => [position, rank]))
+  const positions = pairs.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret])).sort((a, b) => a - b)
+  const ranks = new Map(positions.map((position, rank) => [position, rank]))
   return pairs.map(pair => ({
     ...pair,
     call: ranks.get(pair.call)!,

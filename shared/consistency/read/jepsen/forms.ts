@@ -80,8 +80,8 @@ export function entriesOfJson({ value, more, placeOf }: JsonText): Entries | nul
 /** What `jepsen.util/op->str` prints, with tabs between. An error may follow, which is no EDN. */
 const COLUMNS = ['process', 'type', 'f', 'value'] as const
 /** What stands before a process and a type: in `history.txt` nothing, in a log the name of the logger. */
-const PLAIN = /^\s*(?=(?:\d+|:nemesis)\s+:)/,
-  LOGGED = /\bjepsen\.[\w.-]{1,80}(?::| -)?[ \t]+(?=(?:\d+|:nemesis)[ \t]+:)/
+const PLAIN = /^\s*(?=(?:\d+|:nemesis)\s+:)/
+const LOGGED = /\bjepsen\.[\w.-]{1,80}(?::| -)?[ \t]+(?=(?:\d+|:nemesis)[ \t]+:)/
 
 function entryOfLine(line: string, at: number): Entry {
   const values = attempt(() => readEdn(line, COLUMNS.length))

@@ -102,8 +102,8 @@ function pairsOf(events: readonly JepsenEvent[]): Pair[] {
 function firstBlankRead(placed: readonly Placed[]): Placed | undefined {
   const filledAt = new Map<string | null, number>()
   return placed.find(({ operation }) => {
-    const { f, key, arg, status, call, ret, result } = operation,
-      since = filledAt.get(key) ?? Infinity
+    const { f, key, arg, status, call, ret, result } = operation
+    const since = filledAt.get(key) ?? Infinity
     if (status !== 'ok') return false
     if (isRead(operation) && result === undefined) return since < call
     if (f === 'cas' && result === false) return false
@@ -113,10 +113,10 @@ function firstBlankRead(placed: readonly Placed[]): Placed | undefined {
 }
 
 function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation, options: ReadOptions): Parsed {
-  const { model, assumes } = dialect,
-    keyed = withKeys(pairs, dialect, options.keyed),
-    versioned = withVersions(keyed.pairs, dialect),
-    drained = withoutDrains(versioned.pairs, dialect)
+  const { model, assumes } = dialect
+  const keyed = withKeys(pairs, dialect, options.keyed)
+  const versioned = withVersions(keyed.pairs, dialect)
+  const drained = withoutDrains(versioned.pairs, dialect)
   const { calls, notes: ofAnswers } = callsOf(drained.pairs, dialect, options.nil)
   const placed = drained.pairs.map((pair, id): Placed => {
     const { invoke, end, call, ret } = pair
@@ -133,8 +133,8 @@ function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation,
   )
   if (pairs.length === 0) return { history, placed, notes: [] }
 
-  const notes: Note[] = [],
-    blank = firstBlankRead(placed)
+  const notes: Note[] = []
+  const blank = firstBlankRead(placed)
   if (options.model === null) notes.push({ text: `Model ${model}, by the names of its operations.` })
   if (options.model === null && assumes !== undefined) notes.push({ text: assumes })
   notes.push(...keyed.notes, ...versioned.notes, ...drained.notes)
@@ -154,9 +154,9 @@ function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation,
  * not as it should be, for the model that came furthest; see `readHistory`.
  */
 export function historyOfJepsen({ entries, notation, notes }: Entries, options: ReadOptions): Parsed {
-  const pairs = pairsOf(entries.flatMap(entry => eventOf(entry) ?? [])),
-    invocations = pairs.map(({ invoke }) => invoke),
-    refusals: Unreadable[] = []
+  const pairs = pairsOf(entries.flatMap(entry => eventOf(entry) ?? []))
+  const invocations = pairs.map(({ invoke }) => invoke)
+  const refusals: Unreadable[] = []
   for (const dialect of dialectsOf(invocations, options.model)) {
     const parsed = attempt(() => historyIn(dialect, pairs, notation, options))
     if (!(parsed instanceof Unreadable)) return { ...parsed, notes: [...notes, ...parsed.notes] }

@@ -43,8 +43,8 @@ function keyHints(pairs: readonly Pair[], dialect: Dialect): Note[] {
         at: named.invoke.at,
       },
     ]
-  const tuples = ofKind('sets').map(pair => two(askedOf(pair))),
-    allPairs = tuples.every(tuple => tuple !== null)
+  const tuples = ofKind('sets').map(pair => two(askedOf(pair)))
+  const allPairs = tuples.every(tuple => tuple !== null)
   if (!allPairs || ofKind('sets').every(({ invoke }) => invoke.f === 'cas')) return []
   return new Set(tuples.map(([first]) => ednText(first))).size > 1
     ? [{ text: 'Taken as one object whose values are pairs. If they are [key value], --keyed judges each key alone.' }]
@@ -66,15 +66,15 @@ function split(event: JepsenEvent, otherwise: JepsenEvent | null): JepsenEvent {
 function splitEnd(end: JepsenEvent, kind: Reading['kind']): JepsenEvent {
   // What failed or got lost may say nothing more.
   if (end.type !== 'ok') return split(end, { ...end, value: null })
-  const { value = null } = end,
-    isReply = value === null || value === false || isAcknowledgement(value)
+  const { value = null } = end
+  const isReply = value === null || value === false || isAcknowledgement(value)
   return split(end, kind === 'plain' || (kind === 'sets' && isReply) ? end : null)
 }
 
 /** Null for a read that never learnt its key: it says nothing. */
 function splitPair(pair: Pair, kind: Reading['kind']): Pair | null {
-  const { invoke } = pair,
-    asked = askedOf(pair)
+  const { invoke } = pair
+  const asked = askedOf(pair)
   if (kind !== 'sets' && invoke.key === undefined && isBlank(asked)) {
     if (kind === 'reads' && pair.end?.type !== 'ok') return null
     if (pair.end?.type === 'ok') {

@@ -17,8 +17,8 @@ export function callsOf(
   dialect: Dialect,
   nil: ReadOptions['nil'],
 ): { calls: Call[]; notes: Note[] } {
-  const names = new Map<string, string>(),
-    notes: Note[] = []
+  const names = new Map<string, string>()
+  const notes: Note[] = []
   const assume = (text: string, { invoke, end }: Pair): void => {
     if (!notes.some(note => note.text === text)) notes.push({ text, at: (end ?? invoke).at })
   }
@@ -32,10 +32,10 @@ export function callsOf(
       )
     }
     const { kind, f = invoke.f, nil: nothing = null, result } = readingOf(dialect, invoke.f)
-    const status = end === null || end.type === 'invoke' ? 'info' : end.type,
-      done = status === 'ok',
-      asked = askedOf(pair),
-      answer = answerOf(pair)
+    const status = end === null || end.type === 'invoke' ? 'info' : end.type
+    const done = status === 'ok'
+    const asked = askedOf(pair)
+    const answer = answerOf(pair)
     switch (kind) {
       case 'plain':
         // Its value may be meant as a key, or as an element.
@@ -48,8 +48,8 @@ export function callsOf(
         return { f, key, status, arg: nothing, result: undefined }
       case 'reads':
       case 'takes': {
-        const known = done && (answer !== null || kind === 'takes' || nil === 'absent'),
-          value = dialect.model === 'set' ? ednElements(answer) : ednJson(answer)
+        const known = done && (answer !== null || kind === 'takes' || nil === 'absent')
+        const value = dialect.model === 'set' ? ednElements(answer) : ednJson(answer)
         return { f, key, status, arg: null, result: known ? (value ?? nothing) : undefined }
       }
       case 'sets': {
@@ -70,8 +70,8 @@ export function callsOf(
  * object.
  */
 function keyName(key: Edn, names: Map<string, string>, event: JepsenEvent): string {
-  const text = ednText(key),
-    name = typeof key === 'string' ? key : text
+  const text = ednText(key)
+  const name = typeof key === 'string' ? key : text
   const other = names.get(name)
   if (other !== undefined && other !== text)
     throw new Unreadable(

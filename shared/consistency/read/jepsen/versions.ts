@@ -9,8 +9,8 @@ import type { JepsenEvent, Pair, Rewritten } from './pair.ts'
 
 /** Whether a change was invoked as `[nil value]` and, if it was answered, then as `[version value]`. */
 function asksForVersion(pair: Pair): boolean {
-  const asked = two(askedOf(pair)),
-    answer = two(answerOf(pair))
+  const asked = two(askedOf(pair))
+  const answer = two(answerOf(pair))
   if (asked?.[0] !== null) return false
   return pair.end?.type !== 'ok' || (answer !== null && answer[0] !== null && sameEdn(answer[1], asked[1]))
 }
@@ -23,11 +23,11 @@ const within = ({ invoke }: Pair, part: Edn): string | number => identityOf([inv
  * several with one value, the first invoked gets the version first read: that leaves each the most time.
  */
 function versionsRead(writes: readonly Pair[], reads: readonly Pair[]): Map<Pair, Edn> {
-  const done = writes.filter(({ end }) => end?.type === 'ok'),
-    lastFirst = writes.filter(({ ret }) => ret === null).reverse()
-  const taken = new Set(done.map(write => within(write, two(answerOf(write))![0]))),
-    open = grouped(lastFirst, write => within(write, two(askedOf(write))![1])),
-    written = new Map<Pair, Edn>()
+  const done = writes.filter(({ end }) => end?.type === 'ok')
+  const lastFirst = writes.filter(({ ret }) => ret === null).reverse()
+  const taken = new Set(done.map(write => within(write, two(answerOf(write))![0])))
+  const open = grouped(lastFirst, write => within(write, two(askedOf(write))![1]))
+  const written = new Map<Pair, Edn>()
   for (const read of reads.toSorted((a, b) => a.ret! - b.ret!)) {
     const [version, value] = two(answerOf(read))!
     const write = taken.has(within(read, version)) ? undefined : open.get(within(read, value))?.pop()
@@ -49,9 +49,9 @@ function withoutVersion(event: JepsenEvent): JepsenEvent {
  */
 export function withVersions(pairs: readonly Pair[], dialect: Dialect): Rewritten {
   const kindOf = ({ invoke }: Pair): string => readingOf(dialect, invoke.f).kind
-  const changes = pairs.filter(pair => kindOf(pair) === 'sets'),
-    swaps = changes.filter(({ invoke }) => invoke.f === 'cas'),
-    isRegister = dialect.model === 'register' || dialect.model === 'cas-register'
+  const changes = pairs.filter(pair => kindOf(pair) === 'sets')
+  const swaps = changes.filter(({ invoke }) => invoke.f === 'cas')
+  const isRegister = dialect.model === 'register' || dialect.model === 'cas-register'
   if (!isRegister || changes.length === swaps.length || !changes.every(asksForVersion)) return { pairs, notes: [] }
   const taken = 'Its values were taken as [version value].'
   if (swaps.length > 0)
@@ -68,10 +68,10 @@ export function withVersions(pairs: readonly Pair[], dialect: Dialect): Rewritte
       ],
     }
   const written = versionsRead(
-      changes,
-      pairs.filter(pair => kindOf(pair) === 'reads' && two(answerOf(pair)) !== null),
-    ),
-    first = changes.find(write => written.has(write))
+    changes,
+    pairs.filter(pair => kindOf(pair) === 'reads' && two(answerOf(pair)) !== null),
+  )
+  const first = changes.find(write => written.has(write))
   return {
     pairs: pairs.map(pair =>
       written.has(pair) ? { ...pair, invoke: { ...pair.invoke, value: written.get(pair) } } : pair,

@@ -38,8 +38,8 @@ export class BitWriter {
 
   /** A whole number from 0, which is usually below 2 ** `order`. */
   natural(value: number, order = 0): void {
-    const shifted = value + 2 ** order,
-      width = widthOf(shifted)
+    const shifted = value + 2 ** order
+    const width = widthOf(shifted)
     assert(value >= 0 && width <= WIDTH_MAX, `${value} is no number from 0 of at most ${WIDTH_MAX} bits`)
     this.fixed(0, width - order - 1)
     this.fixed(shifted, width)

@@ -9,8 +9,8 @@ import type { Bit } from './bits.ts'
 export const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 const BITS_PER_LETTER = 5
 /** Both have letters that the alphabet lacks, and neither is a word that a mail around them would have. */
-const OPENING = 'NSPLIT',
-  CLOSING = 'TILPSN'
+const OPENING = 'NSPLIT'
+const CLOSING = 'TILPSN'
 /** Letters between two spaces, where a line may break. */
 const GROUP = 10
 /** Letters of the longest code: a long round and several worksheets that are filled to their limits. */
@@ -56,11 +56,11 @@ function checksumOf(bits: readonly Bit[]): string {
 
 /** The text of some bits. Up to four zeros are added at their end. */
 export function wrap(bits: readonly Bit[]): string {
-  const content = lettersOf(bits),
-    letters = content + checksumOf(bitsOf(content)),
-    groups = Array.from({ length: Math.ceil(letters.length / GROUP) }, (_, at) =>
-      letters.slice(at * GROUP, (at + 1) * GROUP),
-    )
+  const content = lettersOf(bits)
+  const letters = content + checksumOf(bitsOf(content))
+  const groups = Array.from({ length: Math.ceil(letters.length / GROUP) }, (_, at) =>
+    letters.slice(at * GROUP, (at + 1) * GROUP),
+  )
   return [OPENING, ...groups, CLOSING].join(' ')
 }
 
@@ -71,13 +71,13 @@ const bare = (text: string): string => text.replaceAll(/[^0-9a-z]/gi, '').toUppe
  * them, so that it is refused and not overlooked.
  */
 export function codesIn(text: string): string[] {
-  const [before = '', ...opened] = bare(text).split(OPENING),
-    headless = (rest: string): string[] => Array.from({ length: rest.split(CLOSING).length - 1 }, () => CLOSING)
+  const [before = '', ...opened] = bare(text).split(OPENING)
+  const headless = (rest: string): string[] => Array.from({ length: rest.split(CLOSING).length - 1 }, () => CLOSING)
   return [
     ...headless(before),
     ...opened.flatMap(part => {
-      const closedAt = part.indexOf(CLOSING),
-        end = closedAt < 0 ? part.length : closedAt + CLOSING.length
+      const closedAt = part.indexOf(CLOSING)
+      const end = closedAt < 0 ? part.length : closedAt + CLOSING.length
       return [OPENING + part.slice(0, end), ...headless(part.slice(end))]
     }),
   ]

@@ -40,8 +40,8 @@ function writeField(out: BitWriter, field: Field, value: Json, nodes: readonly N
       return out.oneOf(options.indexOf(value), options.length)
     }
     case 'integer': {
-      const distance = numberOf(value) - field.usual,
-        isOnStep = distance % field.step === 0
+      const distance = numberOf(value) - field.usual
+      const isOnStep = distance % field.step === 0
       out.flag(isOnStep)
       return out.signed(isOnStep ? distance / field.step : distance, STEPS_ORDER)
     }
@@ -79,8 +79,8 @@ function readField(from: BitReader, field: Field, nodes: readonly NodeId[], late
 
 /** Writes moves that were played in this mission among these nodes. Throws `AssertionFailed` for others. */
 export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Scenario, nodes: readonly NodeId[]): void {
-  const kinds = Object.keys(mission.actions),
-    latest = { letter: 0, request: 0 }
+  const kinds = Object.keys(mission.actions)
+  const latest = { letter: 0, request: 0 }
   out.natural(moves.length, COUNT_ORDER)
   for (const [place, { atMs, action }] of moves.entries()) {
     const spec = mission.actions[action.kind]
@@ -99,13 +99,13 @@ export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Scen
 
 /** Reads them, in the order of their times. Whether they can be played is not asked here. Throws `Unreadable`. */
 export function readMoves(from: BitReader, mission: Scenario, nodes: readonly NodeId[]): Move[] {
-  const specs = Object.entries(mission.actions),
-    latest = { letter: 0, request: 0 }
+  const specs = Object.entries(mission.actions)
+  const latest = { letter: 0, request: 0 }
   let atMs = 0
   return Array.from({ length: from.count(MOVES_MAX, COUNT_ORDER) }, () => {
     atMs += from.natural(GAP_ORDER)
-    const [kind, spec] = from.oneOf(specs),
-      action: SentAction = { kind }
+    const [kind, spec] = from.oneOf(specs)
+    const action: SentAction = { kind }
     for (const [name, field] of Object.entries(spec.fields))
       if (spec.fill === undefined || from.flag()) action[name] = readField(from, field, nodes, latest)
     return { atMs, action }

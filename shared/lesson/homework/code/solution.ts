@@ -56,8 +56,8 @@ const printOf = ({ id, mission, level, nodes, minutes, seed, role, sheets }: Exe
 
 /** The code of a solution. Throws `AssertionFailed` for moves that are not of this mission. */
 export function codeOf(task: Task, { name, pass, madeAtMs, claimed, moves, sheets }: Solution): string {
-  const { exercise, mission } = task,
-    out = new BitWriter()
+  const { exercise, mission } = task
+  const out = new BitWriter()
   out.natural(FORMAT)
   out.fixed(printOf(exercise), PRINT_BITS)
   out.natural(SIM_VERSION)
@@ -79,8 +79,8 @@ export const roundCodeOf = (task: Task, tried: Pick<Solution, 'moves' | 'claimed
 
 function solutionIn(from: BitReader, tasks: readonly Task[]): ReadSolution {
   if (from.natural() !== FORMAT) return { ok: false, refusal: { code: 'other-version' } }
-  const print = from.fixed(PRINT_BITS),
-    task = tasks.find(({ exercise }) => printOf(exercise) === print)
+  const print = from.fixed(PRINT_BITS)
+  const task = tasks.find(({ exercise }) => printOf(exercise) === print)
   if (task === undefined) return { ok: false, refusal: { code: 'other-exercise' } }
   const { exercise, mission } = task
   if (from.natural() !== SIM_VERSION || from.natural() !== mission.version)

@@ -29,10 +29,10 @@ function linkStateOf(effects: readonly LinkEffect[]): LinkState {
 
 /** The whole round, for one peer. */
 function follow({ facts, node, header }: OwnRound, peer: NodeId): Given {
-  const watch = newWatch(),
-    links = watchLinks(header.nodes),
-    states = new Map<NodeId, PeerState>(),
-    whole: Given = { node, peer, fromMs: 0, toMs: 0, beatsAtMs: [], belief: [], truth: [], link: [] }
+  const watch = newWatch()
+  const links = watchLinks(header.nodes)
+  const states = new Map<NodeId, PeerState>()
+  const whole: Given = { node, peer, fromMs: 0, toMs: 0, beatsAtMs: [], belief: [], truth: [], link: [] }
   turn(whole.belief, 0, 'trusted')
   turn(whole.truth, 0, 'runs')
   turn(whole.link, 0, 'open')
@@ -56,14 +56,14 @@ function follow({ facts, node, header }: OwnRound, peer: NodeId): Given {
 
 /** The part that begins at `fromMs`; it ends early where it would have too many changes or heartbeats. */
 function partOf(whole: Given, fromMs: SimMs): Given {
-  const after = (times: readonly SimMs[], count: number): SimMs => times.filter(ms => ms > fromMs)[count] ?? Infinity,
-    lines = [whole.belief, whole.truth, whole.link].map(line => line.map(({ atMs }) => atMs)),
-    toMs = Math.min(
-      whole.toMs,
-      fromMs + SHOWN_MS,
-      after(whole.beatsAtMs, BEATS_MAX),
-      ...lines.map(times => after(times, CHANGES_MAX - 1)),
-    )
+  const after = (times: readonly SimMs[], count: number): SimMs => times.filter(ms => ms > fromMs)[count] ?? Infinity
+  const lines = [whole.belief, whole.truth, whole.link].map(line => line.map(({ atMs }) => atMs))
+  const toMs = Math.min(
+    whole.toMs,
+    fromMs + SHOWN_MS,
+    after(whole.beatsAtMs, BEATS_MAX),
+    ...lines.map(times => after(times, CHANGES_MAX - 1)),
+  )
   const cut = <State>(line: Line<State>): Line<State> =>
     line
       .filter(({ atMs }, at) => atMs < toMs && (line[at + 1]?.atMs ?? Infinity) > fromMs)
@@ -81,9 +81,11 @@ function partOf(whole: Given, fromMs: SimMs): Given {
 
 /** How much a part has to show: different reasons for a silence count most, then changes of mind. */
 function worthOf({ belief, truth, link }: Given): number {
-  const reasons = new Set([...truth, ...link].map(({ state }) => state)),
-    silences = (['crashed', 'paused', 'cut', 'held'] as const).filter(reason => reasons.has(reason)).length,
-    changes = belief.filter(({ state }, at) => state === 'suspected' || belief[at - 1]?.state === 'suspected').length
+  const reasons = new Set([...truth, ...link].map(({ state }) => state))
+  const silences = (['crashed', 'paused', 'cut', 'held'] as const).filter(reason => reasons.has(reason)).length
+  const changes = belief.filter(
+    ({ state }, at) => state === 'suspected' || belief[at - 1]?.state === 'suspected',
+  ).length
   return 3 * silences + 2 * Math.min(changes, 4)
 }
 

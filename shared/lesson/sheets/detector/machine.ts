@@ -25,8 +25,8 @@ export function looseStates(machine: Machine): number[] {
 
 /** Whether arrows lead from one state to another, over any others. */
 export function leadsTo(machine: Machine, start: number, goal: number): boolean {
-  const arrows = wholeArrows(machine),
-    reached = new Set([start])
+  const arrows = wholeArrows(machine)
+  const reached = new Set([start])
   for (const state of reached) for (const { from, to } of arrows) if (from === state) reached.add(to)
   return reached.has(goal)
 }
@@ -38,9 +38,9 @@ const SUSPICION = /suspe|suspi|sospech/i
  * else the second; trust is the first of the others. Null with fewer than two states.
  */
 export function trustAndSuspicion(machine: Machine): { trust: number; suspicion: number } | null {
-  const named = namedIn(machine),
-    suspicion = named.find(state => SUSPICION.test(machine.states[state] ?? '')) ?? named[1],
-    trust = named.find(state => state !== suspicion)
+  const named = namedIn(machine)
+  const suspicion = named.find(state => SUSPICION.test(machine.states[state] ?? '')) ?? named[1]
+  const trust = named.find(state => state !== suspicion)
   return trust === undefined || suspicion === undefined ? null : { trust, suspicion }
 }
 

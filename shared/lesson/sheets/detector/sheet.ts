@@ -49,9 +49,9 @@ export const detector: Worksheet<Given, Answers, DetectorWords> = {
     arrows: Array.from({ length: STATES.least }, () => ({ ...EMPTY_ARROW })),
   }),
   count(_given, machine) {
-    const arrows = wholeArrows(machine),
-      states = namedIn(machine).length,
-      reasons = arrows.filter(({ when }) => isWritten(when)).length
+    const arrows = wholeArrows(machine)
+    const states = namedIn(machine).length
+    const reasons = arrows.filter(({ when }) => isWritten(when)).length
     return [
       atLeast('ways', waysOf(machine), 2, 'minimum'),
       atLeast('states', states, STATES.least, 'target'),

@@ -14,16 +14,16 @@ function usualMs({ facts }: OwnRound, kind: 'value' | 'stored'): number | null {
 }
 
 function copiesOf(round: OwnRound): Given | null {
-  const [readMs, writeMs] = [usualMs(round, 'value'), usualMs(round, 'stored')],
-    [worst] = cutsOf(round).toSorted((a, b) => b.far.length - a.far.length)
+  const [readMs, writeMs] = [usualMs(round, 'value'), usualMs(round, 'stored')]
+  const [worst] = cutsOf(round).toSorted((a, b) => b.far.length - a.far.length)
   if (readMs === null && writeMs === null) return null
   const cut = worst === undefined ? null : { atMs: worst.fromMs, outOfReach: worst.far.length }
   return { kind: 'copies', nodes: round.header.nodes.length, readMs, writeMs, cut }
 }
 
 function shardsOf({ header, facts }: OwnRound): Given | null {
-  const asked = new Map<RequestId, number>(),
-    firstMs = new Map<number, number>()
+  const asked = new Map<RequestId, number>()
+  const firstMs = new Map<number, number>()
   for (const fact of facts) {
     if (fact.kind === 'asked' || fact.kind === 'requested')
       asked.set(fact.request, Number((fact.operation as Operation).key[0]))

@@ -12,11 +12,11 @@ import type { Moment, Reign } from './shape.ts'
  * at most five, in the order of time. A node leads from its first heartbeat until it lays the role down or crashes.
  */
 export function leaderMoments({ facts, header }: OwnRound): Moment[] {
-  const ids = header.nodes,
-    links = watchLinks(ids),
-    roles: Roles = {},
-    paused = new Set<NodeId>(),
-    first = new Map<string, Moment>()
+  const ids = header.nodes
+  const links = watchLinks(ids)
+  const roles: Roles = {}
+  const paused = new Set<NodeId>()
+  const first = new Map<string, Moment>()
   const note = (moment: Moment): void => {
     const sort = moment.kind === 'breached' ? moment.claim : moment.kind
     if (!first.has(sort)) first.set(sort, moment)
@@ -48,8 +48,8 @@ export function leaderMoments({ facts, header }: OwnRound): Moment[] {
       note({ kind: 'two-leaders', atMs, old, next, isCut: links.effects(next.node, old.node).some(closes) })
     }
   }
-  const moments = [...first.values()],
-    further = moments.filter(({ kind }) => kind === 'breached').slice(1)
+  const moments = [...first.values()]
+  const further = moments.filter(({ kind }) => kind === 'breached').slice(1)
   return [...moments.filter(moment => !further.includes(moment)), ...further]
     .slice(0, ROWS)
     .toSorted((a, b) => a.atMs - b.atMs)

@@ -43,14 +43,14 @@ const common: SheetWords<Answers, Code> = {
 
 /** What a row shows, in a sentence or two. What stands between stars is stressed. `own`: the reader's node. */
 function tell(state: State, own: string | null): string {
-  const name = (node = ''): string => (node === own ? 'you' : node),
-    names = (nodes: readonly string[]): string => and(nodes.map(name)),
-    { about, other, isRefused } = state,
-    { have, lack } = holdersOf(state),
-    [value, otherValue] = [about.value, other?.value].map(one => `*${one ?? 'nothing'}*`),
-    stored = `${name(about.by)} told the customer: *stored*.`,
-    unserved = isRefused ? `${name(about.by)} told the customer: *failed*.` : 'the customer got *no answer*.',
-    only = `only ${names(have)} had ${value}.`
+  const name = (node = ''): string => (node === own ? 'you' : node)
+  const names = (nodes: readonly string[]): string => and(nodes.map(name))
+  const { about, other, isRefused } = state
+  const { have, lack } = holdersOf(state)
+  const [value, otherValue] = [about.value, other?.value].map(one => `*${one ?? 'nothing'}*`)
+  const stored = `${name(about.by)} told the customer: *stored*.`
+  const unserved = isRefused ? `${name(about.by)} told the customer: *failed*.` : 'the customer got *no answer*.'
+  const only = `only ${names(have)} had ${value}.`
   const sentences: { [kind in Kind]: string[] } = {
     behind: [`${names(have)} had ${value}; ${names(lack)} did not yet.`, stored],
     'too-few': [only, stored],

@@ -4,14 +4,14 @@ import { holdersOf } from './shape.ts'
 import type { Kind, State } from './shape.ts'
 
 function tell(state: State, own: string | null): string {
-  const name = (node = ''): string => (node === own ? 'tu nodo' : node),
-    names = (nodes: readonly string[]): string => and(nodes.map(name), 'y'),
-    { about, other, isRefused } = state,
-    { have, lack } = holdersOf(state),
-    [value, otherValue] = [about.value, other?.value].map(one => `*${one ?? 'nada'}*`),
-    stored = `${name(about.by)} dijo al cliente: *guardado*.`,
-    unserved = isRefused ? `${name(about.by)} dijo al cliente: *falló*.` : 'el cliente se quedó *sin respuesta*.',
-    only = `${value} solo estaba en ${names(have)}.`
+  const name = (node = ''): string => (node === own ? 'tu nodo' : node)
+  const names = (nodes: readonly string[]): string => and(nodes.map(name), 'y')
+  const { about, other, isRefused } = state
+  const { have, lack } = holdersOf(state)
+  const [value, otherValue] = [about.value, other?.value].map(one => `*${one ?? 'nada'}*`)
+  const stored = `${name(about.by)} dijo al cliente: *guardado*.`
+  const unserved = isRefused ? `${name(about.by)} dijo al cliente: *falló*.` : 'el cliente se quedó *sin respuesta*.'
+  const only = `${value} solo estaba en ${names(have)}.`
   const sentences: { [kind in Kind]: string[] } = {
     behind: [`${value} estaba en ${names(have)}; en ${names(lack)} aún no.`, stored],
     'too-few': [only, stored],

@@ -21,11 +21,11 @@ const copiesOf = ({ key, far, near }: State): string => JSON.stringify([key, far
  * another write where that can be. Where the round has too few, examples of other kinds fill up.
  */
 function givenOf(round: OwnRound): Given | null {
-  const all = statesOf(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node)),
-    own: State[] = []
+  const all = statesOf(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node))
+  const own: State[] = []
   for (const kind of Array.from({ length: ROWS_GIVEN }, () => KINDS).flat()) {
-    const ofKind = all.filter(state => state.kind === kind && !own.some(taken => copiesOf(taken) === copiesOf(state))),
-      best = ofKind.find(({ about }) => !own.some(taken => taken.about.value === about.value)) ?? ofKind[0]
+    const ofKind = all.filter(state => state.kind === kind && !own.some(taken => copiesOf(taken) === copiesOf(state)))
+    const best = ofKind.find(({ about }) => !own.some(taken => taken.about.value === about.value)) ?? ofKind[0]
     if (best !== undefined && own.length < ROWS_GIVEN) own.push(best)
   }
   if (own.length === 0) return null
@@ -45,11 +45,11 @@ export const partitionTable: Worksheet<Given, Answers, PartitionWords> = {
   count({ states }, answers) {
     // Given states all differ; added ones by their words.
     const rows = answers.rows.flatMap((row, at) => {
-        const state = at < states.length ? at : isWritten(row.state) ? row.state.trim().toLowerCase() : null
-        return state === null ? [] : [{ ...row, state }]
-      }),
-      marked = new Set(rows.flatMap(({ mark, state }) => (mark === null ? [] : [state]))),
-      explained = new Set(rows.flatMap(({ mark, state, how }) => (mark !== null && isWritten(how) ? [state] : [])))
+      const state = at < states.length ? at : isWritten(row.state) ? row.state.trim().toLowerCase() : null
+      return state === null ? [] : [{ ...row, state }]
+    })
+    const marked = new Set(rows.flatMap(({ mark, state }) => (mark === null ? [] : [state])))
+    const explained = new Set(rows.flatMap(({ mark, state, how }) => (mark !== null && isWritten(how) ? [state] : [])))
     return [
       atLeast('marked', marked.size, ROWS_GIVEN, 'minimum'),
       atLeast('explained', explained.size, ROWS_GIVEN, 'target'),

@@ -69,12 +69,12 @@ class Watch {
 
   private note(kind: Kind, about: Write, more: Partial<State> = {}, cut = this.cutNow()): void {
     if (cut === undefined) return
-    const { key, read, write, by, value } = about,
-      side = (isFar: boolean): State['far'] =>
-        this.nodes
-          .filter(node => cut.far.includes(node) === isFar)
-          .map(node => ({ node, value: this.copyAt(node, key).value })),
-      state = { kind, atMs: this.nowMs, key, read, write, far: side(true), near: side(false), about: { by, value } }
+    const { key, read, write, by, value } = about
+    const side = (isFar: boolean): State['far'] =>
+      this.nodes
+        .filter(node => cut.far.includes(node) === isFar)
+        .map(node => ({ node, value: this.copyAt(node, key).value }))
+    const state = { kind, atMs: this.nowMs, key, read, write, far: side(true), near: side(false), about: { by, value } }
     const newest = this.copies(key).reduce((best, copy) => (isNewer(copy.version, best.version) ? copy : best), NOTHING)
     this.found.push({ ...state, newest: newest.value, other: null, isRefused: false, isExample: false, ...more })
   }
@@ -116,8 +116,8 @@ class Watch {
   }
 
   private replied({ request, node, reply: said }: FactOf<'replied'>): void {
-    const reply = said as Reply,
-      [write, owed] = [this.writes.get(request), this.owed.get(request)]
+    const reply = said as Reply
+    const [write, owed] = [this.writes.get(request), this.owed.get(request)]
     if (reply.kind === 'failed') this.unserved(request, true)
     else if (reply.kind === 'stored' && write?.isWaiting === true) this.promise(write, reply.version)
     else if (reply.kind === 'value' && owed !== undefined && isNewer(owed.version, reply.version))
@@ -128,9 +128,9 @@ class Watch {
     write.isWaiting = false
     if (isNewer(version, this.promised.get(write.key)?.version ?? NOTHING.version))
       this.promised.set(write.key, { write, version })
-    const holders = this.holders(write),
-      older = this.copies(write.key).filter(copy => isNewer(version, copy.version)).length,
-      asNew = this.nodes.length - older
+    const holders = this.holders(write)
+    const older = this.copies(write.key).filter(copy => isNewer(version, copy.version)).length
+    const asNew = this.nodes.length - older
     if (holders === 0 || older === 0) return
     if (asNew < write.write || older >= write.read) this.note('too-few', write)
     else if (holders === asNew) this.note('behind', write)

@@ -42,11 +42,11 @@ export function givenOf(round: OwnRound): Given | null {
     if (cost > (worst?.cost ?? 0)) worst = { fact, cost }
   }
   if (worst === null) return null
-  const { fact } = worst,
-    { header, node } = round,
-    what: Given['what'] =
-      fact.kind === 'breached'
-        ? { kind: 'breach', mission: header.scenario, claim: fact.claim }
-        : { kind: 'left', at: fact.node ?? node }
+  const { fact } = worst
+  const { header, node } = round
+  const what: Given['what'] =
+    fact.kind === 'breached'
+      ? { kind: 'breach', mission: header.scenario, claim: fact.claim }
+      : { kind: 'left', at: fact.node ?? node }
   return { atMs: fact.atMs, what, node, ...knownAt(round, fact) }
 }

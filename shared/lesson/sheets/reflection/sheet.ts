@@ -26,8 +26,8 @@ export const reflection: Worksheet<Given, Answers, ReflectionWords> = {
   given: givenOf,
   blank: (_given, question = 0) => ({ question: QUESTIONS[question - 1] ?? null, text: '' }),
   count(_given, { question, text }) {
-    const have = wordCount(text),
-      isMet = have >= WORDS_MIN && have <= WORDS_MAX
+    const have = wordCount(text)
+    const isMet = have >= WORDS_MIN && have <= WORDS_MAX
     return [
       atLeast('question', Number(question !== null), 1, 'minimum'),
       { code: 'words', have, want: have > WORDS_MAX ? WORDS_MAX : WORDS_MIN, isMet, level: 'minimum' },

@@ -22,9 +22,9 @@ interface Made {
 
 /** All operations of a round in the order of their stamping, each with where it was applied. */
 function madeIn(facts: readonly Fact[]): Made[] {
-  const asked = new Map<string | null, Operation>(),
-    carried = new Map<string | null, string>(),
-    made = new Map<string | undefined, Made>()
+  const asked = new Map<string | null, Operation>()
+  const carried = new Map<string | null, string>()
+  const made = new Map<string | undefined, Made>()
   for (const fact of facts) {
     if (fact.kind === 'requested') asked.set(fact.request, fact.operation as Operation)
     if (fact.kind === 'delivered') {
@@ -32,8 +32,8 @@ function madeIn(facts: readonly Fact[]): Made[] {
       if (message.kind === 'op') carried.set(fact.message, message.entry.name)
     }
     if (fact.kind !== 'acted') continue
-    const action = fact.action as Action,
-      operation = asked.get(fact.request)
+    const action = fact.action as Action
+    const operation = asked.get(fact.request)
     if (action.kind === 'apply') made.get(carried.get(fact.message))?.applied.push(fact)
     if (action.kind === 'stamp' && operation?.kind === 'place')
       made.set(`${fact.node}${action.request}`, {
@@ -52,8 +52,9 @@ const choices = <T>(list: readonly T[], count: number): T[][] =>
 
 /** These operations alone, at the nodes that made them. What a node applies after its last stamp is left out. */
 function historyOf(four: readonly Made[]): History {
-  const nodes = [...new Set(four.map(({ stamped }) => stamped.node))].toSorted(),
-    isBeforeAStamp = ({ n, node }: Fact): boolean => four.some(({ stamped }) => stamped.node === node && stamped.n > n)
+  const nodes = [...new Set(four.map(({ stamped }) => stamped.node))].toSorted()
+  const isBeforeAStamp = ({ n, node }: Fact): boolean =>
+    four.some(({ stamped }) => stamped.node === node && stamped.n > n)
   return {
     nodes,
     verbs: four.map(({ verb }) => verb),
@@ -71,9 +72,9 @@ function historyOf(four: readonly Made[]): History {
  * the order is not created late (customers draw their verbs by chance); verbs differ; there are few events.
  */
 function worthOf(history: History, own: NodeId): number {
-  const { nodes, verbs, events } = history,
-    built = stampsOf(history).filter(({ clock }) => clock > 1).length,
-    isCreatedLate = verbs.includes('create', 1)
+  const { nodes, verbs, events } = history
+  const built = stampsOf(history).filter(({ clock }) => clock > 1).length
+  const isCreatedLate = verbs.includes('create', 1)
   return (
     1_000 * Number(nodes.includes(own)) +
     150 * built -
@@ -89,8 +90,8 @@ function worthOf(history: History, own: NodeId): number {
  * the diagram exactly if it is so among all facts, acknowledgements and customers included. Of those the best is taken.
  */
 export function fourRequests({ facts, node, header }: OwnRound): Given | null {
-  const made = madeIn(facts),
-    knowledge = new Knowledge(facts, header.nodes)
+  const made = madeIn(facts)
+  const knowledge = new Knowledge(facts, header.nodes)
   const candidates = ORDERS.flatMap(order => {
     const ofOrder = made.filter(one => one.order === order)
     return ofOrder.flatMap((first, at) =>
@@ -99,8 +100,8 @@ export function fourRequests({ facts, node, header }: OwnRound): Given | null {
   })
   let best: { found: Given; worth: number } | null = null
   for (const four of candidates) {
-    const isOrdered = PAIRS.map(([a, b]) => knowledge.isInPast(four[a]?.stamped.n ?? 0, four[b]?.stamped.n ?? 0)),
-      concurrent = isOrdered.filter(is => !is).length
+    const isOrdered = PAIRS.map(([a, b]) => knowledge.isInPast(four[a]?.stamped.n ?? 0, four[b]?.stamped.n ?? 0))
+    const concurrent = isOrdered.filter(is => !is).length
     if (concurrent === 0 || concurrent > CONCURRENT_MAX) continue
     const history = historyOf(four)
     if (history.nodes.length !== LANES) continue

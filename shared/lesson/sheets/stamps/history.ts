@@ -54,13 +54,13 @@ export const stampedAt = ({ events }: History, request: number): number =>
  * are the events. Numbers in `instead` replace those that the rules give a request, and later stamps build on them.
  */
 export function stampsOf({ nodes, events }: History, instead: readonly (WrittenStamp | null)[] = []): Stamp[] {
-  const zero: Stamp = { clock: 0, vector: nodes.map(() => 0) },
-    latest = nodes.map(() => zero),
-    stamps: Stamp[] = []
+  const zero: Stamp = { clock: 0, vector: nodes.map(() => 0) }
+  const latest = nodes.map(() => zero)
+  const stamps: Stamp[] = []
   for (const { lane, request } of events) {
-    const own = latest[lane] ?? zero,
-      told = stamps[request],
-      written = told === undefined ? instead[request] : null
+    const own = latest[lane] ?? zero
+    const told = stamps[request]
+    const written = told === undefined ? instead[request] : null
     const next = {
       clock: written?.clock ?? Math.max(own.clock, told?.clock ?? 0) + 1,
       vector: own.vector.map(

@@ -26,8 +26,8 @@ export function judge(history: History, typed: readonly WrittenStamp[], marked: 
   const allowed = written.map((_, request) =>
     readingsOf(written, request).flatMap(reading => stampsOf(history, reading)[request] ?? []),
   )
-  const truly = concurrencyOf(stampsOf(history)),
-    byOwnVectors = concurrencyOf(stampsOf(history, written))
+  const truly = concurrencyOf(stampsOf(history))
+  const byOwnVectors = concurrencyOf(stampsOf(history, written))
   return {
     clocks: written.map(({ clock }, request) => allowed[request]?.some(stamp => stamp.clock === clock) ?? false),
     vectors: written.map(

@@ -43,8 +43,8 @@ export const stamps: Worksheet<Given, Answers, StampsWords> = {
     atLeast('note', Number(isWritten(note)), 1, 'excellent'),
   ],
   check(given, { stamps: written, concurrent }) {
-    const judged = judge(given, written, concurrent),
-      { earned, of } = pointsOf(judged)
+    const judged = judge(given, written, concurrent)
+    const { earned, of } = pointsOf(judged)
     return [atLeast('grow', Number(judged.doClocksGrow), 1, 'minimum'), atLeast('points', earned, of, 'target')]
   },
   words: { en: () => import('./en.ts'), es: () => import('./es.ts') },

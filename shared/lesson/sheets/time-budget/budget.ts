@@ -27,13 +27,13 @@ const lateShareOf = ({ lateOneIn, calls }: BudgetStep): number => (lateOneIn ===
  * (Boole's inequality) at most the sum of the shares has a late call, whether late calls come together or not.
  */
 export function sumsOf(steps: readonly BudgetStep[]): Sums {
-  const begun = steps.filter(isBegun),
-    isLacking = (field: 'limitMs' | 'lateOneIn'): boolean =>
-      begun.length === 0 || begun.some(step => step[field] === null),
-    limitMs = isLacking('limitMs') ? null : begun.reduce((sum, step) => sum + (step.limitMs ?? 0), 0)
+  const begun = steps.filter(isBegun)
+  const isLacking = (field: 'limitMs' | 'lateOneIn'): boolean =>
+    begun.length === 0 || begun.some(step => step[field] === null)
+  const limitMs = isLacking('limitMs') ? null : begun.reduce((sum, step) => sum + (step.limitMs ?? 0), 0)
   if (isLacking('lateOneIn')) return { limitMs, lateShare: null, worst: [] }
-  const shares = steps.map(lateShareOf),
-    most = Math.max(...shares)
+  const shares = steps.map(lateShareOf)
+  const most = Math.max(...shares)
   return {
     limitMs,
     lateShare: shares.reduce((sum, share) => sum + share, 0),

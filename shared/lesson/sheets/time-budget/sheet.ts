@@ -31,8 +31,8 @@ export const timeBudget: Worksheet<Given, Answers, TimeBudgetWords> = {
     change: '',
   }),
   count(_given, { objectiveMs, steps, worst, change }) {
-    const sums = sumsOf(steps),
-      limited = steps.filter(({ name, limitMs }) => isWritten(name) && limitMs !== null)
+    const sums = sumsOf(steps)
+    const limited = steps.filter(({ name, limitMs }) => isWritten(name) && limitMs !== null)
     return [
       atLeast('steps', limited.length, STEPS.least, 'minimum'),
       atLeast('change', Number(isWritten(change)), 1, 'minimum'),

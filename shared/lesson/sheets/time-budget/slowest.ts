@@ -35,16 +35,16 @@ function questionsOf(
   span: readonly Fact[],
   decisions: readonly Fact[],
 ): Map<MessageId, FactOf<'sent'>> {
-  const { facts, node, header } = round,
-    decided = new Set<string>(),
-    questions = new Map<MessageId, FactOf<'sent'>>()
+  const { facts, node, header } = round
+  const decided = new Set<string>()
+  const questions = new Map<MessageId, FactOf<'sent'>>()
   for (const fact of span) {
     if (fact.kind !== 'sent' || fact.node !== node || isAnswer(round, fact)) continue
-    const release = releaseOf(facts, fact),
-      wording = `${fact.body.kind} ${subjectOf(round, fact)}`,
-      isDecided = decisions.some(({ n, atMs }) =>
-        release?.kind === 'stored' ? n < release.n && release.atMs - atMs <= header.settings.syncMs : n === release?.n,
-      )
+    const release = releaseOf(facts, fact)
+    const wording = `${fact.body.kind} ${subjectOf(round, fact)}`
+    const isDecided = decisions.some(({ n, atMs }) =>
+      release?.kind === 'stored' ? n < release.n && release.atMs - atMs <= header.settings.syncMs : n === release?.n,
+    )
     if (isDecided) decided.add(wording)
     if (decided.has(wording)) questions.set(fact.message, fact)
   }
@@ -53,22 +53,22 @@ function questionsOf(
 
 /** The exchanges about a request whose answers came before the node's last decision about it, by their arrival. */
 function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): Exchange[] {
-  const { node } = round,
-    decisions = span.filter(fact => fact.kind === 'acted' && fact.node === node && fact.request === request),
-    lastNo = decisions.at(-1)?.n ?? -1,
-    questions = questionsOf(round, span, decisions),
-    arrived = new Map<MessageId | null, Question>(),
-    // By peer and subject: the question that the peer got or took up last.
-    inHand = new Map<string, Question>(),
-    answers = new Map<MessageId, Omit<Exchange, 'back'>>(),
-    exchanges: Exchange[] = []
+  const { node } = round
+  const decisions = span.filter(fact => fact.kind === 'acted' && fact.node === node && fact.request === request)
+  const lastNo = decisions.at(-1)?.n ?? -1
+  const questions = questionsOf(round, span, decisions)
+  const arrived = new Map<MessageId | null, Question>()
+  // By peer and subject: the question that the peer got or took up last.
+  const inHand = new Map<string, Question>()
+  const answers = new Map<MessageId, Omit<Exchange, 'back'>>()
+  const exchanges: Exchange[] = []
   for (const fact of span) {
     if (fact.kind === 'sent' && fact.to === node && isAnswer(round, fact)) {
       const question = inHand.get(`${fact.node} ${subjectOf(round, fact)}`)
       if (question !== undefined) answers.set(fact.message, { ...question, answered: fact })
     } else if (fact.kind === 'delivered' && fact.n < lastNo) {
-      const asked = questions.get(fact.message),
-        answer = answers.get(fact.message)
+      const asked = questions.get(fact.message)
+      const answer = answers.get(fact.message)
       if (asked !== undefined) arrived.set(fact.message, { asked, heard: fact })
       if (answer !== undefined) exchanges.push({ ...answer, back: fact })
     }
@@ -80,8 +80,8 @@ function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): E
 
 /** The time at one node from an arrival to what leaves: a wait, and the disk if that had to be waited for. */
 function stay({ facts, header }: OwnRound, arrived: Fact, left: FactOf<'sent' | 'replied'>): Step[] {
-  const ms = left.atMs - arrived.atMs,
-    diskMs = releaseOf(facts, left)?.kind === 'stored' ? Math.min(ms, header.settings.syncMs) : 0
+  const ms = left.atMs - arrived.atMs
+  const diskMs = releaseOf(facts, left)?.kind === 'stored' ? Math.min(ms, header.settings.syncMs) : 0
   return [
     { kind: 'wait', ms: ms - diskMs, node: left.node },
     { kind: 'disk', ms: diskMs, node: left.node },
@@ -89,10 +89,10 @@ function stay({ facts, header }: OwnRound, arrived: Fact, left: FactOf<'sent' | 
 }
 
 function flight(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): Step {
-  const { family = 'ask', letter = '' } = round.scenario.messages[sent.body.kind] ?? {},
-    way = isAnswer(round, sent)
-      ? ({ kind: 'answer', node: sent.node } as const)
-      : ({ kind: 'question', node: sent.to } as const)
+  const { family = 'ask', letter = '' } = round.scenario.messages[sent.body.kind] ?? {}
+  const way = isAnswer(round, sent)
+    ? ({ kind: 'answer', node: sent.node } as const)
+    : ({ kind: 'question', node: sent.to } as const)
   return { ...way, ms: delivered.atMs - sent.atMs, packet: { family, letter } }
 }
 
@@ -101,12 +101,12 @@ function flight(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): Step {
  * question that it answers, the last answer before that question left, and so on. Other traffic is no step.
  */
 function stepsOf(round: OwnRound, replied: FactOf<'replied'>, requested: Fact): Step[] {
-  const exchanges = exchangesOf(round, round.facts.slice(requested.n, replied.n), replied.request),
-    steps: Step[] = []
+  const exchanges = exchangesOf(round, round.facts.slice(requested.n, replied.n), replied.request)
+  const steps: Step[] = []
   let left: FactOf<'sent' | 'replied'> = replied
   for (let count = 0; count < EXCHANGES_MAX; count++) {
-    const leftNo: number = left.n,
-      last = exchanges.findLast(({ back }) => back.n < leftNo)
+    const leftNo: number = left.n
+    const last = exchanges.findLast(({ back }) => back.n < leftNo)
     if (last === undefined) break
     const { asked, heard, answered, back } = last
     steps.unshift(
@@ -128,10 +128,10 @@ export function slowestRequest(round: OwnRound): Given | null {
   for (const fact of facts)
     if (fact.kind === 'replied' && fact.node === node && fact.tookMs > (replied?.tookMs ?? 0)) replied = fact
   if (replied === null) return null
-  const { request, local, atMs, tookMs } = replied,
-    requested = facts.find(
-      fact => fact.kind === 'requested' && fact.node === node && fact.request === request && fact.local === local,
-    ),
-    steps = requested === undefined ? [] : stepsOf(round, replied, requested)
+  const { request, local, atMs, tookMs } = replied
+  const requested = facts.find(
+    fact => fact.kind === 'requested' && fact.node === node && fact.request === request && fact.local === local,
+  )
+  const steps = requested === undefined ? [] : stepsOf(round, replied, requested)
   return steps.length < 2 ? null : { node, atMs: atMs - tookMs, steps }
 }

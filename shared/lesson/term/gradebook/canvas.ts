@@ -7,8 +7,8 @@ import type { Platform } from './platform.ts'
  */
 export const canvas: Platform = {
   layoutOf(head) {
-    const name = head[0] === 'LastName' && head[1] === 'FirstName' ? [1, 0] : [0],
-      section = head.indexOf('Section')
+    const name = head[0] === 'LastName' && head[1] === 'FirstName' ? [1, 0] : [0]
+    const section = head.indexOf('Section')
     if (section < 0 || head[name.length] !== 'ID' || (name.length === 1 && head[0]?.includes('Student') !== true))
       return null
     return { identity: Array.from({ length: section + 1 }, (_, at) => at), keys: [name.length], name }

@@ -52,8 +52,8 @@ function columnsOf({ items, rounds, rows: all }: Term, { points, titleOf, rounds
   // Of two columns with one heading Canvas reads the first twice.
   const titles = columns.map(({ title }) => harmless(title))
   return columns.map((column, at) => {
-    const title = harmless(column.title),
-      before = titles.slice(0, at).filter(one => one === title).length
+    const title = harmless(column.title)
+    const before = titles.slice(0, at).filter(one => one === title).length
     return { ...column, title: before === 0 ? title : `${title} #${before + 1}` }
   })
 }

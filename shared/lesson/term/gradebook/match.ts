@@ -49,11 +49,11 @@ export function matchAll(
   const matchOf = (id: string, name: string): Match => {
     const chosen = choices[id] === '' ? null : people.find(({ key }) => key === choices[id])
     if (chosen !== undefined) return { is: 'chosen', person: chosen }
-    const words = wordsOf(name),
-      // The class numbers a name that it has already: `Ana 2`.
-      typed = words.filter(word => !/^\d+$/.test(word)),
-      fitting = listed.filter(one => fits(typed, one.words) || (one.words.length > 1 && fits(one.words, typed))),
-      [only] = fitting
+    const words = wordsOf(name)
+    // The class numbers a name that it has already: `Ana 2`.
+    const typed = words.filter(word => !/^\d+$/.test(word))
+    const fitting = listed.filter(one => fits(typed, one.words) || (one.words.length > 1 && fits(one.words, typed)))
+    const [only] = fitting
     if (only === undefined || fitting.length > 1) return { is: 'open', fitting: fitting.map(({ person }) => person) }
     const isSame = words.toSorted().join(' ') === only.words.toSorted().join(' ')
     return { is: isSame ? 'same' : 'guess', person: only.person }

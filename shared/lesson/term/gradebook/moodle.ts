@@ -14,11 +14,15 @@ export const moodle: Platform = {
   layoutOf(head, rows) {
     const isMail = (at: number): boolean =>
       2 * rows.filter(row => /^[^\s@]+@[^\s@]+$/.test(row[at] ?? '')).length > rows.length
-    const columns = head.map((_, at) => at),
-      ids = columnsLike(head, /^(ID number|Número de ID|ID-Nummer)$/i, /^(Username|Nombre de usuario|Anmeldename)$/i),
-      keys = [...new Set([...columns.filter(isMail), ...ids])],
-      named = nameColumns(head),
-      name = named.length > 0 ? named : columns.filter(at => !keys.includes(at)).slice(0, 2)
+    const columns = head.map((_, at) => at)
+    const ids = columnsLike(
+      head,
+      /^(ID number|Número de ID|ID-Nummer)$/i,
+      /^(Username|Nombre de usuario|Anmeldename)$/i,
+    )
+    const keys = [...new Set([...columns.filter(isMail), ...ids])]
+    const named = nameColumns(head)
+    const name = named.length > 0 ? named : columns.filter(at => !keys.includes(at)).slice(0, 2)
     return keys.length === 0 || name.length === 0 ? null : { identity: [...name, ...keys], keys, name }
   },
   rows: (head, columns, people) => [

@@ -15,9 +15,9 @@ function textOf(bytes: Uint8Array): string {
 /** RFC 4180, with any end of line. A quote within a cell is a character, and one that never closes ends the file. */
 function rowsOf(text: string, separator: string): string[][] {
   const rows: string[][] = []
-  let row: string[] = [],
-    cell = '',
-    isQuoted = false
+  let row: string[] = []
+  let cell = ''
+  let isQuoted = false
   for (let at = 0; at <= text.length; at++) {
     const char = text[at]
     if (char === '"' && isQuoted && text[at + 1] === '"') cell += text[++at]
@@ -36,11 +36,11 @@ function rowsOf(text: string, separator: string): string[][] {
 
 /** The rows that are not empty, their cells trimmed. The separator is the one that the first line has most often. */
 export function readTable(bytes: Uint8Array): string[][] {
-  const text = textOf(bytes),
-    [head = ''] = text
-      .replace(/"[^"]*"/g, '')
-      .trimStart()
-      .split(/[\r\n]/, 1),
-    [separator = ','] = SEPARATORS.toSorted((a, b) => head.split(b).length - head.split(a).length)
+  const text = textOf(bytes)
+  const [head = ''] = text
+    .replace(/"[^"]*"/g, '')
+    .trimStart()
+    .split(/[\r\n]/, 1)
+  const [separator = ','] = SEPARATORS.toSorted((a, b) => head.split(b).length - head.split(a).length)
   return rowsOf(text, separator)
 }

@@ -54,8 +54,8 @@ export function readRoster(bytes: Uint8Array): { ok: true; roster: Roster } | { 
       const id = cellsAt(row, layout.keys).find(cell => cell !== '')
       if (id === undefined) continue
       // Two hashes: with one, two of a thousand people would be the same in one course of 8,000.
-      const key = [id, `${platform} ${id}`].map(text => hashOnce(text).toString(36)).join('-'),
-        name = cellsAt(row, layout.name).join(' ').trim()
+      const key = [id, `${platform} ${id}`].map(text => hashOnce(text).toString(36)).join('-')
+      const name = cellsAt(row, layout.name).join(' ').trim()
       people.set(key, { key, name, id, identity: cellsAt(row, layout.identity) })
     }
     if (people.size === 0) return { ok: false, why: 'empty' }

@@ -39,8 +39,8 @@ export const freshOrMarked: Claim<State> = {
     requested: noteQuestion,
     replied(state, fact, judge, cluster) {
       noteAnswer(state.answered, fact, ['paid', 'deposited'])
-      const reply = fact.reply as Reply,
-        question = state.questions[fact.customer]
+      const reply = fact.reply as Reply
+      const question = state.questions[fact.customer]
       if (!isSure(reply) || question?.request !== fact.request) return
       for (const maker of cluster.nodes) {
         const made = question.answered[maker]

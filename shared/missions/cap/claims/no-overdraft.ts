@@ -27,19 +27,19 @@ export const noOverdraft: Claim<{ books: { [node: NodeId]: Books } }> = {
   init: () => ({ books: {} }),
   folds: {
     stored({ books }, { node, disk, n, atMs }, judge, cluster) {
-      const { lists } = disk as Cap['disk'],
-        { deposited, paid } = listOf(lists, node),
-        part = partOf(lists, node),
-        before = books[node]
+      const { lists } = disk as Cap['disk']
+      const { deposited, paid } = listOf(lists, node)
+      const part = partOf(lists, node)
+      const before = books[node]
       if (before?.deposited === deposited && before.paid === paid && before.part === part) return
       const own = (books[node] = { node, deposited, paid, part, fact: n })
       if (paid === (before?.paid ?? 0)) return
-      const all = cluster.nodes.flatMap(id => books[id] ?? []),
-        paidOut = all.reduce((sum, one) => sum + one.paid, 0),
-        paidIn = all.reduce((sum, one) => sum + one.deposited, FIRST_PART * cluster.nodes.length)
+      const all = cluster.nodes.flatMap(id => books[id] ?? [])
+      const paidOut = all.reduce((sum, one) => sum + one.paid, 0)
+      const paidIn = all.reduce((sum, one) => sum + one.deposited, FIRST_PART * cluster.nodes.length)
       if (paidOut <= paidIn) return
-      const debtor = all.reduce((worst, one) => (one.part < worst.part ? one : worst), own),
-        counted = all.filter(one => one === debtor || one.paid + one.deposited > 0)
+      const debtor = all.reduce((worst, one) => (one.part < worst.part ? one : worst), own)
+      const counted = all.filter(one => one === debtor || one.paid + one.deposited > 0)
       judge.breach(`${node} ${paid}`, inOrder(...counted.map(({ fact }) => fact)), {
         node,
         atMs,

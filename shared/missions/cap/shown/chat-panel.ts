@@ -20,18 +20,18 @@ function awaited({ disk: { posts } }: Self): Line[] {
 
 /** So many lines of a thread, from its gap or else its last ones, moved to the left edge. */
 function excerpt(lines: readonly Line[], count: number): Line[] {
-  const gapAt = lines.findIndex(({ post }) => post === null),
-    from = Math.max(0, Math.min(lines.length - count, gapAt === -1 ? Infinity : gapAt)),
-    shown = lines.slice(from, from + count),
-    edge = Math.min(...shown.map(({ depth }) => depth))
+  const gapAt = lines.findIndex(({ post }) => post === null)
+  const from = Math.max(0, Math.min(lines.length - count, gapAt === -1 ? Infinity : gapAt))
+  const shown = lines.slice(from, from + count)
+  const edge = Math.min(...shown.map(({ depth }) => depth))
   return shown.map(line => ({ ...line, depth: line.depth - edge }))
 }
 
 /** The thread that a reader would get, and above it a reply of another thread that had to wait. */
 export function chatPanel(self: Self, say: CapWords['screen']['chat']): Panel {
-  const open = openThread(self),
-    other = awaited(self).filter(({ id }) => !open.some(line => line.id === id)),
-    lines = [...excerpt(other, other.length), ...excerpt(open, LINES_MAX - other.length)]
+  const open = openThread(self)
+  const other = awaited(self).filter(({ id }) => !open.some(line => line.id === id))
+  const lines = [...excerpt(other, other.length), ...excerpt(open, LINES_MAX - other.length)]
   return {
     kind: 'thread',
     title: say.title,

@@ -18,8 +18,8 @@ export const diaryIn =
       return { text: diary[action.kind], isClue: action.kind === 'lend-and-keep' }
     const request = 'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
     if (request === undefined) return null
-    const { operation } = request,
-      told = self.peers.length - unanswered(self, request).length
+    const { operation } = request
+    const told = self.peers.length - unanswered(self, request).length
     switch (action.kind) {
       case 'pay':
         return operation.kind === 'withdraw'

@@ -15,17 +15,17 @@ function reviewFor(
   truth: Truth<Cap>,
   { did, was }: HindsightWords,
 ): Review | null {
-  const { operation } = request,
-    real = trueBalance(truth),
-    known = balanceOf(self.disk.lists),
-    reached = inReach(truth, self.id),
-    isCut = reached.length < truth.nodes.length,
-    reach = was.reach(reached.length, truth.nodes.length),
-    amount = operation.kind === 'withdraw' ? operation.amount : 0,
-    missing = unanswered(self, request).length,
-    step = stepOf(self, request),
-    /** Why a balance needed neither a mark nor a refusal. */
-    needless = step === 'say-sure' ? was.allAnswered : step === null && !isCut ? was.couldWait : null
+  const { operation } = request
+  const real = trueBalance(truth)
+  const known = balanceOf(self.disk.lists)
+  const reached = inReach(truth, self.id)
+  const isCut = reached.length < truth.nodes.length
+  const reach = was.reach(reached.length, truth.nodes.length)
+  const amount = operation.kind === 'withdraw' ? operation.amount : 0
+  const missing = unanswered(self, request).length
+  const step = stepOf(self, request)
+  /** Why a balance needed neither a mark nor a refusal. */
+  const needless = step === 'say-sure' ? was.allAnswered : step === null && !isCut ? was.couldWait : null
   switch (action.kind) {
     case 'pay':
       return {
@@ -35,8 +35,8 @@ function reviewFor(
         weight: isCut ? 5 : 1,
       }
     case 'borrow': {
-      const part = partOf(trueLists(truth), action.from),
-        isHeard = reached.includes(action.from)
+      const part = partOf(trueLists(truth), action.from)
+      const isHeard = reached.includes(action.from)
       return {
         did: did.borrow(lackOf(self, request), action.from),
         was: isHeard ? was.part(action.from, part) : was.outOfReach(action.from),
@@ -78,10 +78,10 @@ function reviewFor(
 
 /** The ways in which a node's picture goes wrong here, the worst first. */
 function surpriseOf(self: Self, truth: Truth<Cap>, { believed, was }: HindsightWords): Surprise | null {
-  const real = trueBalance(truth),
-    known = balanceOf(self.disk.lists),
-    lacked = postsLacked(truth, self),
-    isCut = inReach(truth, self.id).length < truth.nodes.length
+  const real = trueBalance(truth)
+  const known = balanceOf(self.disk.lists)
+  const lacked = postsLacked(truth, self)
+  const isCut = inReach(truth, self.id).length < truth.nodes.length
   if (real < 0 && known >= 0) return { headline: [believed.balance(known), was.overdrawn(-real)], weight: 98 }
   if (self.disk.kept > 0) return { headline: [believed.part(ownPart(self)), was.lentAway(self.disk.kept)], weight: 85 }
   if (real !== known && isCut)

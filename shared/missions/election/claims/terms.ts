@@ -109,8 +109,8 @@ const staleNodesTry = trials<Asking>({
       },
       replied(state, fact) {
         leave(state, fact)
-        const term = termOfReply(fact.reply),
-          before = state.latest
+        const term = termOfReply(fact.reply)
+        const before = state.latest
         if (term <= before) return
         state.latest = term
         for (const [request, node] of Object.entries(state.waiting)) {

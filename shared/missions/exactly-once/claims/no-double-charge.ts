@@ -47,8 +47,8 @@ export const noDoubleCharge: Claim<State> = {
       for (const { purchase, key, place, isFirst } of readBook(booked, fact)) {
         const first = booked.first[purchase]
         if (isFirst || first === undefined) continue
-        const odd = key === purchase ? first.key : key,
-          made = key === first.key ? undefined : madeUp[odd]
+        const odd = key === purchase ? first.key : key
+        const made = key === first.key ? undefined : madeUp[odd]
         judge.breach(`${purchase} ${place}`, inOrder(first.fact, fact.n, made?.fact ?? fact.n), {
           purchase,
           bank: fact.node,

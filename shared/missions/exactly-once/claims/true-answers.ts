@@ -26,8 +26,8 @@ export const noLostPayment: Claim<Paid> = {
       if (kind === 'booked') said[key] ??= deedOf(fact)
     },
     replied({ booked, said }, fact, judge) {
-      const reply = fact.reply as Reply,
-        purchase = purchaseOf(reply)
+      const reply = fact.reply as Reply
+      const purchase = purchaseOf(reply)
       if (reply.kind !== 'paid' || booked.first[purchase] !== undefined) return
       const word = reply.booked === null ? undefined : said[reply.booked]
       judge.breach(purchase, inOrder(word?.fact ?? fact.n, fact.n), {
@@ -45,8 +45,8 @@ export const noLostPayment: Claim<Paid> = {
 type Unpaid = { booked: Booked; denied: Table<Deed> }
 
 function compare({ booked, denied }: Unpaid, purchase: string, judge: Judge): void {
-  const booking = booked.first[purchase],
-    denial = denied[purchase]
+  const booking = booked.first[purchase]
+  const denial = denied[purchase]
   if (booking === undefined || denial === undefined) return
   judge.breach(purchase, inOrder(booking.fact, denial.fact), {
     purchase,

@@ -21,9 +21,9 @@ const entryText = ({ key, amount }: Charge): string => `${key} · ${amount}`
 
 function lineMarks(self: Self, { place, top, row, headPx }: Sizes, say: Say): Mark[] {
   const places = Array.from({ length: PLACES }, (_, at): Mark[] => {
-    const charge = self.memory.line[PLACES - at],
-      left = at * place,
-      width = place - GAP
+    const charge = self.memory.line[PLACES - at]
+    const left = at * place
+    const width = place - GAP
     if (charge === undefined) return labelled([left, top], width, row, 'empty', say.free)
     return [
       box([left, top], width, row, 'quiet'),
@@ -38,11 +38,11 @@ function lineMarks(self: Self, { place, top, row, headPx }: Sizes, say: Say): Ma
 }
 
 function deskMarks(self: Self, left: number, { place, desk, top, row, headPx, keyPx }: Sizes, say: Say): Mark[] {
-  const [charge] = self.memory.line,
-    middle = top + row / 2,
-    deskMs = deskMsOf(self),
-    readMs = deskMs - Math.min(deskMs, Math.max(0, self.memory.readAtMs - self.clockMs)),
-    bar = desk - 20
+  const [charge] = self.memory.line
+  const middle = top + row / 2
+  const deskMs = deskMsOf(self)
+  const readMs = deskMs - Math.min(deskMs, Math.max(0, self.memory.readAtMs - self.clockMs))
+  const bar = desk - 20
   const around = [
     text([left, 10], say.desk, { anchor: 'start', sizePx: headPx, ink: 'strong' }),
     line(
@@ -66,11 +66,11 @@ function deskMarks(self: Self, left: number, { place, desk, top, row, headPx, ke
 
 /** The booking that the letter at the desk looks like lies right below it. The student compares the keys. */
 function bookMarks(self: Self, left: number, twin: Charge | undefined, sizes: Sizes, say: Say): Mark[] {
-  const { desk, top, row, bookTop, entry, entries, headPx, keyPx } = sizes,
-    { book } = self.disk,
-    latest = book.slice(-entries).toReversed(),
-    shown = twin === undefined ? latest : [twin, ...latest.filter(one => one !== twin)].slice(0, entries),
-    x = left + desk / 2
+  const { desk, top, row, bookTop, entry, entries, headPx, keyPx } = sizes
+  const { book } = self.disk
+  const latest = book.slice(-entries).toReversed()
+  const shown = twin === undefined ? latest : [twin, ...latest.filter(one => one !== twin)].slice(0, entries)
+  const x = left + desk / 2
   const thread = [
     line(
       [
@@ -85,8 +85,8 @@ function bookMarks(self: Self, left: number, twin: Charge | undefined, sizes: Si
     text([0, bookTop + 9], say.book, { anchor: 'start', sizePx: headPx, ink: 'strong' }),
     text([0, bookTop + entry - 7], say.onDisk(book.length), { anchor: 'start' }),
     ...Array.from({ length: entries }, (_, at) => {
-      const booking = shown[at],
-        corner = [left - at * (desk + 2 * GAP), bookTop] as const
+      const booking = shown[at]
+      const corner = [left - at * (desk + 2 * GAP), bookTop] as const
       return booking === undefined
         ? [box(corner, desk, entry, 'empty')]
         : labelled(corner, desk, entry, booking === twin ? 'own' : 'told', entryText(booking), {
@@ -99,10 +99,10 @@ function bookMarks(self: Self, left: number, twin: Charge | undefined, sizes: Si
 }
 
 export function bankDrawing(self: Self, { width, isCompact }: Canvas, say: Say): Drawing {
-  const sizes = SIZES[isCompact ? 'compact' : 'wide'],
-    left = width - sizes.desk,
-    [atDesk] = self.memory.line,
-    twin = atDesk === undefined ? undefined : twinOf(self, atDesk)
+  const sizes = SIZES[isCompact ? 'compact' : 'wide']
+  const left = width - sizes.desk
+  const [atDesk] = self.memory.line
+  const twin = atDesk === undefined ? undefined : twinOf(self, atDesk)
   return {
     summary: `${say.line(waiting(self), PLACES)}. ${say.summary(atDesk?.key ?? null, twin?.key ?? null)}`,
     marks: [

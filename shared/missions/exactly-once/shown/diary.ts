@@ -12,16 +12,16 @@ function noteOf(self: Self, action: Action, say: HindsightWords['diary']): strin
   if (action.kind === 'book' || action.kind === 'repeat')
     return atDesk === undefined ? null : say[action.kind](atDesk.key, twinOf(self, atDesk)?.key ?? null)
   if (!('request' in action)) return null
-  const request = self.requests.find(({ n }) => n === action.request),
-    tries = self.memory.tries[action.request]
+  const request = self.requests.find(({ n }) => n === action.request)
+  const tries = self.memory.tries[action.request]
   if (request === undefined) return null
-  const purchase = purchaseOf(request.operation),
-    heard =
-      tries === undefined
-        ? say.comes(purchase)
-        : tries.booked === null
-          ? say.waited(purchase, secondsText(self.clockMs - tries.sinceMs, 'whole'))
-          : say.heard(purchase)
+  const purchase = purchaseOf(request.operation)
+  const heard =
+    tries === undefined
+      ? say.comes(purchase)
+      : tries.booked === null
+        ? say.waited(purchase, secondsText(self.clockMs - tries.sinceMs, 'whole'))
+        : say.heard(purchase)
   return `${heard} ${say.does[action.kind]}`
 }
 

@@ -19,13 +19,13 @@ function reviewTill(
   truth: Cluster,
   { did, was }: HindsightWords,
 ): Review | null {
-  const request = self.requests.find(({ n }) => n === action.request),
-    tries = self.memory.tries[action.request]
+  const request = self.requests.find(({ n }) => n === action.request)
+  const tries = self.memory.tries[action.request]
   if (request === undefined || action.kind === 'charge') return null
-  const purchase = purchaseOf(request.operation),
-    fate = fateOf(truth, purchase),
-    waited = secondsText(self.clockMs - (tries?.sinceMs ?? request.atMs), 'whole'),
-    review = { did: did[action.kind](purchase, waited), was: was.fate[fate] }
+  const purchase = purchaseOf(request.operation)
+  const fate = fateOf(truth, purchase)
+  const waited = secondsText(self.clockMs - (tries?.sinceMs ?? request.atMs), 'whole')
+  const review = { did: did[action.kind](purchase, waited), was: was.fate[fate] }
   switch (action.kind) {
     // After a lost answer the same key is what saves the customer's money.
     case 'again':
@@ -55,8 +55,8 @@ function reviewBank(
 }
 
 function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
-  const { did, was } = words,
-    letters = was.letters(lineOf(truth).length)
+  const { did, was } = words
+  const letters = was.letters(lineOf(truth).length)
   switch (action.kind) {
     case 'book':
     case 'repeat':
@@ -98,8 +98,8 @@ function tillSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines
       say[untrue.kind === 'paid' && untrue.booked !== null ? 'misled' : untrue.kind](purchaseOf(untrue)),
     )
   for (const { request, tries } of unanswered(self)) {
-    const purchase = purchaseOf(request.operation),
-      copies = lineOf(truth).filter(one => one.purchase === purchase).length
+    const purchase = purchaseOf(request.operation)
+    const copies = lineOf(truth).filter(one => one.purchase === purchase).length
     if (copies >= CROWD) return surprising(80, say.impatient(copies))
     if (self.clockMs - tries.firstAtMs >= SILENCE_MS && fateOf(truth, purchase) === 'booked')
       return surprising(65, say.moved(purchase))
@@ -109,8 +109,8 @@ function tillSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines
 
 /** The gravest first. */
 function bankSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {
-  const twice = doubles(truth),
-    sameKey = twice.flatMap(all => all.filter((one, at) => hasKey(all.slice(0, at), one.key))).at(-1)
+  const twice = doubles(truth)
+  const sameKey = twice.flatMap(all => all.filter((one, at) => hasKey(all.slice(0, at), one.key))).at(-1)
   if (sameKey !== undefined) return surprising(100, say.bookedTwice(sameKey.key))
   const empty = self.memory.handled.findLast(({ how, key }) => how === 'repeat' && !hasKey(self.disk.book, key))
   if (empty !== undefined) return surprising(98, say.lookedAlike(empty.key))
@@ -125,10 +125,10 @@ export const hindsightIn = (words: HindsightWords): Hindsight<ExactlyOnce> => ({
   review: (self, action, truth) => review(self, action, truth, words),
   surprise: (self, truth) => (isBank(self) ? bankSurprise : tillSurprise)(self, truth, words.headlines),
   peer(self, peer) {
-    const [till, bank] = isBank(self) ? [peer, self] : [self, peer],
-      key = unanswered(till)
-        .flatMap(({ tries }) => tries.keys)
-        .find(one => hasKey(bank.disk.book, one))
+    const [till, bank] = isBank(self) ? [peer, self] : [self, peer]
+    const key = unanswered(till)
+      .flatMap(({ tries }) => tries.keys)
+      .find(one => hasKey(bank.disk.book, one))
     if (key !== undefined)
       return { was: (isBank(peer) ? words.was.hadBooked : words.was.waitedFor)(key), differs: true }
     return {

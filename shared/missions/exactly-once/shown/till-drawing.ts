@@ -72,11 +72,11 @@ const STORIES: { readonly [S in Story]: { tone: Tone; marks(at: Along): Mark[] }
 
 /** One story round `x`. The bank stands above the till, or to its right where there is little height. */
 function column(self: Self, story: Story, x: number, { isCompact, height }: Canvas, say: Say): Mark[] {
-  const { title, book, moral } = say.stories[story],
-    { tone, marks } = STORIES[story],
-    at: Along = isCompact
-      ? (percent, lane) => [x - 35 + (70 * percent) / 100, 80 + 15 * lane]
-      : (percent, lane) => [x - 50 + 16 * lane, 194 - (88 * percent) / 100]
+  const { title, book, moral } = say.stories[story]
+  const { tone, marks } = STORIES[story]
+  const at: Along = isCompact
+    ? (percent, lane) => [x - 35 + (70 * percent) / 100, 80 + 15 * lane]
+    : (percent, lane) => [x - 50 + 16 * lane, 194 - (88 * percent) / 100]
   return [
     text([x, isCompact ? 37 : 44], title, { sizePx: isCompact ? 13 : 15, ink: 'strong' }),
     { kind: 'node', at: isCompact ? [x - 56, 80] : [x - 50, 217], id: self.id, own: true },
@@ -108,8 +108,8 @@ function knownAlone(self: Self, say: Say): Known {
 
 function knownOf(self: Self, request: OpenRequest<Operation> | null, say: Say): Known {
   if (request === null) return knownAlone(self, say)
-  const tries = self.memory.tries[request.n],
-    purchase = purchaseOf(request.operation)
+  const tries = self.memory.tries[request.n]
+  const purchase = purchaseOf(request.operation)
   if (tries === undefined) return [say.unsent(purchase), ['unsent']]
   if (tries.booked !== null) return knownBooked(self, purchase, tries, say)
   if (tries.isBusy) return [say.busy(purchase), ['busy']]
@@ -119,8 +119,8 @@ function knownOf(self: Self, request: OpenRequest<Operation> | null, say: Say): 
 
 /** `request`: the customer in the student's hand; without one, the first who waits. */
 export function tillDrawing(self: Self, canvas: Canvas, request: OpenRequest<Operation> | null, say: Say): Drawing {
-  const [headline, stories] = knownOf(self, request ?? self.requests[0] ?? null, say),
-    width = canvas.width / stories.length
+  const [headline, stories] = knownOf(self, request ?? self.requests[0] ?? null, say)
+  const width = canvas.width / stories.length
   return {
     summary: [headline, ...stories.map(story => `${say.stories[story].title}: ${say.stories[story].moral}.`)].join(' '),
     marks: [

@@ -107,9 +107,9 @@ export const accuracyReturns: Claim<State> = {
   folds,
   trials: returnsTry,
   due(state, key, judge, cluster) {
-    const [observer = '', peer = ''] = key.split(' '),
-      one = state.open[observer]?.[peer],
-      suspected = state.watch.suspects[observer]?.[peer]
+    const [observer = '', peer = ''] = key.split(' ')
+    const one = state.open[observer]?.[peer]
+    const suspected = state.watch.suspects[observer]?.[peer]
     if (
       one === undefined ||
       suspected === undefined ||

@@ -105,14 +105,14 @@ export const strongCompleteness: Claim<State> = {
   folds,
   trials: crashesTry,
   due(state, key, judge, cluster) {
-    const [observer = '', peer = '', fromMs] = key.split(' '),
-      owed = state.owed[observer]?.[peer]
+    const [observer = '', peer = '', fromMs] = key.split(' ')
+    const owed = state.owed[observer]?.[peer]
     if (owed === undefined || String(owed.fromMs) !== fromMs || state.watch.suspects[observer]?.[peer] !== undefined)
       return
     // What was heard before the crash does not matter.
-    const { crash } = owed,
-      last = state.watch.heard[observer]?.[peer],
-      heard = last === undefined || last.fact < crash.fact ? null : last
+    const { crash } = owed
+    const last = state.watch.heard[observer]?.[peer]
+    const heard = last === undefined || last.fact < crash.fact ? null : last
     judge.breach(`${observer} ${peer} ${crash.fact}`, heard === null ? [crash.fact] : inOrder(heard.fact, crash.fact), {
       node: observer,
       peer,

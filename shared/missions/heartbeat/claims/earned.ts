@@ -25,10 +25,10 @@ const folds = joined<State>(
     acted(state, fact, judge, cluster) {
       const change = foldActed(state.watch, fact)
       if (change?.now !== 'suspected' || isBelated(state.work, fact)) return
-      const heard = state.watch.news[change.observer]?.[change.peer],
-        { earnedMs = 0, beatIntervalMs = 0 } = cluster.timings,
-        intervalMs = state.watch.intervalMs[change.peer] ?? beatIntervalMs,
-        least = earnedMs - Math.max(0, beatIntervalMs - intervalMs)
+      const heard = state.watch.news[change.observer]?.[change.peer]
+      const { earnedMs = 0, beatIntervalMs = 0 } = cluster.timings
+      const intervalMs = state.watch.intervalMs[change.peer] ?? beatIntervalMs
+      const least = earnedMs - Math.max(0, beatIntervalMs - intervalMs)
       if (heard !== undefined && fact.atMs - heard.atMs < least) {
         judge.breach(`${change.observer} ${change.peer} ${fact.n}`, inOrder(heard.fact, fact.n), {
           node: change.observer,
@@ -52,8 +52,8 @@ const suspicionsTry = trials<State>({
   folds: joined<State & { tried: number }>(
     {
       acted(state, fact) {
-        const action = fact.action as Action,
-          { watch, work } = state
+        const action = fact.action as Action
+        const { watch, work } = state
         if (
           action.kind === 'suspect' &&
           watch.suspects[fact.node]?.[action.peer] === undefined &&

@@ -38,8 +38,8 @@ export type Change = { observer: NodeId; peer: NodeId; now: 'suspected' | 'alive
 
 /** Takes note of a decision; says what it changed, of what stood otherwise. */
 export function foldActed(watch: Watch, fact: FactOf<'acted'>): Change {
-  const action = fact.action as Action,
-    suspects = (watch.suspects[fact.node] ??= {})
+  const action = fact.action as Action
+  const suspects = (watch.suspects[fact.node] ??= {})
   if (action.kind === 'suspect') {
     if (suspects[action.peer] !== undefined) return null
     suspects[action.peer] = { atMs: fact.atMs, fact: fact.n }
@@ -58,10 +58,10 @@ export function foldActed(watch: Watch, fact: FactOf<'acted'>): Change {
  * number came before it since its sender's last start (Chen, Toueg and Aguilera, 2002).
  */
 export function foldDelivered(watch: Watch, fact: FactOf<'delivered'>): boolean {
-  const mark = { atMs: fact.atMs, fact: fact.n },
-    { beat } = fact.body as Message,
-    news = (watch.news[fact.node] ??= {}),
-    isNews = beat > (news[fact.from]?.beat ?? 0)
+  const mark = { atMs: fact.atMs, fact: fact.n }
+  const { beat } = fact.body as Message
+  const news = (watch.news[fact.node] ??= {})
+  const isNews = beat > (news[fact.from]?.beat ?? 0)
   if (isNews) news[fact.from] = { ...mark, beat }
   ;(watch.heard[fact.node] ??= {})[fact.from] = mark
   const senders = (watch.senders[fact.node] ??= {})

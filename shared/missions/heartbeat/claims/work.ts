@@ -33,8 +33,8 @@ export function workFolds<T extends { work: Work }>(
     ;(state.work.kept[node] ??= []).push(why)
   }
   const free = (state: T, node: NodeId, why: string, judge: Judge, cluster: ClusterInfo): void => {
-    const kept = state.work.kept[node] ?? [],
-      left = kept.filter(one => one !== why)
+    const kept = state.work.kept[node] ?? []
+    const left = kept.filter(one => one !== why)
     if (left.length === kept.length) return
     state.work.kept[node] = left
     if (left.length > 0) return

@@ -21,8 +21,8 @@ const following = <T extends Lines>(
   atFullDesk: (state: T, fact: FactOf<'acted'>, line: readonly FactNo[], judge: Judge) => void,
 ): Folds<T> => ({
   acted(state, fact, judge, { timings }) {
-    const action = fact.action as Action,
-      line = (state.lines[fact.node] ??= [])
+    const action = fact.action as Action
+    const line = (state.lines[fact.node] ??= [])
     if ((action.kind === 'take' || action.kind === 'busy') && line.length >= state.places)
       atFullDesk(state, fact, line, judge)
     if (action.kind === 'take') line.push(fact.n)

@@ -28,8 +28,8 @@ export const wholeMeansWhole: Claim<State> = {
       if (asked !== undefined) asked.came[part] ??= fact.n
     },
     replied(state, fact, judge) {
-      const asked = state.asked[fact.customer],
-        { kind, page } = fact.reply as Reply
+      const asked = state.asked[fact.customer]
+      const { kind, page } = fact.reply as Reply
       if (asked === undefined || kind !== 'whole') return
       const came = Object.values(asked.came)
       if (came.length < PARTS.length)

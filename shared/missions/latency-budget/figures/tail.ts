@@ -9,8 +9,8 @@ import type { Message, Part } from '../types.ts'
 /** How long the customers of a whole cluster waited, since its settings last changed and before. */
 
 /** The histogram has a column for each so many ms. */
-export const COLUMN_MS = 2_000,
-  COLUMNS = DEADLINE_MS / COLUMN_MS
+export const COLUMN_MS = 2_000
+export const COLUMNS = DEADLINE_MS / COLUMN_MS
 /** The latest so many pages are shown: five of them lie beyond the p99. */
 export const PAGES_MAX = 500
 /** Settings that saw fewer pages were only passed on the way to others, and are nothing to compare with. */
@@ -53,15 +53,15 @@ export interface TailState {
 export const newTail = (): TailState => ({ open: {}, waited: [], before: null, policy: UNTUNED, tried: [] })
 
 function spreadOf(waited: readonly Waited[]): Spread | null {
-  const steps = newSteps(),
-    columns = Array.from({ length: COLUMNS }, () => 0)
+  const steps = newSteps()
+  const columns = Array.from({ length: COLUMNS }, () => 0)
   for (const { ms } of waited) {
     const column = Math.max(0, Math.ceil(ms / COLUMN_MS) - 1)
     columns[column] = (columns[column] ?? 0) + 1
     addTime(steps, ms)
   }
-  const [p50Ms, p99Ms] = [percentileMs(steps, 50), percentileMs(steps, 99)],
-    by = (part: Part): number => waited.filter(({ missed }) => missed.includes(part)).length
+  const [p50Ms, p99Ms] = [percentileMs(steps, 50), percentileMs(steps, 99)]
+  const by = (part: Part): number => waited.filter(({ missed }) => missed.includes(part)).length
   if (p50Ms === null || p99Ms === null) return null
   return {
     pages: waited.length,
@@ -76,8 +76,8 @@ function spreadOf(waited: readonly Waited[]): Spread | null {
 export function foldTail(state: TailState, fact: Fact): void {
   switch (fact.kind) {
     case 'requested': {
-      const { request, node, local, deadlineAtMs } = fact,
-        dueMs = deadlineAtMs - DEADLINE_MS + BUDGET_MS
+      const { request, node, local, deadlineAtMs } = fact
+      const dueMs = deadlineAtMs - DEADLINE_MS + BUDGET_MS
       state.open[fact.customer] = { request, node, local, dueMs, missed: [...PARTS] }
       return
     }

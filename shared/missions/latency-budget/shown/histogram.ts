@@ -15,12 +15,12 @@ type Say = LatencyWords['histogram']
 const ABREAST = 4
 
 function layoutOf({ width, height, isCompact }: Canvas, { now }: Tail) {
-  const left = 8,
-    columnWidth = (width - 2 * left) / COLUMNS,
-    top = isCompact ? 22 : 32,
-    floor = height - (isCompact ? 36 : 46),
-    pitch = (columnWidth - 1) / ABREAST,
-    rows = Math.ceil(Math.max(1, ...(now?.columns ?? [])) / ABREAST)
+  const left = 8
+  const columnWidth = (width - 2 * left) / COLUMNS
+  const top = isCompact ? 22 : 32
+  const floor = height - (isCompact ? 36 : 46)
+  const pitch = (columnWidth - 1) / ABREAST
+  const rows = Math.ceil(Math.max(1, ...(now?.columns ?? [])) / ABREAST)
   return {
     isCompact,
     top,
@@ -49,8 +49,8 @@ const squaresOf = ({ columns }: Spread, { floor, pitch, rowHeight, xOf }: Layout
 /** The shape of the settings before, as if they had seen as many pages as there are now. */
 function outlineOf(before: Spread, pages: number, { top, floor, rowHeight, xOf }: Layout): Mark {
   const points = before.columns.flatMap((count, column): Point[] => {
-    const rows = (count * pages) / before.pages / ABREAST,
-      y = Math.max(top, floor - (count === 0 ? 0 : Math.max(1, rows)) * rowHeight)
+    const rows = (count * pages) / before.pages / ABREAST
+    const y = Math.max(top, floor - (count === 0 ? 0 : Math.max(1, rows)) * rowHeight)
     return [
       [xOf(column * COLUMN_MS), y],
       [xOf((column + 1) * COLUMN_MS), y],
@@ -61,8 +61,8 @@ function outlineOf(before: Spread, pages: number, { top, floor, rowHeight, xOf }
 
 /** An upright line at a wait, with its words on the side that has room. */
 function flagOf(ms: number, y: number, words: string, ink: 'strong' | 'own', layout: Layout): Mark[] {
-  const x = layout.xOf(ms),
-    isLeft = ms > 0.6 * DEADLINE_MS
+  const x = layout.xOf(ms)
+  const isLeft = ms > 0.6 * DEADLINE_MS
   return [
     line(
       [
@@ -100,13 +100,13 @@ function scaleOf({ top, floor, xOf }: Layout, say: Say): Mark[] {
 }
 
 function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
-  const { now, before } = tail,
-    layout = layoutOf(canvas, tail),
-    { isCompact, top } = layout,
-    titleY = isCompact ? 9 : 13,
-    stepY = isCompact ? 22 : 34,
-    seconds = (ms: number): string => inSeconds(ms, 'whole'),
-    title = say.title(now?.pages ?? 0)
+  const { now, before } = tail
+  const layout = layoutOf(canvas, tail)
+  const { isCompact, top } = layout
+  const titleY = isCompact ? 9 : 13
+  const stepY = isCompact ? 22 : 34
+  const seconds = (ms: number): string => inSeconds(ms, 'whole')
+  const title = say.title(now?.pages ?? 0)
   const marks = [
     text([2, titleY], title, { anchor: 'start', ink: 'strong', sizePx: isCompact ? 15 : 18 }),
     text([canvas.width - 2, titleY], say.squares, { anchor: 'end' }),
@@ -118,9 +118,9 @@ function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
       text([canvas.width - 2, top + 10], say.before, { anchor: 'end' }),
     )
   if (now === null) return { summary: `${title}.`, marks }
-  const p50 = say.p50(seconds(now.p50Ms)),
-    p99 = (now.pages < P99_PAGES_MIN ? say.slowest : say.p99)(seconds(now.p99Ms)),
-    misses = say.misses(now.missedBy, now.missed, now.pages)
+  const p50 = say.p50(seconds(now.p50Ms))
+  const p99 = (now.pages < P99_PAGES_MIN ? say.slowest : say.p99)(seconds(now.p99Ms))
+  const misses = say.misses(now.missedBy, now.missed, now.pages)
   return {
     summary: `${title}. ${p50}, ${p99}. ${misses}`,
     marks: [

@@ -16,11 +16,11 @@ type Say = LatencyWords['page']
 const LINE_DRAWN_MAX = 12
 
 function layoutOf({ width, height, isCompact }: Canvas) {
-  const top = isCompact ? 22 : 34,
-    bottom = height - (isCompact ? 38 : 52),
-    pageWidth = isCompact ? 92 : 160,
-    left = pageWidth + (isCompact ? 14 : 26),
-    right = width - 4
+  const top = isCompact ? 22 : 34
+  const bottom = height - (isCompact ? 38 : 52)
+  const pageWidth = isCompact ? 92 : 160
+  const left = pageWidth + (isCompact ? 14 : 26)
+  const right = width - 4
   return {
     isCompact,
     top,
@@ -37,8 +37,8 @@ type Layout = ReturnType<typeof layoutOf>
 
 /** What is known of a part, in a few words. */
 function statusOf(self: Self, request: Request, part: Part, say: Say): string {
-  const fetch = pageOf(self, request)?.[part],
-    [first, second] = holdersOf(self, request.operation.page, part)
+  const fetch = pageOf(self, request)?.[part]
+  const [first, second] = holdersOf(self, request.operation.page, part)
   if (fetch === undefined) return say.heldBy(first, second)
   if (fetch.got !== null) return say.came(fetch.got.from, inSeconds(fetch.got.atMs - beganAtMs(request), 'whole'))
   const owing = owingOf(fetch)
@@ -48,11 +48,11 @@ function statusOf(self: Self, request: Request, part: Part, say: Say): string {
 
 /** One part: its place in the page, ticks for its earlier waits, and a bar for this one. */
 function rowOf(self: Self, request: Request | null, part: Part, layout: Layout, say: Say): Mark[] {
-  const { isCompact, pageWidth, left, right, rowHeight, xOf } = layout,
-    top = layout.top + PARTS.indexOf(part) * rowHeight,
-    barHeight = isCompact ? 7 : 10,
-    barY = top + rowHeight * (isCompact ? 0.38 : 0.45),
-    got = request === null ? null : (pageOf(self, request)?.[part].got ?? null)
+  const { isCompact, pageWidth, left, right, rowHeight, xOf } = layout
+  const top = layout.top + PARTS.indexOf(part) * rowHeight
+  const barHeight = isCompact ? 7 : 10
+  const barY = top + rowHeight * (isCompact ? 0.38 : 0.45)
+  const got = request === null ? null : (pageOf(self, request)?.[part].got ?? null)
   const ticks = self.memory.earlierMs[part].map(ms =>
     line([
       [xOf(ms), barY - barHeight / 2 - 2],
@@ -109,16 +109,16 @@ function scaleOf({ top, bottom, left, right, xOf }: Layout, say: Say): Mark[] {
 
 /** The own desk: a box for each place, with the name of whoever waits in it. */
 function deskOf(self: Self, { isCompact, left }: Layout, { height }: Canvas, say: Say): Mark[] {
-  const size = isCompact ? 17 : 24,
-    y = height - size - 1,
-    waiting = self.memory.line,
-    count = Math.min(LINE_DRAWN_MAX, Math.max(placesOf(self), waiting.length)),
-    closedMs = closedForMs(self)
+  const size = isCompact ? 17 : 24
+  const y = height - size - 1
+  const waiting = self.memory.line
+  const count = Math.min(LINE_DRAWN_MAX, Math.max(placesOf(self), waiting.length))
+  const closedMs = closedForMs(self)
   return [
     text([2, y + size / 2], say.yourLine, { anchor: 'start' }),
     ...Array.from({ length: count }, (_, place) => {
-      const from = waiting[place]?.from,
-        at = [left + place * (size + 3), y] as const
+      const from = waiting[place]?.from
+      const at = [left + place * (size + 3), y] as const
       return from === undefined
         ? [box(at, size, size, 'empty')]
         : labelled(at, size, size, place < placesOf(self) ? 'told' : 'leaving', from)
@@ -137,9 +137,9 @@ function deskOf(self: Self, { isCompact, left }: Layout, { height }: Canvas, say
 export const drawingIn =
   (say: Say) =>
   (self: Self, canvas: Canvas, request: Request | null): Drawing => {
-    const layout = layoutOf(canvas),
-      { isCompact, top, bottom, pageWidth, right } = layout,
-      titleY = isCompact ? 9 : 13
+    const layout = layoutOf(canvas)
+    const { isCompact, top, bottom, pageWidth, right } = layout
+    const titleY = isCompact ? 9 : 13
     const title =
       request === null
         ? say.noPage

@@ -24,10 +24,10 @@ function tell({ disk }: Self, { from, message }: Call, isServed: boolean, out: O
  * 2016). A read counts too: an old write between the next holder's read and its write would be written over.
  */
 function decide(self: Self, call: Call, isServed: boolean, out: Out<Lease>): void {
-  const { disk, memory } = self,
-    { from, message } = call,
-    { token } = message,
-    n = (memory.visits.at(-1)?.n ?? 0) + 1
+  const { disk, memory } = self
+  const { from, message } = call
+  const { token } = message
+  const n = (memory.visits.at(-1)?.n ?? 0) + 1
   memory.visits = withLatest(memory.visits, {
     n,
     from,

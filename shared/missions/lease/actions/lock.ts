@@ -26,10 +26,11 @@ function tellGrant(self: Self, isRepeated: boolean, out: Out<Lease>): void {
 
 /** Each grant has a higher token than all before it: Chubby's sequencer (Burrows, 2006, section 2.4). */
 function grant(self: Self, asker: Asker, out: Out<Lease>): void {
-  const { node } = asker,
-    token = nextToken(self),
-    before = running(self),
-    cut = before === null || before.node === node ? null : { node: before.node, leftMs: endOf(before) - self.clockMs }
+  const { node } = asker
+  const token = nextToken(self)
+  const before = running(self)
+  const cut =
+    before === null || before.node === node ? null : { node: before.node, leftMs: endOf(before) - self.clockMs }
   self.disk.grant = { ...asker, token, fromMs: self.clockMs, leaseMs: self.disk.leaseMs, backMs: null }
   self.memory.line = lineOf(self).filter(one => one.node !== node)
   self.memory.granted = withLatest(self.memory.granted, { token, node, cut })

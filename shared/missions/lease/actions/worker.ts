@@ -13,8 +13,8 @@ export const jobOf = (self: Self): Job => heldBy(self).job ?? fail('refused befo
 
 /** Sends what the worker waits on: its ask, its read or its write. */
 export function sendOpen(self: Self, out: Out<Lease>): void {
-  const { ask, held } = self.memory,
-    file = nodeIn('file', self.roles)
+  const { ask, held } = self.memory
+  const file = nodeIn('file', self.roles)
   self.memory.sentMs = self.clockMs
   if (held === null)
     out.send(nodeIn('lock', self.roles), { kind: 'ask', ask: ask ?? fail('refused before'), askedMs: self.clockMs })
@@ -65,9 +65,9 @@ export function workerActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['
       label: () => say.begin,
       consequence: self => say.takes(self.requests.length, unbroken(secondsText(timeOf(self, 'workMs')))),
       perform(self) {
-        const held = heldBy(self),
-          requests = self.requests.map(({ n }) => n),
-          count = (held.copy ?? fail('refused before')) + requests.length
+        const held = heldBy(self)
+        const requests = self.requests.map(({ n }) => n)
+        const count = (held.copy ?? fail('refused before')) + requests.length
         held.job = { requests, count, beganMs: self.clockMs, doneMs: null, isSent: false }
       },
     },

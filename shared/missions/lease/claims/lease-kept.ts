@@ -30,8 +30,8 @@ export const leaseKept: Claim<State> = {
         if (ask !== undefined) leases[message.token] ??= { facts: [ask.fact, n], endsMs: ask.atMs + message.leaseMs }
       }
       if (message.kind !== 'write') return
-      const { token } = message,
-        lease = leases[token]
+      const { token } = message
+      const lease = leases[token]
       if (lease !== undefined && atMs >= lease.endsMs)
         judge.breach(String(token), [...lease.facts, n], { node, token, atMs, endsMs: lease.endsMs })
     },

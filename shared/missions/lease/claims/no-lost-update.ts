@@ -20,8 +20,8 @@ export const noLostUpdate: Claim<State> = {
   init: () => ({ told: {} }),
   folds: {
     replied({ told }, { n, node, atMs, reply }, judge, { roles }) {
-      const { count } = reply as Lease['reply'],
-        first = (told[count] ??= { fact: n, node, atMs })
+      const { count } = reply as Lease['reply']
+      const first = (told[count] ??= { fact: n, node, atMs })
       if (first.fact === n) return
       const values = { count, first: first.node, firstMs: first.atMs, second: node, atMs, store: nodeIn('file', roles) }
       judge.breach(String(n), [first.fact, n], values)

@@ -11,8 +11,8 @@ function startIn({ memory: { held, ended } }: Self, { kind }: Action): Start | n
 }
 
 function noteOf(self: Self, action: Action, say: HindsightWords['diary']): string | null {
-  const start = startIn(self, action),
-    counted = start === null ? '' : ` ${say.counts[start]}`
+  const start = startIn(self, action)
+  const counted = start === null ? '' : ` ${say.counts[start]}`
   switch (action.kind) {
     case 'ask':
       return `${say.does.ask}${counted}`
@@ -27,8 +27,8 @@ function noteOf(self: Self, action: Action, say: HindsightWords['diary']): strin
     case 'grant':
     case 'next':
     case 'queue': {
-      const grant = running(self),
-        seen = grant === null ? say.free : say.held(grant.node, secondsText(endOf(grant) - self.clockMs, 'left'))
+      const grant = running(self)
+      const seen = grant === null ? say.free : say.held(grant.node, secondsText(endOf(grant) - self.clockMs, 'left'))
       return `${seen} ${say.does[action.kind]}`
     }
     case 'accept':

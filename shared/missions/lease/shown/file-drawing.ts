@@ -32,28 +32,28 @@ function visitsOf(self: Self): Shown[] {
 }
 
 function visitMarks({ from, count, isServed }: Shown, [x, y]: Point, say: Say): Mark[] {
-  const packet: Mark = { kind: 'packet', at: [x, y], message: count === null ? 'read' : 'write' },
-    name = count === null ? say.reads(from) : `${from}: ${count}`
+  const packet: Mark = { kind: 'packet', at: [x, y], message: count === null ? 'read' : 'write' }
+  const name = count === null ? say.reads(from) : `${from}: ${count}`
   if (isServed === false) return [{ ...packet, dim: true }, text([x, y - 24], name), text([x, y + 24], say.refused)]
   return [packet, text([x, y - 24], name, isServed === null ? { ink: 'strong', sizePx: 15 } : {})]
 }
 
 export function fileDrawing(self: Self, { width, height, isCompact }: Canvas, say: Say): Drawing {
-  const { top, bottom, rows, columns, headPx } = SIZES[isCompact ? 'compact' : 'wide'],
-    { fence, count } = self.disk,
-    visits = visitsOf(self).slice(-columns)
+  const { top, bottom, rows, columns, headPx } = SIZES[isCompact ? 'compact' : 'wide']
+  const { fence, count } = self.disk
+  const visits = visitsOf(self).slice(-columns)
   while (tokensOf(visits, fence).length > rows) visits.shift()
-  const tokens = tokensOf(visits, fence),
-    step = (width - AXIS_PX) / columns,
-    yOf = (token: number): number =>
-      bottom - ((bottom - top) * (tokens.length - 1 - tokens.indexOf(token))) / (rows - 1),
-    xOf = (at: number): number => width - step * (visits.length - at - 0.5),
-    answered = visits.filter(({ isServed }) => isServed !== null),
-    levels = [...answered.map(highestOf), fence],
-    across = (y: number): Point[] => [
-      [AXIS_PX, y],
-      [width, y],
-    ]
+  const tokens = tokensOf(visits, fence)
+  const step = (width - AXIS_PX) / columns
+  const yOf = (token: number): number =>
+    bottom - ((bottom - top) * (tokens.length - 1 - tokens.indexOf(token))) / (rows - 1)
+  const xOf = (at: number): number => width - step * (visits.length - at - 0.5)
+  const answered = visits.filter(({ isServed }) => isServed !== null)
+  const levels = [...answered.map(highestOf), fence]
+  const across = (y: number): Point[] => [
+    [AXIS_PX, y],
+    [width, y],
+  ]
   const stairs = levels.flatMap((token, at): Point[] => [
     [at === 0 ? AXIS_PX : xOf(Math.min(at, answered.length - 1)), yOf(token)],
     [at + 1 < answered.length ? xOf(at + 1) : at === answered.length ? width : xOf(at), yOf(token)],

@@ -15,14 +15,14 @@ function reviewWorker(
   truth: Cluster,
   words: HindsightWords,
 ): Review | null {
-  const { held } = self.memory,
-    { did, was } = words
+  const { held } = self.memory
+  const { did, was } = words
   if (held === null || stageOf(self) !== 'done') return null
-  const isOver = leftMs(self) <= 0,
-    time = secondsText(Math.abs(leftMs(self)), 'whole'),
-    holder = holderIn(truth),
-    { fence } = keeperOf(truth, 'file').disk,
-    isStillOwn = holder === self.id && fence <= held.token
+  const isOver = leftMs(self) <= 0
+  const time = secondsText(Math.abs(leftMs(self)), 'whole')
+  const holder = holderIn(truth)
+  const { fence } = keeperOf(truth, 'file').disk
+  const isStillOwn = holder === self.id && fence <= held.token
   return {
     did: (kind === 'write' ? did.write : did.drop)(isOver ? did.after(time) : did.before(time)),
     was: fence > held.token ? was.overtaken(fence) : isStillOwn ? was.stillYours : was.holder(holder),
@@ -32,10 +32,10 @@ function reviewWorker(
 }
 
 function reviewLock(self: Self, action: Action, truth: Cluster, { did, was }: HindsightWords): Review {
-  const { grant } = self.disk,
-    believer = believersIn(truth).find(one => one.self.id === grant?.node),
-    hasRunOut = grant?.backMs === null && running(self) === null,
-    isInUse = believer !== undefined && leftMs(believer.self) > 0
+  const { grant } = self.disk
+  const believer = believersIn(truth).find(one => one.self.id === grant?.node)
+  const hasRunOut = grant?.backMs === null && running(self) === null
+  const isInUse = believer !== undefined && leftMs(believer.self) > 0
   return {
     did: action.kind === 'queue' ? did.queue : did.grant(running(self)?.node ?? null),
     was: believer === undefined ? was.believers(0) : (isInUse ? was.hadLease : was.stillBelieved)(believer.self.id),
@@ -45,9 +45,9 @@ function reviewLock(self: Self, action: Action, truth: Cluster, { did, was }: Hi
 }
 
 function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
-  const { did, was } = words,
-    fitted = isSound(self, action),
-    holder = was.holder(holderIn(truth))
+  const { did, was } = words
+  const fitted = isSound(self, action)
+  const holder = was.holder(holderIn(truth))
   switch (action.kind) {
     case 'write':
     case 'ask':
@@ -98,15 +98,15 @@ export const hindsightIn = (words: HindsightWords): Hindsight<Lease> => ({
   review: (self, action, truth) => review(self, action, truth, words),
   surprise: (self, truth) => surpriseOf(self, truth, words),
   peer(self, peer) {
-    const { was } = words,
-      own = self.memory.held?.token ?? Infinity
+    const { was } = words
+    const own = self.memory.held?.token ?? Infinity
     if (peer.role === 'file') return { was: was.fence(peer.disk.fence), differs: peer.disk.fence > own }
     if (peer.role === 'lock') {
       const holder = running(peer)?.node ?? null
       return { was: was.holder(holder), differs: self.memory.held !== null && holder !== self.id }
     }
-    const token = peer.memory.held?.token,
-      known = { worker: self.memory.held?.token, lock: self.disk.grant?.token, file: self.disk.fence }[roleOf(self)]
+    const token = peer.memory.held?.token
+    const known = { worker: self.memory.held?.token, lock: self.disk.grant?.token, file: self.disk.fence }[roleOf(self)]
     return token === undefined
       ? { was: was.noLease, differs: false }
       : { was: was.sureWith(token), differs: known !== undefined && known !== token }

@@ -32,13 +32,13 @@ function headOf(self: Self, say: Say): string[] {
 }
 
 export function lockDrawing(self: Self, canvas: Canvas, say: Say): Drawing {
-  const { left, rowPx } = sizesOf(canvas),
-    grant = self.disk.grant?.backMs === null ? self.disk.grant : null,
-    middle = grant === null ? (['', say.free] as const) : middleOf(endOf(grant) - self.clockMs, say),
-    line = lineOf(self).map(({ node }) => node),
-    head = headOf(self, say),
-    y = canvas.isCompact ? 72 : 112,
-    first = left + (canvas.isCompact ? 80 : 100)
+  const { left, rowPx } = sizesOf(canvas)
+  const grant = self.disk.grant?.backMs === null ? self.disk.grant : null
+  const middle = grant === null ? (['', say.free] as const) : middleOf(endOf(grant) - self.clockMs, say)
+  const line = lineOf(self).map(({ node }) => node)
+  const head = headOf(self, say)
+  const y = canvas.isCompact ? 72 : 112
+  const first = left + (canvas.isCompact ? 80 : 100)
   return {
     summary: `${[...head, middle.join(' ').trim(), line.length === 0 ? say.nobodyWaits : `${say.line} ${line.join(', ')}`].join('. ')}.`,
     marks: [

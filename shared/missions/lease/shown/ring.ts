@@ -24,8 +24,8 @@ export interface Stretch {
 const WIDTH_PX = 4
 
 function arcOf({ track, fromMs, toMs, tone }: Stretch, leaseMs: number, at: Point, canvas: Canvas): Mark {
-  const { radius, band } = sizesOf(canvas),
-    turn = (ms: number): number => Math.max(0, Math.min(1, ms / leaseMs))
+  const { radius, band } = sizesOf(canvas)
+  const turn = (ms: number): number => Math.max(0, Math.min(1, ms / leaseMs))
   return {
     kind: 'arc',
     at,
@@ -39,17 +39,17 @@ function arcOf({ track, fromMs, toMs, tone }: Stretch, leaseMs: number, at: Poin
 
 /** The ring with two lines in its middle, and from the foot of the canvas upwards a legend of its named stretches. */
 export function ring(leaseMs: number, stretches: readonly Stretch[], [big, small]: Middle, canvas: Canvas): Mark[] {
-  const { x, radius, band, left, row, numberPx, rowPx } = sizesOf(canvas),
-    y = canvas.height / 2,
-    shown = stretches.filter(({ fromMs, toMs }) => Math.min(toMs, leaseMs) > Math.max(fromMs, 0)),
-    track: Stretch = { track: 'own', fromMs: 0, toMs: leaseMs, tone: 'quiet' }
+  const { x, radius, band, left, row, numberPx, rowPx } = sizesOf(canvas)
+  const y = canvas.height / 2
+  const shown = stretches.filter(({ fromMs, toMs }) => Math.min(toMs, leaseMs) > Math.max(fromMs, 0))
+  const track: Stretch = { track: 'own', fromMs: 0, toMs: leaseMs, tone: 'quiet' }
   const legend = shown
     .filter(({ name }) => name !== undefined)
     .toReversed()
     .flatMap((stretch, at): Mark[] => {
-      const rowY = canvas.height - 10 - at * (row - 2),
-        { tone, name = '' } = stretch,
-        width = stretch.track === 'own' && tone !== 'unknown' ? 6 : 2.5
+      const rowY = canvas.height - 10 - at * (row - 2)
+      const { tone, name = '' } = stretch
+      const width = stretch.track === 'own' && tone !== 'unknown' ? 6 : 2.5
       return [
         { kind: 'arc', at: [left + 8, rowY], radius: 7.5 - width / 2, width, from: 0, to: 1, tone },
         text([left + 24, rowY], name, { anchor: 'start' }),

@@ -24,21 +24,21 @@ const memoryOf = (truth: Cluster, role: 'lock' | 'file'): Partial<Self['memory']
 
 /** A worker's last write that left in time and was stopped, though the lock had not cut its lease short. */
 function slowWriteOf({ id, memory: { late } }: Self, truth: Cluster): Visit | undefined {
-  const visits = memoryOf(truth, 'file').visits ?? [],
-    granted = memoryOf(truth, 'lock').granted ?? [],
-    wasCut = (token: number): boolean => granted.some(next => next.token === token + 1 && next.cut !== null)
+  const visits = memoryOf(truth, 'file').visits ?? []
+  const granted = memoryOf(truth, 'lock').granted ?? []
+  const wasCut = (token: number): boolean => granted.some(next => next.token === token + 1 && next.cut !== null)
   return visits.findLast(one => one.from === id && isStopped(one) && one.token !== late?.token && !wasCut(one.token))
 }
 
 function workerSurprise(self: Self, truth: Cluster, words: HindsightWords): Surprise | null {
-  const { headlines: say, captions } = words,
-    { held, late, ended } = self.memory,
-    holder = holderIn(truth),
-    file = keeperOf(truth, 'file'),
-    slow = slowWriteOf(self, truth)
+  const { headlines: say, captions } = words
+  const { held, late, ended } = self.memory
+  const holder = holderIn(truth)
+  const file = keeperOf(truth, 'file')
+  const slow = slowWriteOf(self, truth)
   if (late !== null && late.answer !== null) {
-    const isOld = late.token < file.disk.fence,
-      headline = say.late[late.answer](secondsText(late.byMs, 'whole'))
+    const isOld = late.token < file.disk.fence
+    const headline = say.late[late.answer](secondsText(late.byMs, 'whole'))
     if (late.answer === 'stored') return staged(98, headline, isOld ? captions.letIn : captions.lucky)
     return isOld ? staged(98, headline, harmOf(file, late.token, words)) : surprising(98, headline)
   }
@@ -52,10 +52,10 @@ function workerSurprise(self: Self, truth: Cluster, words: HindsightWords): Surp
 }
 
 function lockSurprise(self: Self, truth: Cluster, { headlines: say }: HindsightWords): Surprise | null {
-  const early = self.memory.granted.findLast(({ cut }) => cut !== null),
-    holder = running(self)?.node,
-    believers = believersIn(truth),
-    other = believers.find(one => one.self.id !== holder)
+  const early = self.memory.granted.findLast(({ cut }) => cut !== null)
+  const holder = running(self)?.node
+  const believers = believersIn(truth)
+  const other = believers.find(one => one.self.id !== holder)
   if (early !== undefined && early.cut !== null)
     return surprising(100, say.early(early.node, early.cut.node, secondsText(early.cut.leftMs, 'left')))
   if (holder !== undefined && other !== undefined) return surprising(75, say.twoBelieve(holder, other.self.id))
@@ -63,11 +63,11 @@ function lockSurprise(self: Self, truth: Cluster, { headlines: say }: HindsightW
 }
 
 function fileSurprise(self: Self, _truth: Cluster, words: HindsightWords): Surprise | null {
-  const { headlines: say, captions } = words,
-    { visits } = self.memory,
-    letIn = visits.findLast(({ count, token, fence, isServed }) => count !== null && isServed && token < fence),
-    shutOut = visits.findLast(({ token, fence, isServed }) => !isServed && token >= fence),
-    stopped = visits.findLast(isStopped)
+  const { headlines: say, captions } = words
+  const { visits } = self.memory
+  const letIn = visits.findLast(({ count, token, fence, isServed }) => count !== null && isServed && token < fence)
+  const shutOut = visits.findLast(({ token, fence, isServed }) => !isServed && token >= fence)
+  const stopped = visits.findLast(isStopped)
   if (letIn !== undefined) {
     const { token, fence, before, count } = letIn
     return count !== null && count < before

@@ -14,13 +14,13 @@ type Say = LeaseWords['drawn']
 const ABSENT_MS = 10_000
 
 function stretchesOf(self: Self, { endsMs, leaseMs, cameMs, job }: Held, say: Say): Stretch[] {
-  const fromMs = endsMs - leaseMs,
-    nowMs = self.clockMs - fromMs,
-    lock = nodeIn('lock', self.roles),
-    hasSlept = job !== null && (job.doneMs ?? 0) - job.beganMs > timeOf(self, 'workMs') + ABSENT_MS,
-    [sleptMs, wokeMs] = hasSlept ? [job.beganMs - fromMs, (job.doneMs ?? 0) - fromMs] : [nowMs, nowMs],
-    // The lock began to count between the ask and the arrival of the grant. Nobody can say when.
-    atLockMs = self.clockMs - cameMs
+  const fromMs = endsMs - leaseMs
+  const nowMs = self.clockMs - fromMs
+  const lock = nodeIn('lock', self.roles)
+  const hasSlept = job !== null && (job.doneMs ?? 0) - job.beganMs > timeOf(self, 'workMs') + ABSENT_MS
+  const [sleptMs, wokeMs] = hasSlept ? [job.beganMs - fromMs, (job.doneMs ?? 0) - fromMs] : [nowMs, nowMs]
+  // The lock began to count between the ask and the arrival of the grant. Nobody can say when.
+  const atLockMs = self.clockMs - cameMs
   return [
     { track: 'own', fromMs: 0, toMs: sleptMs, tone: 'quiet', name: say.sinceAsked },
     { track: 'own', fromMs: sleptMs, toMs: wokeMs, tone: 'unknown', name: say.notThere },
@@ -40,28 +40,28 @@ function stageWords(self: Self, { copy, job }: Held, say: Say): string {
 }
 
 function withoutLease(self: Self, say: Say): string[] {
-  const { place, ended } = self.memory,
-    lock = nodeIn('lock', self.roles),
-    before =
-      ended === null
-        ? []
-        : [ended.refusedBy === null ? say.gaveBack(ended.token) : say.stopped(ended.token, ended.refusedBy)]
+  const { place, ended } = self.memory
+  const lock = nodeIn('lock', self.roles)
+  const before =
+    ended === null
+      ? []
+      : [ended.refusedBy === null ? say.gaveBack(ended.token) : say.stopped(ended.token, ended.refusedBy)]
   if (stageOf(self) === 'idle') return [say.noLock, ...before]
   if (place === null) return [say.asked(lock), say.noAnswer, ...before]
   return [say.asked(lock), say.inLine(place), say.asksAgain(secondsText(timeOf(self, 'againMs')))]
 }
 
 export function workerDrawing(self: Self, canvas: Canvas, say: Say): Drawing {
-  const { held } = self.memory,
-    lines =
-      held === null
-        ? withoutLease(self, say)
-        : [
-            leftMs(self) > 0 ? say.believed : say.remembered,
-            say.holding(held.token, held.copy),
-            stageWords(self, held, say),
-          ],
-    middle = held === null ? (['', say.noLease] as const) : middleOf(leftMs(self), say)
+  const { held } = self.memory
+  const lines =
+    held === null
+      ? withoutLease(self, say)
+      : [
+          leftMs(self) > 0 ? say.believed : say.remembered,
+          say.holding(held.token, held.copy),
+          stageWords(self, held, say),
+        ]
+  const middle = held === null ? (['', say.noLease] as const) : middleOf(leftMs(self), say)
   return {
     summary: `${[...lines, middle.join(' ').trim()].join('. ')}.`,
     marks: [

@@ -71,8 +71,8 @@ export const rightAnswer: Claim<State> = {
   folds: joined<State>(
     foldsOf<State, VectorStamped>(vectors, (state, { name, node, after, vector }, fact) => {
       if (state.named[name] !== undefined) return
-      const log = (state.logs[node] ??= []),
-        past: Mark['past'] = { ...log.at(-1)?.past }
+      const log = (state.logs[node] ??= [])
+      const past: Mark['past'] = { ...log.at(-1)?.past }
       for (const one of after)
         for (const [id, count] of Object.entries(markOf(state, one)?.past ?? {}))
           past[id] = Math.max(past[id] ?? 0, count)
@@ -84,8 +84,8 @@ export const rightAnswer: Claim<State> = {
       replied(state, fact, judge) {
         const reply = replyOf(fact)
         if (reply.kind !== 'relation') return
-        const first = markOf(state, reply.first),
-          second = markOf(state, reply.second)
+        const first = markOf(state, reply.first)
+        const second = markOf(state, reply.second)
         if (first === undefined || second === undefined) return
         const truth: Relation = isBefore(first, second) ? 'before' : isBefore(second, first) ? 'after' : 'concurrent'
         // Who compares rightly what another stamped wrongly is not to blame: `vector-exactness` names the stamp.

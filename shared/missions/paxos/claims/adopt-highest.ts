@@ -42,9 +42,9 @@ export const adoptHighest: Claim<State> = {
     sent({ arrived }, { body, node, n }, judge, { majority }) {
       const message = body as Message
       if (message.kind !== 'accept') return
-      const { flight, number, gate } = message,
-        promises = arrived[`${flight} ${number}`] ?? [],
-        reports = promises.map(({ report }) => report)
+      const { flight, number, gate } = message
+      const promises = arrived[`${flight} ${number}`] ?? []
+      const reports = promises.map(({ report }) => report)
       if (isAllowedBy(reports, gate, majority)) return
       const highest = reports.length < majority ? null : highestOf(reports)
       judge.breach(`${flight} ${number}`, inOrder(...promises.map(({ fact }) => fact), n), {

@@ -50,8 +50,8 @@ export const agreement: Claim<Tally> = {
   folds: {
     stored(tally, fact, judge, cluster) {
       for (const second of count(tally, fact, cluster)) {
-        const { flight } = second,
-          [first = second] = tally.chosen[flight] ?? []
+        const { flight } = second
+        const [first = second] = tally.chosen[flight] ?? []
         if (first === second) continue
         judge.breach(`${flight} ${second.gate}`, inOrder(...first.facts, ...second.facts), {
           flight,

@@ -29,8 +29,8 @@ function answersBelow<T extends Promises>(take: (state: T, below: Below, judge: 
   }
   return {
     sent(state, fact, judge) {
-      const message = fact.body as Message,
-        { kind, flight, number } = message
+      const message = fact.body as Message
+      const { kind, flight, number } = message
       if (kind === 'prepare' || kind === 'promise' || kind === 'accepted') {
         const name = `${fact.node} ${flight}`
         if (number > (state.given[name]?.number ?? 0)) state.given[name] = { number, fact: fact.n }

@@ -21,8 +21,8 @@ export function closingOf(
 ): Closing {
   const rows = Object.entries(slots).map(([node, { promised, accepted }]) => [node, [promised, say.cell(accepted)]])
   function watch(): ReturnType<Closing['watch']> {
-    const broken = new Set<string>(),
-      gates = new Map<NodeId, Gate | undefined>()
+    const broken = new Set<string>()
+    const gates = new Map<NodeId, Gate | undefined>()
     let key: string | null = null
     return {
       take(fact) {

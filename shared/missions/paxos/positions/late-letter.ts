@@ -10,8 +10,8 @@ import type { PositionWords } from './words-en.ts'
  * Only A hears both rivals, so both majorities need it. It promises 14 to D and 15 to E, and crashes before it accepts
  * anything. Then D's proposal arrives, and nothing but the promise on A's disk stands between it and a majority.
  */
-const NORTH = { promised: 14, accepted: { number: 14, gate: 'north' } } as const,
-  WEST = { promised: 15, accepted: { number: 15, gate: 'west' } } as const
+const NORTH = { promised: 14, accepted: { number: 14, gate: 'north' } } as const
+const WEST = { promised: 15, accepted: { number: 15, gate: 'west' } } as const
 /** The disks when A is back. */
 const SLOTS: Slots = { A: { promised: 15, accepted: null }, B: WEST, C: NORTH, D: NORTH, E: WEST }
 /** By then the scene is over, whatever A did. In ms. */

@@ -8,8 +8,8 @@ import type { PositionWords } from './words-en.ts'
  * B got promises for 12 from A, B and C, and E got them for 15 from C, D and E. West is chosen, and nobody knows. A
  * hears only B and C: two reports say south, the highest says west, and its customer wants north.
  */
-const SOUTH = { promised: 12, accepted: { number: 12, gate: 'south' } } as const,
-  WEST = { promised: 15, accepted: { number: 15, gate: 'west' } } as const
+const SOUTH = { promised: 12, accepted: { number: 12, gate: 'south' } } as const
+const WEST = { promised: 15, accepted: { number: 15, gate: 'west' } } as const
 const SLOTS: Slots = { A: SOUTH, B: SOUTH, C: WEST, D: WEST, E: WEST }
 /** For so long D and E are away, and no other customer comes. In ms. */
 const AWAY_MS = 45_000

@@ -39,16 +39,16 @@ export function acceptorDrawing(
   flight: number | undefined,
   words: PaxosWords,
 ): Drawing {
-  const { drawing: say, screen, gates } = words,
-    { broken } = notesOf(self, flight ?? 0),
-    slot = slotOf(self.disk, flight ?? 0),
-    headline = flight === undefined ? say.noFlight : say.numbers(flight),
-    caption = broken === null ? screen.onDisk(slot) : say.broken(broken.number, broken.promised),
-    rungs = rungsOf(self, slot),
-    step = width / (NUMBERS_SHOWN + 0.2),
-    edge = (at: number): number => (width - step * Math.max(1, rungs.length)) / 2 + step * at,
-    [top, tall] = isCompact ? [70, 40] : [104, 64],
-    barX = edge(rungs.findIndex(({ number }) => number === slot.promised))
+  const { drawing: say, screen, gates } = words
+  const { broken } = notesOf(self, flight ?? 0)
+  const slot = slotOf(self.disk, flight ?? 0)
+  const headline = flight === undefined ? say.noFlight : say.numbers(flight)
+  const caption = broken === null ? screen.onDisk(slot) : say.broken(broken.number, broken.promised)
+  const rungs = rungsOf(self, slot)
+  const step = width / (NUMBERS_SHOWN + 0.2)
+  const edge = (at: number): number => (width - step * Math.max(1, rungs.length)) / 2 + step * at
+  const [top, tall] = isCompact ? [70, 40] : [104, 64]
+  const barX = edge(rungs.findIndex(({ number }) => number === slot.promised))
   const bar: Mark[] = [
     line(
       [

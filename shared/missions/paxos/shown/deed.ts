@@ -20,13 +20,13 @@ export function deedOf(self: Self, action: Action): Deed | null {
   if (action.kind !== 'propose' && action.kind !== 'answer') return null
   const request = requestAt(self, action.request)
   if (request === undefined) return null
-  const { flight, wish } = request.operation,
-    { ballot, chosen } = notesOf(self, flight)
+  const { flight, wish } = request.operation
+  const { ballot, chosen } = notesOf(self, flight)
   if (action.kind === 'propose') {
     const reports = Object.values(ballot?.reports ?? {})
     return { kind: 'propose', flight, gate: action.gate, wish, promises: reports.length, highest: highestOf(reports) }
   }
-  const gate = gateToSay(self, flight),
-    isTold = chosen !== null && chosen.number !== ballot?.number
+  const gate = gateToSay(self, flight)
+  const isTold = chosen !== null && chosen.number !== ballot?.number
   return gate === null ? null : { kind: 'answer', flight, gate, accepted: ballot?.acceptedBy.length ?? 0, isTold }
 }

@@ -10,17 +10,17 @@ import { highestPromise, holders, surelyChosen } from './truth.ts'
 import type { Cluster } from './truth.ts'
 
 function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
-  const { was } = words,
-    fitted = isSound(self, action)
+  const { was } = words
+  const fitted = isSound(self, action)
   if (action.kind === 'set-rest') {
     const did = words.rests(secondsText(action.restMs), secondsText(action.restMs + action.jitterMs))
     return { did, was: was.tryTakes, fitted, weight: 9 }
   }
   const deed = deedOf(self, action)
   if (deed === null) return null
-  const { flight } = deed,
-    did = words.did(deed),
-    chosen = surelyChosen(truth, flight)
+  const { flight } = deed
+  const did = words.did(deed)
+  const chosen = surelyChosen(truth, flight)
   switch (deed.kind) {
     case 'propose':
       return {
@@ -60,9 +60,9 @@ export const hindsightIn = (words: HindsightWords): Hindsight<Paxos> => ({
   review: (self, action, truth) => review(self, action, truth, words),
   surprise: (self, truth, breaches = []) => surpriseOf(self, truth, breaches, words),
   peer(self, peer) {
-    const flight = self.requests[0]?.operation.flight ?? self.disk.slots.at(-1)?.flight ?? 1,
-      theirs = slotOf(peer.disk, flight),
-      known = notesOf(self, flight).ballot?.reports[peer.id] ?? slotOf(self.disk, flight).accepted
+    const flight = self.requests[0]?.operation.flight ?? self.disk.slots.at(-1)?.flight ?? 1
+    const theirs = slotOf(peer.disk, flight)
+    const known = notesOf(self, flight).ballot?.reports[peer.id] ?? slotOf(self.disk, flight).accepted
     return { was: words.was.peer(theirs), differs: theirs.accepted !== null && theirs.accepted.gate !== known?.gate }
   },
 })

@@ -74,12 +74,12 @@ function lessonOf(reports: Report[], silent: number, majority: number): 'noneAcc
 }
 
 function asking(self: Self, flight: number, ballot: Ballot, words: PaxosWords): Scene {
-  const { drawing: say, gates } = words,
-    promises = Object.entries(ballot.reports).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b)),
-    silent = nodesOf(self).filter(node => !(node in ballot.reports)),
-    majority = majorityOf(self),
-    isEnough = promises.length >= majority,
-    beaten = beatenBy(self, ballot)
+  const { drawing: say, gates } = words
+  const promises = Object.entries(ballot.reports).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b))
+  const silent = nodesOf(self).filter(node => !(node in ballot.reports))
+  const majority = majorityOf(self)
+  const isEnough = promises.length >= majority
+  const beaten = beatenBy(self, ballot)
   return {
     headline: say.promised(flight, promises.length, sizeOf(self), ballot.number),
     columns: [
@@ -109,9 +109,9 @@ function outlookOf(
   gate: Gate,
   { drawing: say, gates }: PaxosWords,
 ): string {
-  const majority = majorityOf(self),
-    known = knownChosen(self, flight),
-    beaten = beatenBy(self, ballot)
+  const majority = majorityOf(self)
+  const known = knownChosen(self, flight)
+  const beaten = beatenBy(self, ballot)
   if (!isAllowedBy(Object.values(ballot.reports), gate, majority)) return say.notAllowed(gates[gate])
   if (ballot.acceptedBy.length >= majority) return say.staysChosen
   if (known !== null) return say.proven(gates[known.gate], known.number)
@@ -119,9 +119,9 @@ function outlookOf(
 }
 
 function proposed(self: Self, flight: number, ballot: Ballot, gate: Gate, words: PaxosWords): Scene {
-  const { drawing: say, gates } = words,
-    { acceptedBy, number } = ballot,
-    others = nodesOf(self).filter(node => !acceptedBy.includes(node))
+  const { drawing: say, gates } = words
+  const { acceptedBy, number } = ballot
+  const others = nodesOf(self).filter(node => !acceptedBy.includes(node))
   return {
     headline: say.accepted(flight, acceptedBy.length, sizeOf(self), gates[gate]),
     columns: [
@@ -140,9 +140,9 @@ function proposed(self: Self, flight: number, ballot: Ballot, gate: Gate, words:
 }
 
 function sceneOf(self: Self, flight: number, words: PaxosWords): Scene {
-  const { ballot, chosen } = notesOf(self, flight),
-    { drawing: say, gates } = words,
-    isTold = chosen !== null && chosen.number !== ballot?.number
+  const { ballot, chosen } = notesOf(self, flight)
+  const { drawing: say, gates } = words
+  const isTold = chosen !== null && chosen.number !== ballot?.number
   if (ballot !== null && !isTold)
     return ballot.gate === null
       ? asking(self, flight, ballot, words)
@@ -157,15 +157,15 @@ function sceneOf(self: Self, flight: number, words: PaxosWords): Scene {
 
 /** What a proposer knows of the flight of its customer. */
 export function proposerDrawing(self: Self, canvas: Canvas, flight: number, words: PaxosWords): Drawing {
-  const { headline, columns, dotted, caption } = sceneOf(self, flight, words),
-    { width, isCompact } = canvas,
-    y = ROWS[isCompact ? 'compact' : 'large'],
-    step = Math.min(120, width / columns.length),
-    edge = (at: number): number => (width - step * columns.length) / 2 + step * at,
-    own = columns.filter(({ isWith }) => isWith).length,
-    from = columns.length - dotted,
-    shared = columns.slice(from, own).map(({ node }) => node),
-    [left, right] = [edge(0) + 2, edge(own) - 2]
+  const { headline, columns, dotted, caption } = sceneOf(self, flight, words)
+  const { width, isCompact } = canvas
+  const y = ROWS[isCompact ? 'compact' : 'large']
+  const step = Math.min(120, width / columns.length)
+  const edge = (at: number): number => (width - step * columns.length) / 2 + step * at
+  const own = columns.filter(({ isWith }) => isWith).length
+  const from = columns.length - dotted
+  const shared = columns.slice(from, own).map(({ node }) => node)
+  const [left, right] = [edge(0) + 2, edge(own) - 2]
   const field: Mark[] = [
     box([edge(from) + 4, y.field], step * dotted - 8, y.fieldEnd - y.field, 'unknown'),
     ...(shared.length === 0

@@ -16,10 +16,10 @@ type Breach = FactOf<'breached'>
 
 /** The gravest wrong key for a flight that the node's notes tell of. */
 function slipAt(self: Self, flight: number, say: HindsightWords['headlines']): Surprise | null {
-  const { ballot, broken, guessed } = notesOf(self, flight),
-    reports = Object.values(ballot?.reports ?? {}),
-    highest = highestOf(reports),
-    gate = ballot?.gate ?? null
+  const { ballot, broken, guessed } = notesOf(self, flight)
+  const reports = Object.values(ballot?.reports ?? {})
+  const highest = highestOf(reports)
+  const gate = ballot?.gate ?? null
   if (gate !== null && !isAllowedBy(reports, gate, majorityOf(self)))
     return highest === null || reports.length < majorityOf(self)
       ? surprising(97, say.tooSoon(gate, reports.length))
@@ -30,26 +30,26 @@ function slipAt(self: Self, flight: number, say: HindsightWords['headlines']): S
 
 /** What the disks hold of a flight. Another gate than the node's own stands out. */
 function disksOf(self: Self, flight: number, { nodes }: Cluster, { scene, was }: HindsightWords): Scene {
-  const own = slotOf(self.disk, flight).accepted?.gate,
-    peers = nodes.map(({ self: { id, disk } }) => {
-      const slot = slotOf(disk, flight)
-      return [id, { was: was.peer(slot), differs: slot.accepted !== null && slot.accepted.gate !== own }] as const
-    })
+  const own = slotOf(self.disk, flight).accepted?.gate
+  const peers = nodes.map(({ self: { id, disk } }) => {
+    const slot = slotOf(disk, flight)
+    return [id, { was: was.peer(slot), differs: slot.accepted !== null && slot.accepted.gate !== own }] as const
+  })
   return { caption: scene.disks(flight), peers: Object.fromEntries(peers) }
 }
 
 /** The two majorities of a breach of `agreement`. No disk shows them: the second has written over the first. */
 function majoritiesOf({ peers }: Self, { values }: Breach, { scene }: HindsightWords): Scene {
   const choice = (which: 'first' | 'second') => ({
-      gate: values[which] as Gate,
-      number: values[`${which}Number`] as number,
-      nodes: values[`${which}Nodes`] as NodeId[],
-    }),
-    choices = [choice('first'), choice('second')] as const,
-    parts = peers.map(peer => {
-      const own = choices.filter(({ nodes }) => nodes.includes(peer))
-      return [peer, { was: scene.part(own), differs: own.length > 0 }] as const
-    })
+    gate: values[which] as Gate,
+    number: values[`${which}Number`] as number,
+    nodes: values[`${which}Nodes`] as NodeId[],
+  })
+  const choices = [choice('first'), choice('second')] as const
+  const parts = peers.map(peer => {
+    const own = choices.filter(({ nodes }) => nodes.includes(peer))
+    return [peer, { was: scene.part(own), differs: own.length > 0 }] as const
+  })
   return { caption: scene.majorities(...choices), peers: Object.fromEntries(parts) }
 }
 
@@ -65,9 +65,9 @@ export function surpriseOf(
     .flatMap((flight): Surprise[] => {
       const slip = slipAt(self, flight, words.headlines)
       if (slip === null) return []
-      const about = breaches.filter(({ values }) => values['flight'] === flight),
-        split = about.find(({ claim }) => claim === 'agreement'),
-        isCause = about.some(({ claim, values }) => claim !== 'chosen-before-said' && values['node'] === self.id)
+      const about = breaches.filter(({ values }) => values['flight'] === flight)
+      const split = about.find(({ claim }) => claim === 'agreement')
+      const isCause = about.some(({ claim, values }) => claim !== 'chosen-before-said' && values['node'] === self.id)
       return split !== undefined && isCause
         ? [
             {
@@ -77,8 +77,8 @@ export function surpriseOf(
           ]
         : [{ ...slip, scene: disksOf(self, flight, truth, words) }]
     })
-  const [gravest] = slips.toSorted((a, b) => b.weight - a.weight),
-    asked = self.requests[0]?.operation
+  const [gravest] = slips.toSorted((a, b) => b.weight - a.weight)
+  const asked = self.requests[0]?.operation
   if (gravest !== undefined) return gravest
   if (asked === undefined || knownChosen(self, asked.flight) !== null) return null
   const sure = surelyChosen(truth, asked.flight)

@@ -22,8 +22,8 @@ export const holders = (truth: Cluster, flight: number, gate?: Gate): NodeId[] =
 export function surelyChosen({ nodes }: Cluster, flight: number): Gate | null {
   const held = nodes.map(({ self }) => slotOf(self.disk, flight).accepted)
   for (const [at, { self, state }] of nodes.entries()) {
-    const known = state === 'crashed' ? null : notesOf(self, flight).chosen,
-      own = held[at] ?? null
+    const known = state === 'crashed' ? null : notesOf(self, flight).chosen
+    const own = held[at] ?? null
     if (known !== null) return known.gate
     if (own !== null && held.filter(one => one?.number === own.number).length >= majorityOf(self)) return own.gate
   }

@@ -14,8 +14,8 @@ const does = {
 }
 
 function named(message: Message): string {
-  const { number } = message,
-    flight = `para el vuelo ${message.flight}`
+  const { number } = message
+  const flight = `para el vuelo ${message.flight}`
   switch (message.kind) {
     case 'prepare':
       return `la petición de prometer el ${number} ${flight}`

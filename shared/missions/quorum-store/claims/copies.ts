@@ -20,8 +20,8 @@ interface Kept {
 export const newCopies = (): Copies => ({ held: {}, durable: {}, safe: {} })
 
 function keep(all: { [node: NodeId]: Kept }, node: NodeId, key: string, version: Version, fact: FactNo): void {
-  const kept = (all[node] ??= {}),
-    before = kept[key]
+  const kept = (all[node] ??= {})
+  const before = kept[key]
   if (before === undefined || isNewer(version, before.version)) kept[key] = { version, fact }
 }
 

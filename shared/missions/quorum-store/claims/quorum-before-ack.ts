@@ -32,8 +32,8 @@ export const quorumBeforeAck: Claim<State> = {
       delete state.asked[fact.request]
     },
     replied(state, fact, judge, cluster) {
-      const write = acknowledged(fact.reply),
-        asked = state.asked[fact.request]
+      const write = acknowledged(fact.reply)
+      const asked = state.asked[fact.request]
       delete state.asked[fact.request]
       if (write === null || asked === undefined) return
       const having = Object.entries(state.copies.durable).flatMap(([node, kept]) => {

@@ -12,10 +12,10 @@ import type { Specs } from './specs.ts'
 const isOpen = (on: On<ReplicatedLog>): on is AppendLetter => isLetter(on, 'append') && !on.handled
 
 function cutOff(self: Self, append: Append): void {
-  const { disk, memory } = self,
-    kept = keptBy(disk.log, append),
-    dropped = disk.log.splice(kept),
-    cut = { index: kept + 1, atMs: self.clockMs }
+  const { disk, memory } = self
+  const kept = keptBy(disk.log, append)
+  const dropped = disk.log.splice(kept)
+  const cut = { index: kept + 1, atMs: self.clockMs }
   if (dropped.length === 0) return
   memory.lost = { ...cut, count: dropped.length }
   if (memory.commit > kept)
@@ -26,8 +26,8 @@ function cutOff(self: Self, append: Append): void {
 }
 
 function accept(self: Self, { from, message }: AppendLetter, isDurable: boolean, out: Out<ReplicatedLog>): void {
-  const { disk, memory } = self,
-    known = Math.max(0, disk.log.length - message.prev.index)
+  const { disk, memory } = self
+  const known = Math.max(0, disk.log.length - message.prev.index)
   for (const command of message.commands.slice(known)) write(disk, message.of, command)
   if (message.commands.length > 0) memory.refused = null
   // What lies beyond the letter may be left over from another leader: the commit index says nothing of it.
@@ -49,8 +49,8 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       label: () => say.take,
       offered: (_self, on) => isOpen(on),
       warning(self, action) {
-        const { message } = letterOf(self, action.letter, 'append'),
-          conflict = conflictIn(self.disk.log, message)
+        const { message } = letterOf(self, action.letter, 'append')
+        const conflict = conflictIn(self.disk.log, message)
         return misfit(self, message) ?? (conflict === null ? null : say.keepsOther(conflict))
       },
       perform: (self, action, out) => accept(self, letterOf(self, action.letter, 'append'), action.durable, out),
@@ -61,8 +61,8 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       label: () => say.refuse,
       offered: (_self, on) => isOpen(on),
       perform(self, action, out) {
-        const { from, message } = letterOf(self, action.letter, 'append'),
-          { term, log } = self.disk
+        const { from, message } = letterOf(self, action.letter, 'append')
+        const { term, log } = self.disk
         if (message.term === term && !fits(log, message))
           self.memory.refused = { term, letter: self.inbox.at(-1)?.n ?? action.letter }
         out.sync()

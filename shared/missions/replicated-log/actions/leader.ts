@@ -23,8 +23,8 @@ const INDEX_MAX = 1_000_000
  * one term only, so a peer that is behind gets the older terms first.
  */
 function replicate({ disk: { term, log }, memory }: Self, to: NodeId, out: Out<ReplicatedLog>): void {
-  const index = Math.min(memory.sent[to] ?? log.length, log.length),
-    run = runAfter(log, index)
+  const index = Math.min(memory.sent[to] ?? log.length, log.length)
+  const run = runAfter(log, index)
   memory.sent[to] = index + run.length
   out.send(to, {
     kind: 'append',
@@ -51,8 +51,8 @@ function append(self: Self, command: Command, out: Out<ReplicatedLog>): void {
  */
 export function callsForMore(self: Self, on: On<ReplicatedLog>): boolean {
   if (!isLetter(on, 'ok') && !isLetter(on, 'no')) return false
-  const { from, message } = on,
-    sent = self.memory.sent[from] ?? Infinity
+  const { from, message } = on
+  const sent = self.memory.sent[from] ?? Infinity
   if (on.handled || message.term !== self.disk.term || sent >= self.disk.log.length) return false
   if (message.kind === 'no') return message.back < message.prev
   return message.match === sent && termAt(self.disk.log, sent + 1) !== termAt(self.disk.log, sent)
@@ -63,8 +63,8 @@ export function callsForMore(self: Self, on: On<ReplicatedLog>): boolean {
  * The keys go round, so that an entry keeps its own for as long as it has one.
  */
 function toCommit(self: Self): (string | null)[] {
-  const last = self.disk.log.length,
-    first = Math.max(self.memory.commit + 1, Math.min(copiedUpTo(self) - 1, last - COMMIT_KEYS + 1))
+  const last = self.disk.log.length
+  const first = Math.max(self.memory.commit + 1, Math.min(copiedUpTo(self) - 1, last - COMMIT_KEYS + 1))
   const shown = Array.from({ length: Math.min(COMMIT_KEYS, last - first + 1) }, (_, n) => first + n)
   return Array.from(
     { length: COMMIT_KEYS },
@@ -74,8 +74,8 @@ function toCommit(self: Self): (string | null)[] {
 
 /** The verbs of a leader. */
 export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' | 'append' | 'beat' | 'catch-up'> {
-  const refusal = (self: Self): { code: 'not-leading' } | null => (isLeader(self) ? null : { code: 'not-leading' }),
-    noted = ({ disk }: Self): { term: number } => ({ term: disk.term })
+  const refusal = (self: Self): { code: 'not-leading' } | null => (isLeader(self) ? null : { code: 'not-leading' })
+  const noted = ({ disk }: Self): { term: number } => ({ term: disk.term })
   return {
     commit: {
       key: 5,

@@ -49,8 +49,8 @@ export const serviceActionsIn = (say: LogWords['keys']): Specs<'apply' | 'answer
       (answerFor(self, on) !== null || (isLeader(self) && indexOf(self.disk.log, on.operation) === null)),
     warning: (self, action) => (answerFor(self, requestOf(self, action.request)) === null ? say.notApplied : null),
     perform(self, action, out) {
-      const waiting = requestOf(self, action.request),
-        reply = answerFor(self, waiting) ?? replyTo(self, waiting.operation, null)
+      const waiting = requestOf(self, action.request)
+      const reply = answerFor(self, waiting) ?? replyTo(self, waiting.operation, null)
       self.memory.told = [...self.memory.told, { reply, isGone: false }].slice(-TOLD_KEPT)
       out.reply(waiting, reply)
     },

@@ -29,9 +29,9 @@ export const voterActionsIn = (
     offered: isAsked,
     // Whether the candidate's log will do is the lesson, and no slip.
     warning(self, action) {
-      const asked = letterOf(self, action.letter, 'ask-vote'),
-        { term } = asked.message,
-        other = otherVote(self, asked)
+      const asked = letterOf(self, action.letter, 'ask-vote')
+      const { term } = asked.message
+      const other = otherVote(self, asked)
       return term < self.disk.term ? say.termOver(term) : other === null ? null : say.voteTwice(other, term)
     },
     perform(self, action, out) {

@@ -22,8 +22,8 @@ const LOGS: Drawn = {
 }
 const TERM = 7
 /** Those whose logs are at least as up to date as the logs of a majority, and what all of them have. */
-const ELECTABLE: readonly NodeId[] = ['A', 'B', 'D', 'E'],
-  COMMON = LOGS['B'] ?? []
+const ELECTABLE: readonly NodeId[] = ['A', 'B', 'D', 'E']
+const COMMON = LOGS['B'] ?? []
 
 /** For so long two who cannot win have waited already, in ms. They ask first, so every voter has logs to compare. */
 const WAITED_MS: { readonly [node: NodeId]: number } = { G: 14_000, F: 5_000 }
@@ -40,8 +40,8 @@ const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs }) => {
 }
 
 function watch(say: PositionWords['figure7']): ReturnType<Closing['watch']> {
-  const logs = new LogsWatch(LOGS),
-    stood = new Set<NodeId>()
+  const logs = new LogsWatch(LOGS)
+  const stood = new Set<NodeId>()
   return {
     take(fact) {
       logs.take(fact)
@@ -49,15 +49,15 @@ function watch(say: PositionWords['figure7']): ReturnType<Closing['watch']> {
     },
     ending() {
       const {
-          lostFrom,
-          elected: [first, ...later],
-        } = logs,
-        losers = [...stood].filter(node => node !== first?.node),
-        cuts = Object.entries(LOGS).flatMap(([node, terms]) => {
-          const from = lostFrom[node]
-          return from === undefined ? [] : [{ node, from, terms }]
-        }),
-        isCommonCut = cuts.some(({ from, terms }) => terms[from] === COMMON[from])
+        lostFrom,
+        elected: [first, ...later],
+      } = logs
+      const losers = [...stood].filter(node => node !== first?.node)
+      const cuts = Object.entries(LOGS).flatMap(([node, terms]) => {
+        const from = lostFrom[node]
+        return from === undefined ? [] : [{ node, from, terms }]
+      })
+      const isCommonCut = cuts.some(({ from, terms }) => terms[from] === COMMON[from])
       return {
         verdict:
           first === undefined

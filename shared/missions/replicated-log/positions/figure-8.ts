@@ -19,8 +19,8 @@ import type { PositionWords } from './words-en.ts'
  * that of `figure-8e` leads to (e), where A commits it with entry 3.
  */
 const LOGS: Drawn = { A: [1, 2, 4], B: [1, 2], C: [1, 2], D: [1], E: [1, 3] }
-const TERM = 4,
-  MAJORITY = 3
+const TERM = 4
+const MAJORITY = 3
 /** For so long E is away, in ms. A can decide until it hears of E's election, some 15 s later. */
 const AWAY_MS = 12_000
 /** The least timeout of E, in ms; that of B, C and D is twice as long. */
@@ -68,11 +68,11 @@ const customersOf = (node: NodeId): NonNullable<Position<ReplicatedLog>['firstRe
  * voters who take 20 s for a key would stand themselves before E has won, again and again.
  */
 const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs, timings }) => {
-  const disk = diskWith(LOGS[id] ?? [], TERM, id === 'E' ? null : 'A'),
-    known = { ...memory, commit: 1, applied: 1 },
-    patient = (timeoutMs: number): Disk => ({ ...disk, timing: { timeoutMs, beatMs: (timings as Timing).beatMs } }),
-    ok = { atMs: clockMs, term: TERM, says: 'ok' } as const,
-    match = { B: 2, C: 2, D: 1 }
+  const disk = diskWith(LOGS[id] ?? [], TERM, id === 'E' ? null : 'A')
+  const known = { ...memory, commit: 1, applied: 1 }
+  const patient = (timeoutMs: number): Disk => ({ ...disk, timing: { timeoutMs, beatMs: (timings as Timing).beatMs } })
+  const ok = { atMs: clockMs, term: TERM, says: 'ok' } as const
+  const match = { B: 2, C: 2, D: 1 }
   if (id === 'E')
     return {
       disk: patient(PATIENCE_MS),
@@ -99,12 +99,12 @@ const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs, timings 
 }
 
 function watch(say: PositionWords['figure8']): ReturnType<Closing['watch']> {
-  const logs = new LogsWatch(LOGS),
-    holders = (): NodeId[] => logs.holders(OLD.index, OLD.term),
-    time = (atMs: SimMs): string => clockText(atMs, 'm:ss')
+  const logs = new LogsWatch(LOGS)
+  const holders = (): NodeId[] => logs.holders(OLD.index, OLD.term)
+  const time = (atMs: SimMs): string => clockText(atMs, 'm:ss')
   /** The first commit of the old entry. It is sound if it came with a newer entry that a majority had. */
-  let commit: { node: NodeId; atMs: SimMs; isSound: boolean } | null = null,
-    cutAtMs: SimMs | null = null
+  let commit: { node: NodeId; atMs: SimMs; isSound: boolean } | null = null
+  let cutAtMs: SimMs | null = null
   return {
     take(fact) {
       logs.take(fact)
@@ -118,16 +118,16 @@ function watch(say: PositionWords['figure8']): ReturnType<Closing['watch']> {
     },
     ending() {
       const how =
-          commit === null
-            ? cutAtMs === null
-              ? 'open'
-              : 'waited'
-            : commit.isSound
-              ? 'kept'
-              : cutAtMs === null
-                ? 'lucky'
-                : 'lost',
-        [first] = logs.elected
+        commit === null
+          ? cutAtMs === null
+            ? 'open'
+            : 'waited'
+          : commit.isSound
+            ? 'kept'
+            : cutAtMs === null
+              ? 'lucky'
+              : 'lost'
+      const [first] = logs.elected
       const events = [
         ...(commit === null ? [] : [{ atMs: commit.atMs, text: say.committed(commit.node, time(commit.atMs)) }]),
         ...(first === undefined
@@ -163,8 +163,8 @@ export const figure8In = ({ figure8: say, picture }: PositionWords): Position<Re
 
 /** The same position with the paper's other ending. */
 export function figure8eIn(words: PositionWords): Position<ReplicatedLog> {
-  const position = figure8In(words),
-    { answer, ...told } = words.figure8e
+  const position = figure8In(words)
+  const { answer, ...told } = words.figure8e
   return {
     ...position,
     ...told,

@@ -45,8 +45,8 @@ export class LogsWatch {
       if (action.kind === 'lead') this.elected.push({ node: fact.node, term: action.term, atMs: fact.atMs })
     }
     if (fact.kind !== 'stored') return
-    const { log } = fact.disk as Disk,
-      lost = this.#drawn[fact.node]?.findIndex((term, at) => log[at]?.term !== term) ?? -1
+    const { log } = fact.disk as Disk
+    const lost = this.#drawn[fact.node]?.findIndex((term, at) => log[at]?.term !== term) ?? -1
     this.#logs.set(fact.node, log)
     if (lost >= 0) this.lostFrom[fact.node] = Math.min(lost, this.lostFrom[fact.node] ?? lost)
   }

@@ -18,8 +18,8 @@ function noteOf(self: Self, action: Action, say: HindsightWords['diary']): strin
     case 'take':
     case 'cut':
     case 'refuse': {
-      const { message } = letterOf(self, action.letter, 'append'),
-        dropped = action.kind === 'cut' ? log.length - keptBy(log, message) : 0
+      const { message } = letterOf(self, action.letter, 'append')
+      const dropped = action.kind === 'cut' ? log.length - keptBy(log, message) : 0
       if (message.commands.length === 0 && dropped === 0) return null
       const does =
         action.kind === 'refuse'

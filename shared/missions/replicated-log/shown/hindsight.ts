@@ -18,12 +18,12 @@ type Of<K extends Action['kind']> = Extract<Action, { kind: K }>
 const BEHIND = 3
 
 function reviewVote(self: Self, action: Of<'grant' | 'deny'>, truth: Cluster, { did, was }: HindsightWords): Review {
-  const letter = letterOf(self, action.letter, 'ask-vote'),
-    { from, message } = letter,
-    committed = committedIn(truth),
-    other = otherVote(self, letter),
-    isBehind = !isUpToDate(message.last, lastOf(self.disk.log)),
-    lacks = truth.nodes.some(({ self: one }) => one.id === from && !has(one, committed))
+  const letter = letterOf(self, action.letter, 'ask-vote')
+  const { from, message } = letter
+  const committed = committedIn(truth)
+  const other = otherVote(self, letter)
+  const isBehind = !isUpToDate(message.last, lastOf(self.disk.log))
+  const lacks = truth.nodes.some(({ self: one }) => one.id === from && !has(one, committed))
   return {
     did: did[action.kind](from, message.last),
     was:
@@ -47,16 +47,16 @@ function reviewLetter(
   truth: Cluster,
   { did, was }: HindsightWords,
 ): Review {
-  const { from, message } = letterOf(self, action.letter, 'append'),
-    { log } = self.disk,
-    conflict = conflictIn(log, message),
-    kept = keptBy(log, message),
-    fitted = isSound(self, action),
-    what =
-      action.kind === 'cut' && kept < log.length
-        ? did.cut(kept + 1, log.length)
-        : did[action.kind === 'refuse' ? 'refuse' : 'take'](from, message.prev.index + 1, endOf(message)),
-    told = (truly: string, weight: number): Review => ({ did: what, was: truly, fitted, weight })
+  const { from, message } = letterOf(self, action.letter, 'append')
+  const { log } = self.disk
+  const conflict = conflictIn(log, message)
+  const kept = keptBy(log, message)
+  const fitted = isSound(self, action)
+  const what =
+    action.kind === 'cut' && kept < log.length
+      ? did.cut(kept + 1, log.length)
+      : did[action.kind === 'refuse' ? 'refuse' : 'take'](from, message.prev.index + 1, endOf(message))
+  const told = (truly: string, weight: number): Review => ({ did: what, was: truly, fitted, weight })
   if (message.term < self.disk.term) return told(was.termOver(message.term), 4)
   if (!fits(log, message)) return told(was.noPrev(message.prev), 5)
   if (conflict !== null)
@@ -69,12 +69,12 @@ function reviewLetter(
 }
 
 function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did, was }: HindsightWords): Review {
-  const spot = spotIn(self, index),
-    copies = copiesIn(truth, spot),
-    isOld = spot.term < self.disk.term && !mayCommit(self, index),
-    // Who lacks the entry and ends in a later term can get the votes of those who have it (figure 8).
-    rival = truth.nodes.find(({ self: one }) => !has(one, spot) && lastOf(one.disk.log).term > spot.term)?.self,
-    onDisks = was.copies(copies, truth.nodes.length)
+  const spot = spotIn(self, index)
+  const copies = copiesIn(truth, spot)
+  const isOld = spot.term < self.disk.term && !mayCommit(self, index)
+  // Who lacks the entry and ends in a later term can get the votes of those who have it (figure 8).
+  const rival = truth.nodes.find(({ self: one }) => !has(one, spot) && lastOf(one.disk.log).term > spot.term)?.self
+  const onDisks = was.copies(copies, truth.nodes.length)
   return {
     did: did.commit(spot),
     was: isOld ? `${onDisks} ${rival === undefined ? was.oldTerm(self.disk.term) : was.rival(rival.id)}` : onDisks,
@@ -84,10 +84,10 @@ function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did
 }
 
 function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
-  const { did, was } = words,
-    leader = leaderIn(truth),
-    led = leader === undefined ? was.nobodyLed : was.led(leader.id, leader.disk.term),
-    fitted = isSound(self, action)
+  const { did, was } = words
+  const leader = leaderIn(truth)
+  const led = leader === undefined ? was.nobodyLed : was.led(leader.id, leader.disk.term)
+  const fitted = isSound(self, action)
   switch (action.kind) {
     case 'grant':
     case 'deny':
@@ -115,11 +115,11 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
 
 /** The gravest first. */
 function surprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {
-  const { disk, memory } = self,
-    own = spotIn(self, memory.commit),
-    copies = copiesIn(truth, own),
-    leader = leaderIn(truth),
-    last = lastOf(disk.log)
+  const { disk, memory } = self
+  const own = spotIn(self, memory.commit)
+  const copies = copiesIn(truth, own)
+  const leader = leaderIn(truth)
+  const last = lastOf(disk.log)
   if (copies < majority(self)) return surprising(100, say.notSafe(own.index, copies, truth.nodes.length))
   const twin = awake(truth).find(
     one => has(one, last) && !isSame(one.disk.log[last.index - 1]?.command, disk.log.at(-1)?.command),
@@ -142,8 +142,8 @@ export const hindsightIn = (words: HindsightWords): Hindsight<ReplicatedLog> => 
   review: (self, action, truth) => review(self, action, truth, words),
   temptation(self, truth) {
     if (!isTempted(self)) return null
-    const index = copiedUpTo(self),
-      { was } = reviewCommit(self, { kind: 'commit', index }, truth, words)
+    const index = copiedUpTo(self)
+    const { was } = reviewCommit(self, { kind: 'commit', index }, truth, words)
     return { action: 'commit', review: { did: words.did.waited(spotIn(self, index)), was, fitted: true, weight: 9 } }
   },
   surprise: (self, truth) => surprise(self, truth, words.headlines),

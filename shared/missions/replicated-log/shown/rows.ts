@@ -33,16 +33,16 @@ function differsFrom({ disk: { log } }: Self, last: Spot): number | null {
 /** `inHand`: the letter whose card has the keys; absent: the one that the desk would hold out. */
 export function focusOf(self: Self, inHand?: Letter<Message>): Focus | null {
   const letter =
-      (inHand?.handled === false ? inHand : null) ??
-      appendInHand(self) ??
-      asksOf(self).findLast(({ handled }) => !handled) ??
-      null,
-    { log } = self.disk
+    (inHand?.handled === false ? inHand : null) ??
+    appendInHand(self) ??
+    asksOf(self).findLast(({ handled }) => !handled) ??
+    null
+  const { log } = self.disk
   if (isLetter(letter, 'append')) {
-    const { from: peer, message } = letter,
-      { index } = message.prev,
-      // A letter that does not fit cuts nothing.
-      differs = fits(log, message) ? conflictIn(log, message) : null
+    const { from: peer, message } = letter
+    const { index } = message.prev
+    // A letter that does not fit cuts nothing.
+    const differs = fits(log, message) ? conflictIn(log, message) : null
     return { peer, from: index, to: endOf(message), differsFrom: differs }
   }
   if (!isLetter(letter, 'ask-vote')) return null
@@ -58,14 +58,14 @@ function toldIn(appends: readonly Append[], index: number): number | null {
 
 /** A row for each peer; `first` stands right below the own log. */
 export function rowsOf(self: Self, first: NodeId | null): Row[] {
-  const letters = self.inbox.filter(one => isLetter(one, 'append')).filter(one => one.message.term === self.disk.term),
-    asks = asksOf(self)
+  const letters = self.inbox.filter(one => isLetter(one, 'append')).filter(one => one.message.term === self.disk.term)
+  const asks = asksOf(self)
   return self.peers
     .toSorted((a, b) => Number(b === first) - Number(a === first))
     .map(peer => {
-      const last = asks.findLast(({ from }) => from === peer)?.message.last,
-        appends = letters.flatMap(({ from, message }) => (from === peer ? message : [])),
-        match = self.memory.match[peer] ?? 0
+      const last = asks.findLast(({ from }) => from === peer)?.message.last
+      const appends = letters.flatMap(({ from, message }) => (from === peer ? message : []))
+      const match = self.memory.match[peer] ?? 0
       return {
         peer,
         endsAt: last?.index ?? null,

@@ -20,9 +20,9 @@ export function answer(
   { range, epoch, values }: Shard,
   out: Pick<Out<Sharding>, 'sync' | 'reply'>,
 ): void {
-  const { operation } = customer,
-    { key } = operation,
-    { memory, clockMs } = self
+  const { operation } = customer
+  const { key } = operation
+  const { memory, clockMs } = self
   if (operation.kind === 'write') values[key] = operation.value
   // A read waits for the disk too: a crash may have left what it reads written but not synced.
   out.sync()
@@ -76,8 +76,8 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
       refusal: (self, action) =>
         hopOf(self, requestOf(self, action.request)) === null ? { code: 'no-other-owner' } : null,
       perform(self, action, out) {
-        const customer = requestOf(self, action.request),
-          to = hopOf(self, customer) ?? fail('no other owner')
+        const customer = requestOf(self, action.request)
+        const to = hopOf(self, customer) ?? fail('no other owner')
         noteCustomer(self, rangeOf(customer.operation), to)
         out.redirect(customer, to)
       },

@@ -30,8 +30,8 @@ const RANGES_OF_KEYS: readonly (readonly Range[])[] = [
  * where a node has more than five, it gets one when another range has gone.
  */
 function rangeRow(self: Node): (string | null)[] {
-  const own = RANGES_OF_KEYS.map(ranges => ranges.filter(range => heldOf(self, range) !== undefined)),
-    seconds = own.flatMap(ranges => ranges.slice(1))
+  const own = RANGES_OF_KEYS.map(ranges => ranges.filter(range => heldOf(self, range) !== undefined))
+  const seconds = own.flatMap(ranges => ranges.slice(1))
   return own.map(([first]) => (first ?? seconds.shift())?.toString() ?? null)
 }
 
@@ -84,8 +84,8 @@ export function givingActions(
       offered: self => rangeInHand(self) !== null,
       refusal: self => (rangeInHand(self) === null ? { code: 'nothing-in-hand' } : null),
       perform(self, { to }, out) {
-        const { disk, memory } = self,
-          shard = heldOf(self, rangeInHand(self) ?? -1) ?? fail('the range in hand is not held')
+        const { disk, memory } = self
+        const shard = heldOf(self, rangeInHand(self) ?? -1) ?? fail('the range in hand is not held')
         disk.held = disk.held.filter(one => one !== shard)
         disk.leaving = { shard, to, isServed: false }
         noteOwner(self, shard.range, shard.epoch + 1, to)

@@ -38,9 +38,9 @@ export function letterActions(
       warning: (self, action) =>
         isNew(self, letterOf(self, action.letter, 'move').message.shard) ? null : say.oldCopy,
       perform(self, action, out) {
-        const move = letterOf(self, action.letter, 'move'),
-          { range, epoch, values } = move.message.shard,
-          { disk, memory, clockMs } = self
+        const move = letterOf(self, action.letter, 'move')
+        const { range, epoch, values } = move.message.shard
+        const { disk, memory, clockMs } = self
         disk.held = [...disk.held.filter(one => one.range !== range), { range, epoch, values: { ...values } }].toSorted(
           (a, b) => a.range - b.range,
         )

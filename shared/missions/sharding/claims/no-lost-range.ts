@@ -29,8 +29,8 @@ export const noLostRange: Claim<State> = {
         const had = takenOf({ disk }, range)
         if (had < (state.taken[range] ?? 0) || had === 0) continue
         state.taken[range] = had
-        const move = `${range} ${had + 1}`,
-          isKept = heldOf({ disk }, range) !== undefined || disk.leaving?.shard.range === range
+        const move = `${range} ${had + 1}`
+        const isKept = heldOf({ disk }, range) !== undefined || disk.leaving?.shard.range === range
         if (isKept || state.dropped[move] !== undefined) continue
         state.dropped[move] = { range, epoch: had + 1, node: fact.node, fact: fact.n }
         judge.checkAt(fact.atMs + GRACE_MS, move)

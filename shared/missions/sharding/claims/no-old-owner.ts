@@ -18,9 +18,9 @@ export const noOldOwner: Claim<State> = {
   init: () => ({ latest: {} }),
   folds: {
     replied(state, { n, node, request, reply }, judge) {
-      const { epoch } = reply as Reply,
-        range = rangeOf(reply as Reply),
-        latest = state.latest[range]
+      const { epoch } = reply as Reply
+      const range = rangeOf(reply as Reply)
+      const latest = state.latest[range]
       if (latest === undefined || epoch > latest.epoch) state.latest[range] = { epoch, node, fact: n }
       else if (epoch < latest.epoch)
         judge.breach(request, [latest.fact, n], { range, node, epoch, newer: latest.node, newerEpoch: latest.epoch })

@@ -18,8 +18,8 @@ export const oneOwner: Claim<State> = {
   folds: {
     stored(state, { n, node, disk }, judge) {
       for (const { range, epoch } of (disk as Disk).held) {
-        const name = `${range} ${epoch}`,
-          first = (state.first[name] ??= { node, fact: n })
+        const name = `${range} ${epoch}`
+        const first = (state.first[name] ??= { node, fact: n })
         if (first.node !== node)
           judge.breach(`${name} ${node}`, [first.fact, n], { range, epoch, first: first.node, second: node })
       }

@@ -16,8 +16,8 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
     question: ([seat, range = 0]) => bets.arrived(nameAt(seat), range),
     answers: bets.noYes,
     settle(truth, _self, [seat, range = 0, epoch = 0]) {
-      const peer = nodeNamed(truth, nameAt(seat)),
-        hasIt = peer !== undefined && takenOf(peer.self, range) > epoch
+      const peer = nodeNamed(truth, nameAt(seat))
+      const hasIt = peer !== undefined && takenOf(peer.self, range) > epoch
       return yesIf(hasIt, (hasIt ? was.heldBy : was.notYet)(nameAt(seat)))
     },
   },
@@ -27,8 +27,8 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
     question: ([seat]) => bets.line(nameAt(seat)),
     answers: bets.howMany,
     settle(truth, _self, [seat]) {
-      const peer = nodeNamed(truth, nameAt(seat)),
-        waiting = peer === undefined ? 0 : waitingAt(peer)
+      const peer = nodeNamed(truth, nameAt(seat))
+      const waiting = peer === undefined ? 0 : waitingAt(peer)
       return { right: Math.min(2, Math.ceil(waiting / 2)), was: was.line(nameAt(seat), waiting) }
     },
   },

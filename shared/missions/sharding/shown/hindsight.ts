@@ -38,14 +38,14 @@ function review({ did, was }: HindsightWords, self: Self, action: Action, truth:
     case 'offer': {
       const peer = nodeNamed(truth, action.to)
       if (peer === undefined) return null
-      const { to } = action,
-        isDown = peer.state !== 'ok',
-        [theirs, own] = [waitingAt(peer), lineOf(self).length],
-        then = isDown ? was.down(to) : was.desk(to, theirs, peer.self.disk.held.length, ownedBy(self, to).length)
+      const { to } = action
+      const isDown = peer.state !== 'ok'
+      const [theirs, own] = [waitingAt(peer), lineOf(self).length]
+      const then = isDown ? was.down(to) : was.desk(to, theirs, peer.self.disk.held.length, ownedBy(self, to).length)
       if (action.kind === 'offer')
         return { did: did.offered(to), was: then, fitted: true, weight: Math.min(8, 1 + 2 * theirs) }
-      const range = rangeInHand(self) ?? 0,
-        gave = { did: did.gave(range, to, own), weight: 7 }
+      const range = rangeInHand(self) ?? 0
+      const gave = { did: did.gave(range, to, own), weight: 7 }
       if (hasOneRange(self)) return { ...gave, was: (isHotSpot(self) ? was.hotSpot : was.onlyOne)(to), fitted: false }
       if (range === hotRange(self) && !isGoodTaker(self, to)) return { ...gave, was: was.hot(to), fitted: false }
       const fitted = !isDown && theirs <= own
@@ -57,8 +57,8 @@ function review({ did, was }: HindsightWords, self: Self, action: Action, truth:
     case 'confirm': {
       const letter = self.inbox.find(({ n }) => n === action.letter)
       if (!isLetter(letter, 'move')) return null
-      const { range, epoch } = letter.message.shard,
-        isFresh = isNew(self, letter.message.shard)
+      const { range, epoch } = letter.message.shard
+      const isFresh = isNew(self, letter.message.shard)
       return {
         did: did[action.kind](range, epoch, takenOf(self, range)),
         was: isFresh ? was.unserved : was.oldCopy,
@@ -68,8 +68,8 @@ function review({ did, was }: HindsightWords, self: Self, action: Action, truth:
     }
     case 'serve-on': {
       if (self.disk.leaving === null) return null
-      const { shard, to } = self.disk.leaving,
-        isTaken = serversOf(truth, shard.range).includes(to)
+      const { shard, to } = self.disk.leaving
+      const isTaken = serversOf(truth, shard.range).includes(to)
       return {
         did: did.servedOn(shard.range),
         was: isTaken ? was.servedToo(to) : was.notYet(to),
@@ -87,8 +87,8 @@ function surprise({ believed, was }: HindsightWords, self: Self, truth: Above): 
   const isKept = (range: Range): boolean =>
     truth.nodes.some(({ self: one }) => heldOf(one, range) !== undefined || one.disk.leaving?.shard.range === range)
   for (const range of RANGES) {
-    const servers = serversOf(truth, range),
-      other = servers.find(id => id !== self.id)
+    const servers = serversOf(truth, range)
+    const other = servers.find(id => id !== self.id)
     if (other !== undefined && servers.includes(self.id))
       return { headline: [believed.serves(range), was.servedToo(other)], weight: 100 }
   }
@@ -99,9 +99,9 @@ function surprise({ believed, was }: HindsightWords, self: Self, truth: Above): 
   if (leaving !== null && nodeNamed(truth, leaving.to)?.state === 'crashed')
     return { headline: [believed.gave(leaving.shard.range, leaving.to), was.down(leaving.to)], weight: 85 }
 
-  const running = truth.nodes.filter(({ state }) => state === 'ok').toSorted((a, b) => waitingAt(b) - waitingAt(a)),
-    [longest, shortest] = [running[0], running.at(-1)],
-    own = lineOf(self).length
+  const running = truth.nodes.filter(({ state }) => state === 'ok').toSorted((a, b) => waitingAt(b) - waitingAt(a))
+  const [longest, shortest] = [running[0], running.at(-1)]
+  const own = lineOf(self).length
   if (longest !== undefined && shortest !== undefined && waitingAt(longest) >= LONG_LINE) {
     const weight = Math.min(80, 30 + 6 * waitingAt(longest))
     if (self.requests.length === 0)

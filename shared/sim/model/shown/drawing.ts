@@ -28,9 +28,9 @@ export interface Corner {
 
 /** The place of one of `count` peers, by its index: two above, the others below, clockwise. */
 export function cornerOf(index: number, count: number): Corner {
-  const above = [-1, 1].map(side => ({ side, isAbove: true })),
-    below = (count > 4 ? [1, 0.52, -0.52, -1] : count > 3 ? [1, -1] : [-1]).map(side => ({ side, isAbove: false })),
-    corners = count > 5 ? [...below.slice(-1), ...above, ...below] : [...above, ...below]
+  const above = [-1, 1].map(side => ({ side, isAbove: true }))
+  const below = (count > 4 ? [1, 0.52, -0.52, -1] : count > 3 ? [1, -1] : [-1]).map(side => ({ side, isAbove: false }))
+  const corners = count > 5 ? [...below.slice(-1), ...above, ...below] : [...above, ...below]
   return corners[index] ?? { side: 0, isAbove: true }
 }
 

@@ -72,8 +72,8 @@ export function wrongPosition(
   nodes: number,
 ): string | null {
   if (id === undefined) return null
-  const position = positionOf(mission, id),
-    known = Object.keys(mission.positions ?? {})
+  const position = positionOf(mission, id)
+  const known = Object.keys(mission.positions ?? {})
   if (known.length === 0) return `${mission.id} has no start position ${id}, nor any other.`
   if (position === undefined) return `${mission.id} has no start position ${id}. It has ${known.join(', ')}.`
   return position.nodes === nodes ? null : `The start position ${id} has ${position.nodes} nodes, not ${nodes}.`

@@ -5,20 +5,20 @@ import type { Attack } from '../../attack.ts'
 import { RawLine } from '../../raw-line.ts'
 
 /** A class as large as any, at ten times its pace; that many pages of its instructor ask as often as a line may. */
-const STUDENTS = 84,
-  PAGES = COCKPITS_MAX - 1,
-  PLAYED_MS = 4_000,
-  ASKED = 36,
-  ASK_EVERY_MS = 55
+const STUDENTS = 84
+const PAGES = COCKPITS_MAX - 1
+const PLAYED_MS = 4_000
+const ASKED = 36
+const ASK_EVERY_MS = 55
 
 export const everythingAgain: Attack = {
   tried: 'somebody opens a large class of their own, and all its cockpits ask for everything again and again',
   async run({ victim }) {
     const {
-        host,
-        opened: { code, secret },
-      } = await classOf(victim.url, 0),
-      lines: RawLine[] = []
+      host,
+      opened: { code, secret },
+    } = await classOf(victim.url, 0)
+    const lines: RawLine[] = []
     const join = async (options: Parameters<typeof RawLine.join>[2]): Promise<RawLine> => {
       const line = await RawLine.join(victim.url, code, options)
       line.answersPings = true

@@ -3,8 +3,8 @@ import { joinAt, openAt } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-const GUESSES_MAX = 200,
-  STUDENTS = 40
+const GUESSES_MAX = 200
+const STUDENTS = 40
 
 /** Another code each time, and none that anybody has. */
 const guess = (n: number): string =>
@@ -27,8 +27,8 @@ async function guessAway(url: string): Promise<number> {
 export const guessing: Attack = {
   tried: 'class codes are guessed, from the address that a class shares',
   async run({ another }) {
-    const first = await another(),
-      { code, secret } = await openAt(first.url)
+    const first = await another()
+    const { code, secret } = await openAt(first.url)
     const host = await joinAt(first.url, code, { role: 'host', secret })
     const guesses = await guessAway(first.url)
     const pages = await Promise.allSettled(

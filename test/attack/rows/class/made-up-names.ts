@@ -30,9 +30,9 @@ export const madeUpNames: Attack = {
   async run({ victim: { url } }) {
     let pushed = 0
     for (const keepsLines of [false, true]) {
-      const { code, secret } = await openAt(url),
-        host = await joinAt(url, code, { role: 'host', secret }),
-        lines: RawLine[] = []
+      const { code, secret } = await openAt(url)
+      const host = await joinAt(url, code, { role: 'host', secret })
+      const lines: RawLine[] = []
       for (let n = 1; n <= NAMES; n++) {
         const line = await RawLine.join(
           url,

@@ -5,16 +5,16 @@ import type { Attack } from '../../attack.ts'
 import { RawLine, studentAs } from '../../raw-line.ts'
 
 /** So many on a line; then the student comes back with the same token. */
-const ANSWERS = 60,
-  LINES = 4,
-  FOR_MS = 4_000,
-  WAIT_MS_MAX = 2_500
+const ANSWERS = 60
+const LINES = 4
+const FOR_MS = 4_000
+const WAIT_MS_MAX = 2_500
 
 export const manyAnswers: Attack = {
   tried: 'a student answers the question of a debrief thousands of times, on one line after the other',
   async run({ another }) {
-    const victim = await another(),
-      { url } = victim
+    const victim = await another()
+    const { url } = victim
     // As many answers as a whole class may send.
     await victim.liftRateLimits()
     const {
@@ -26,8 +26,8 @@ export const manyAnswers: Attack = {
     await done(host.command({ kind: 'end' }))
     await until('the debrief', () => host.lobby.phase === 'debrief')
     await done(host.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] }))
-    const { token } = await students[0]!.first('welcome'),
-      endMs = performance.now() + FOR_MS
+    const { token } = await students[0]!.first('welcome')
+    const endMs = performance.now() + FOR_MS
     let seq = 0
     await Promise.all(
       Array.from({ length: LINES }, async () => {

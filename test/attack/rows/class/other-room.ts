@@ -8,8 +8,8 @@ import { RawLine } from '../../raw-line.ts'
 export const otherRoom: Attack = {
   tried: "another room's facts are asked for, while it plays and after",
   async run({ victim: { url } }) {
-    const own = await openAt(url, 'My own class'),
-      ownHost = await joinAt(url, own.code, { role: 'host', secret: own.secret })
+    const own = await openAt(url, 'My own class')
+    const ownHost = await joinAt(url, own.code, { role: 'host', secret: own.secret })
     const eve = await RawLine.join(url, own.code, { role: 'student', name: 'Eve' })
     const { opened, host, students } = await classOf(url, 2)
     await startRound(ownHost, 3)
@@ -24,8 +24,8 @@ export const otherRoom: Attack = {
     eve.say('resync', {})
     await done(students[0]!.act({ kind: 'stand' }))
     await done(host.command({ kind: 'end' }))
-    const { recordings } = await host.first('recordings'),
-      id = recordings[0]?.id ?? ''
+    const { recordings } = await host.first('recordings')
+    const id = recordings[0]?.id ?? ''
     // Who has the address of a recording may watch it, and learns no name.
     const told = await ask<RecordingAbout>(url, `/api/recordings/${id}/about`, { keys })
     foiled(

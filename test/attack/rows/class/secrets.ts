@@ -15,12 +15,12 @@ const forms = (secret: string): string[] => [
 export const secrets: Attack = {
   tried: 'keys are looked for in what students are sent, in the log, on the disk',
   async run({ victim }) {
-    const { url } = victim,
-      { code, secret } = await openAt(url),
-      host = await joinAt(url, code, { role: 'host', secret })
+    const { url } = victim
+    const { code, secret } = await openAt(url)
+    const host = await joinAt(url, code, { role: 'host', secret })
     const { links } = await host.first('hostWelcome')
-    const ada = await joinAt(url, code, { role: 'student', name: 'Ada' }),
-      { token } = await ada.first('welcome')
+    const ada = await joinAt(url, code, { role: 'student', name: 'Ada' })
+    const { token } = await ada.first('welcome')
     const eve = await RawLine.join(url, code, { role: 'student', name: 'Eve' })
     await startRound(host, 3)
     // What goes wrong with a key in it is what gets into logs.

@@ -44,8 +44,8 @@ export const token: Attack = {
     foiled(acts.join() === '33000,44000', `a message that came twice was done twice: ${acts.join()}`)
 
     // The place that the door gave is good for one line.
-    const place = await placeAt(url, code, { role: 'student', name: 'Eve' }),
-      own = await RawLine.open(url, place)
+    const place = await placeAt(url, code, { role: 'student', name: 'Eve' })
+    const own = await RawLine.open(url, place)
     await until('the room to greet', () => own.heard.length > 0)
     const second = await RawLine.open(url, place)
     await until('the second line to end', () => second.isOver)

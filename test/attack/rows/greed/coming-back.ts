@@ -5,8 +5,8 @@ import type { Attack } from '../../attack.ts'
 import { studentAs } from '../../raw-line.ts'
 
 /** What a student may send. */
-const AT_ONCE = 60,
-  PER_SECOND = 20
+const AT_ONCE = 60
+const PER_SECOND = 20
 const LINES = 8
 
 /** Sends all that may be sent at once; how much of it was served. */
@@ -23,8 +23,8 @@ export const comingBack: Attack = {
       opened,
       students: [eve, ada],
     } = await classOf(url, 2)
-    const { token } = await eve!.first('welcome'),
-      beganMs = performance.now()
+    const { token } = await eve!.first('welcome')
+    const beganMs = performance.now()
     let served = 0
     for (let n = 0; n < LINES; n++) served += await burst(await joinAt(url, opened.code, studentAs('Eve', token)))
     const allowed = AT_ONCE + (PER_SECOND * (performance.now() - beganMs)) / 1_000

@@ -5,15 +5,15 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 /** Far more than a replay holds: each move asks six nodes for their vote. */
-const MOVES_MAX = 40_000,
-  AT_ONCE = 50
+const MOVES_MAX = 40_000
+const AT_ONCE = 50
 
 export const fullReplay: Attack = {
   tried: 'a student makes the moves of half an hour at the highest rate, to cut the replay short',
   long: true,
   async run({ another }) {
-    const victim = await another(),
-      { url } = victim
+    const victim = await another()
+    const { url } = victim
     await victim.liftRateLimits()
     const {
       host,
@@ -24,8 +24,8 @@ export const fullReplay: Attack = {
     await done(host.command({ kind: 'speed', speed: 1 }))
     // Its page would be sent every fact.
     await host.leave()
-    let moves = 0,
-      isTold = false
+    let moves = 0
+    let isTold = false
     for (; moves < MOVES_MAX && !isTold; moves += AT_ONCE) {
       eve!.forget()
       const answers = await Promise.all(Array.from({ length: AT_ONCE }, () => eve!.act({ kind: 'stand' })))
@@ -34,8 +34,8 @@ export const fullReplay: Attack = {
     await done(ada!.act({ kind: 'stand' }))
     const back = await joinAt(url, code, { role: 'host', secret })
     await done(back.command({ kind: 'end' }))
-    const { recordings } = await ada!.first('recordings'),
-      recording = playableIn((await ask(url, `/api/recordings/${recordings[0]?.id}`)).text)
+    const { recordings } = await ada!.first('recordings')
+    const recording = playableIn((await ask(url, `/api/recordings/${recordings[0]?.id}`)).text)
     foiled(recording !== null, 'the recording cannot be read')
     const replayed = replay(recording)
     foiled(isVouched(replayed), `the replay is cut short: ${replayed.damage}`)

@@ -7,8 +7,8 @@ import { RawLine, studentAs } from '../../raw-line.ts'
 
 /** As many as a student may send at once. */
 const MESSAGES = 60
-const STUDENTS = 8,
-  KINDS = 250
+const STUDENTS = 8
+const KINDS = 250
 
 const params = Object.fromEntries(Array.from({ length: 900 }, (_, n) => [`f${n.toString(36)}`, [[]]]))
 const steps = [{ do: 'fault', atMs: 0, type: 'crash', params, durationMs: null }]

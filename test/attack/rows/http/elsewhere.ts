@@ -7,11 +7,11 @@ export const elsewhere: Attack = {
   tried: "messages for another's seat, and for another class",
   async run({ victim: { url } }) {
     const {
-        opened,
-        host,
-        students: [eve, ada],
-      } = await classOf(url, 2),
-      other = await classOf(url, 1)
+      opened,
+      host,
+      students: [eve, ada],
+    } = await classOf(url, 2)
+    const other = await classOf(url, 1)
     await startRound(host, 3)
     const { student, token } = await ada!.first('welcome')
     const aim = [{ seat: 1 }, { node: 'B' }, { student }, { cluster: 0 }, { author: `student:${student}` }, { token }]

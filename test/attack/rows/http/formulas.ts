@@ -25,17 +25,17 @@ const isFormula = (cell: string): boolean =>
 export const formulas: Attack = {
   tried: "formulas as names and titles, for the instructor's spreadsheet",
   async run({ victim: { url } }) {
-    const { code, secret } = await openAt(url, '=1+1'),
-      host = await joinAt(url, code, { role: 'host', secret })
+    const { code, secret } = await openAt(url, '=1+1')
+    const host = await joinAt(url, code, { role: 'host', secret })
     for (const name of NAMES) await joinAt(url, code, { role: 'student', name })
     await startRound(host, 7)
     await done(host.command({ kind: 'end' }))
     const {
-        recordings: [first],
-      } = await host.first('recordings'),
-      id = first?.id ?? ''
-    const read = readRecording((await ask(url, `/api/recordings/${id}`)).text),
-      mission = scenarios['election']
+      recordings: [first],
+    } = await host.first('recordings')
+    const id = first?.id ?? ''
+    const read = readRecording((await ask(url, `/api/recordings/${id}`)).text)
+    const mission = scenarios['election']
     if (!read.ok || mission === undefined) throw new Error('the recording cannot be read')
     const named = { report: reportOf(replay(read.recording), mission), about: (await about(url, id, secret)).body }
     for (const [locale, separator] of Object.entries({ en: ',', es: ';' })) {

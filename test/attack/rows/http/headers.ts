@@ -42,16 +42,16 @@ function wrongPolicy(policy: string): string | null {
 export const headers: Attack = {
   tried: 'an answer without our headers, or with a loose policy',
   async run({ victim: { url } }) {
-    const { code, secret } = await openAt(url),
-      host = await joinAt(url, code, { role: 'host', secret })
+    const { code, secret } = await openAt(url)
+    const host = await joinAt(url, code, { role: 'host', secret })
     await startRound(host, 3)
     await done(host.command({ kind: 'end' }))
     const {
-        recordings: [first],
-      } = await host.first('recordings'),
-      recording = `/api/recordings/${first?.id}`
-    const page = await (await fetch(`${url}/`)).text(),
-      asset = /\/assets\/[\w.-]+\.js/.exec(page)?.[0] ?? ''
+      recordings: [first],
+    } = await host.first('recordings')
+    const recording = `/api/recordings/${first?.id}`
+    const page = await (await fetch(`${url}/`)).text()
+    const asset = /\/assets\/[\w.-]+\.js/.exec(page)?.[0] ?? ''
     const post = (body: string, more: { [name: string]: string } = {}): RequestInit => ({
       method: 'POST',
       headers: { 'content-type': 'application/json', ...more },
@@ -85,9 +85,9 @@ export const headers: Attack = {
     ]
     const statuses = new Set<number>()
     for (const [path, how] of asked) {
-      const answer = await fetch(url + path, how),
-        said = (name: string): string => answer.headers.get(name) ?? '',
-        where = `${how?.method ?? 'GET'} ${path.replace(first?.id ?? '-', 'ID')} (${answer.status})`
+      const answer = await fetch(url + path, how)
+      const said = (name: string): string => answer.headers.get(name) ?? ''
+      const where = `${how?.method ?? 'GET'} ${path.replace(first?.id ?? '-', 'ID')} (${answer.status})`
       await answer.arrayBuffer()
       statuses.add(answer.status)
       const wrong = wrongPolicy(said('content-security-policy'))

@@ -5,17 +5,17 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 /** Legal clicks first, so that the recording is a long one. */
-const CLICKS = 150,
-  CLICK_EVERY_MS = 53
-const ASKED = 400,
-  HANGS_UP_AFTER_MS = 50,
-  WRITE_MS_MAX = 3_000
+const CLICKS = 150
+const CLICK_EVERY_MS = 53
+const ASKED = 400
+const HANGS_UP_AFTER_MS = 50
+const WRITE_MS_MAX = 3_000
 
 export const hungUp: Attack = {
   tried: 'the recording of a round is asked for hundreds of times, by somebody who hangs up at once',
   async run({ victim: { url } }) {
-    const { host, students } = await classOf(url, 7),
-      port = Number(new URL(url).port)
+    const { host, students } = await classOf(url, 7)
+    const port = Number(new URL(url).port)
     await startRound(host, 7)
     for (let seq = 1; seq <= CLICKS; seq++) {
       for (const { room } of students)

@@ -6,8 +6,8 @@ import { placeAt, RawLine } from '../../raw-line.ts'
 export const origins: Attack = {
   tried: 'pages of other sites ask, by HTTP and by WebSocket',
   async run({ victim: { url } }) {
-    const { code } = await openAt(url),
-      { host, port } = new URL(url)
+    const { code } = await openAt(url)
+    const { host, port } = new URL(url)
     const foreign = [
       'http://evil.example',
       `http://evil.example:${port}`,

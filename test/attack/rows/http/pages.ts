@@ -6,8 +6,8 @@ import type { Attack } from '../../attack.ts'
 import { newContext } from '../../../e2e/laptops.ts'
 
 /** Short enough for a name; a title and a question have room for more. */
-const NAME = '<img src=//e.x/a>',
-  TEXT = '<img src="http://evil.example/a" onerror="pwned=1">'
+const NAME = '<img src=//e.x/a>'
+const TEXT = '<img src="http://evil.example/a" onerror="pwned=1">'
 const SETTLE_MS = 700
 
 /** What a page asked for, and what its policy kept it from. */
@@ -27,14 +27,14 @@ export const pages: Attack = {
   tried: 'markup in names, titles and questions; requests to other sites by any page',
   browser: true,
   async run({ victim: { url } }) {
-    const { code, secret } = await openAt(url, TEXT),
-      host = await joinAt(url, code, { role: 'host', secret })
+    const { code, secret } = await openAt(url, TEXT)
+    const host = await joinAt(url, code, { role: 'host', secret })
     await joinAt(url, code, { role: 'student', name: NAME })
-    const browser = await launch(),
-      found = new Set<string>()
+    const browser = await launch()
+    const found = new Set<string>()
     try {
-      const context = await newContext(browser),
-        seen: string[] = []
+      const context = await newContext(browser)
+      const seen: string[] = []
       const visit = async (path: string): Promise<Page> => {
         const page = await context.newPage()
         listen(page, url, found)

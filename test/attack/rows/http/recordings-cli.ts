@@ -13,18 +13,18 @@ const CLI = join(top, 'server/cli.ts')
  * What reading one may take: the heap, beyond which the program ends, and processor time. On a busy machine the clock
  * on the wall means nothing.
  */
-const HEAP_MB = 1_500,
-  CPU_S_MAX = 90,
-  GIVEN_UP_MS = 600_000
+const HEAP_MB = 1_500
+const CPU_S_MAX = 90
+const GIVEN_UP_MS = 600_000
 const TELL_CPU = `data:text/javascript,${encodeURIComponent('process.on("exit", () => process.stderr.write(`cpu ${process.cpuUsage().user}\\n`))')}`
 
 export const recordingsCli: Attack = {
   tried: 'huge and hostile recordings, for the command line',
   long: true,
   async run() {
-    const folder = mkdtempSync(join(tmpdir(), 'netsplit-hostile-')),
-      file = join(folder, 'round.jsonl.gz'),
-      taken: number[] = []
+    const folder = mkdtempSync(join(tmpdir(), 'netsplit-hostile-'))
+    const file = join(folder, 'round.jsonl.gz')
+    const taken: number[] = []
     try {
       for (const [what, bytes] of hostileRecordings()) {
         writeFileSync(file, bytes)

@@ -4,16 +4,16 @@ import type { Attack } from '../../attack.ts'
 import { hostileRecordings } from '../../hostile-recordings.ts'
 
 /** What a page may take for one, and the memory of its scripts. */
-const GIVEN_UP_MS = 300_000,
-  HEAP_MB_MAX = 1_500
+const GIVEN_UP_MS = 300_000
+const HEAP_MB_MAX = 1_500
 
 export const recordingsPage: Attack = {
   tried: 'the same, opened in the replay page',
   long: true,
   browser: true,
   async run({ victim: { url } }) {
-    const browser = await launch(),
-      heapsMb: number[] = []
+    const browser = await launch()
+    const heapsMb: number[] = []
     try {
       for (const [what, buffer] of hostileRecordings()) {
         const page = await browser.newPage()

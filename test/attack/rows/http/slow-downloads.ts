@@ -11,22 +11,22 @@ import { top } from '../../../tools/top.ts'
  * One student alone opens so many lines, and asks on each for more than its socket takes by itself: on half of them at
  * once, on the others one after the other.
  */
-const LINES = 400,
-  ASKED = 16,
-  ASK_EVERY_MS = 250
-const HELD_MB_MAX = 100,
-  CUT_MS_MAX = 60_000,
-  LOOK_EVERY_MS = 1_000
+const LINES = 400
+const ASKED = 16
+const ASK_EVERY_MS = 250
+const HELD_MB_MAX = 100
+const CUT_MS_MAX = 60_000
+const LOOK_EVERY_MS = 1_000
 
 export const slowDownloads: Attack = {
   tried: 'the largest file of the pages is asked for thousands of times, and none is read',
   async run({ victim }) {
-    const { url } = victim,
-      { host, port } = new URL(url),
-      before = await victim.health(),
-      lines: Socket[] = []
-    const question = `GET ${largest()} HTTP/1.1\r\nHost: ${host}\r\n\r\n`,
-      beganMs = performance.now()
+    const { url } = victim
+    const { host, port } = new URL(url)
+    const before = await victim.health()
+    const lines: Socket[] = []
+    const question = `GET ${largest()} HTTP/1.1\r\nHost: ${host}\r\n\r\n`
+    const beganMs = performance.now()
     try {
       for (let n = 0; n < LINES; n++)
         lines.push(
@@ -59,9 +59,9 @@ export const slowDownloads: Attack = {
 
 /** Path of the largest file that the pages load. */
 function largest(): string {
-  const folder = join(top, 'dist/assets'),
-    [first] = readdirSync(folder)
-      .map(name => ({ name, bytes: statSync(join(folder, name)).size }))
-      .toSorted((one, other) => other.bytes - one.bytes)
+  const folder = join(top, 'dist/assets')
+  const [first] = readdirSync(folder)
+    .map(name => ({ name, bytes: statSync(join(folder, name)).size }))
+    .toSorted((one, other) => other.bytes - one.bytes)
   return `/assets/${first?.name}`
 }

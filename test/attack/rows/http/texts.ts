@@ -12,10 +12,10 @@ const INVISIBLE = 'a\u0000\u0007\u001b[31m\u0085\u2028\u202eb\u2066c\r\nd'
 export const texts: Attack = {
   tried: 'control characters and reversed writing in every text field',
   async run({ victim: { url } }) {
-    const { code, secret } = await openAt(url, `T ${INVISIBLE}`),
-      host = await joinAt(url, code, { role: 'host', secret })
-    const eve = await joinAt(url, code, { role: 'student', name: INVISIBLE }),
-      { student } = await eve.first('welcome')
+    const { code, secret } = await openAt(url, `T ${INVISIBLE}`)
+    const host = await joinAt(url, code, { role: 'host', secret })
+    const eve = await joinAt(url, code, { role: 'student', name: INVISIBLE })
+    const { student } = await eve.first('welcome')
     const names = [
       eve.lobby.title,
       ...[...host.lobby.clusters].flatMap(({ seats }) => [...seats].map(({ name }) => name)),
@@ -29,8 +29,8 @@ export const texts: Attack = {
     await startRound(host, 3)
     await done(host.command({ kind: 'message', student: null, text: INVISIBLE }))
     await done(host.command({ kind: 'ask', text: INVISIBLE, options: [INVISIBLE, `2 ${INVISIBLE}`] }))
-    const { question } = await eve.first('question', one => one.question !== null),
-      { text } = await eve.first('notice')
+    const { question } = await eve.first('question', one => one.question !== null)
+    const { text } = await eve.first('notice')
     const plan = await host.command({
       kind: 'run-plan',
       cluster: null,

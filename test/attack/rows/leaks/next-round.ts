@@ -17,9 +17,9 @@ export const nextRound: Attack = {
         opened: { code },
         students: [eve],
       } = await classOf(url, 1)
-      const wallKey = (await host.first('hostWelcome')).links?.wall ?? '',
-        seeds: number[] = [],
-        times = new Set<string>()
+      const wallKey = (await host.first('hostWelcome')).links?.wall ?? ''
+      const seeds: number[] = []
+      const times = new Set<string>()
       for (let round = 1; round <= ROUNDS; round++) {
         await startRound(host, 5, true, { scenario, level: 'L2', sameLuck: true })
         const { seed, plans } = (await host.first('cockpit', told => told.round === round)).clusters[0]!

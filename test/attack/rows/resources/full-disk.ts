@@ -7,17 +7,17 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 /** Twelve clusters, each of which has every plan written down; no oftener than a page may send. */
-const STUDENTS = 36,
-  PLANS = 600,
-  SEND_EVERY_MS = 55
+const STUDENTS = 36
+const PLANS = 600
+const SEND_EVERY_MS = 55
 const STORED_MB_MAX = 16
 
 export const fullDisk: Attack = {
   tried: 'a class sends long plans, each in place of the one before, and again after a restart',
   long: true,
   async run({ another }) {
-    const first = await another(),
-      { opened, host } = await classOf(first.url, STUDENTS)
+    const first = await another()
+    const { opened, host } = await classOf(first.url, STUDENTS)
     await startRound(host, 3)
     await done(host.command(LONG_PLAN))
     for (let n = 0; n < PLANS; n++) {
@@ -27,8 +27,8 @@ export const fullDisk: Attack = {
     await first.end()
     const storedMb = statSync(join(first.folder, 'netsplit.sqlite')).size / 1_000_000
     foiled(storedMb < STORED_MB_MAX, `${storedMb.toFixed(0)} MB were stored`)
-    const { url } = await another(first.folder),
-      back = await joinAt(url, opened.code, { role: 'host', secret: opened.secret })
+    const { url } = await another(first.folder)
+    const back = await joinAt(url, opened.code, { role: 'host', secret: opened.secret })
     await until('the round', () => Boolean(back.lobby.whyPaused))
     const answer = await back.command(LONG_PLAN)
     foiled(!answer.ok, 'a restart renewed the quota')

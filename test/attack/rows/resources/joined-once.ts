@@ -4,16 +4,16 @@ import type { Attack } from '../../attack.ts'
 import { openFrom } from '../../open-from.ts'
 
 /** More than a server holds. The first network is the teacher's own. */
-const NETWORKS = 4,
-  CLASSES = 53
+const NETWORKS = 4
+const CLASSES = 53
 
 export const joinedOnce: Attack = {
   tried: 'more classes than a server holds are each joined once, and the server restarts',
   long: true,
   async run({ another }) {
     let server = await another()
-    const { opened, host } = await classOf(server.url, 0),
-      codes: string[] = []
+    const { opened, host } = await classOf(server.url, 0)
+    const codes: string[] = []
     await host.leave()
     for (let n = 0; n < NETWORKS * CLASSES; n++) {
       const one = await openFrom(server.url, `127.0.0.${1 + (n % NETWORKS)}`)

@@ -4,12 +4,12 @@ import type { OpenedClass } from '#shared/wire/messages.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-const HEAP_MB = 140,
-  CLASSES = 4,
-  STUDENTS = 84
+const HEAP_MB = 140
+const CLASSES = 4
+const STUDENTS = 84
 /** By then every round has paused, in ms. */
-const PAUSED_MS_MAX = 100_000,
-  LOOK_EVERY_MS = 5_000
+const PAUSED_MS_MAX = 100_000
+const LOOK_EVERY_MS = 5_000
 /** Of the memory that they took, no more stays. */
 const KEPT_MB_MAX = 20
 
@@ -17,9 +17,9 @@ export const leftRunning: Attack = {
   tried: `the longest and fastest rounds are started and left, on a heap of ${HEAP_MB} MB`,
   long: true,
   async run({ another }) {
-    const first = await another(undefined, HEAP_MB),
-      before = await first.health(),
-      left: OpenedClass[] = []
+    const first = await another(undefined, HEAP_MB)
+    const before = await first.health()
+    const left: OpenedClass[] = []
     const lesson = await classOf(first.url, 40)
     await done(lesson.host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
     await done(lesson.host.command({ kind: 'brief' }))

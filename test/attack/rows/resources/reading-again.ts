@@ -12,8 +12,8 @@ const WAITED_MS_MAX = 150
 
 /** Makes the first round of a class as long as half an hour of clicking would. */
 async function lengthen(folder: string, code: string): Promise<void> {
-  const store = await openSqliteStore({ folder }),
-    { ownerEpoch } = await store.claim(code)
+  const store = await openSqliteStore({ folder })
+  const { ownerEpoch } = await store.claim(code)
   const records = Array.from({ length: ENTRIES }, (_, atMs) => ({
     round: 1,
     cluster: 0,
@@ -29,16 +29,16 @@ export const readingAgain: Attack = {
   tried: 'a recording of 12 MB is asked for again and again, by every way that leads to it',
   long: true,
   async run({ another }) {
-    const first = await another(),
-      { opened, host } = await classOf(first.url, 1)
+    const first = await another()
+    const { opened, host } = await classOf(first.url, 1)
     await startRound(host)
     await done(host.command({ kind: 'end' }))
     const { recordings } = await host.first('recordings')
     await first.end()
     await lengthen(first.folder, opened.code)
-    const { url } = await another(first.folder),
-      others = await Others.join(url),
-      endMs = performance.now() + ASKED_FOR_MS
+    const { url } = await another(first.folder)
+    const others = await Others.join(url)
+    const endMs = performance.now() + ASKED_FOR_MS
     const askOn = async (path: string): Promise<string> => {
       let text = ''
       while (performance.now() < endMs)
@@ -46,8 +46,8 @@ export const readingAgain: Attack = {
       return text
     }
     try {
-      const [text = ''] = await Promise.all(['', '', '/about', '/facts', '/shares'].map(askOn)),
-        { p99Ms } = await others.tell()
+      const [text = ''] = await Promise.all(['', '', '/about', '/facts', '/shares'].map(askOn))
+      const { p99Ms } = await others.tell()
       foiled(text.split('\n').length > ENTRIES, 'the recording did not come whole')
       foiled(p99Ms < WAITED_MS_MAX, `another class waited ${p99Ms.toFixed(0)} ms for its answers`)
       return `it came whole; a class on that server had 99 of 100 answers within ${p99Ms.toFixed(0)} ms`

@@ -6,15 +6,15 @@ import { openFrom } from '../../open-from.ts'
 import { placeAt, RawLine } from '../../raw-line.ts'
 
 /** A few more than a server holds. */
-const NETWORKS = 4,
-  CLASSES = 51
+const NETWORKS = 4
+const CLASSES = 51
 
 export const waking: Attack = {
   tried: 'dormant classes are woken one after the other, while a teacher is between the knock and the line',
   long: true,
   async run({ another }) {
-    const { url } = await another(),
-      codes: string[] = []
+    const { url } = await another()
+    const codes: string[] = []
     for (let n = 0; n < NETWORKS * CLASSES; n++)
       codes.push((await openFrom(url, `127.0.0.${1 + (n % NETWORKS)}`))?.code ?? '')
     const opened = await openFrom(url, '127.0.0.90')

@@ -14,10 +14,10 @@ export const ranks: Attack = {
   tried: "a co-instructor's page takes the name of the host's, and the numbers of its commands",
   async run({ victim: { url } }) {
     for (const named of [{}, { device: 'desk' }]) {
-      const { code, secret } = await openAt(url),
-        host = await joinAt(url, code, { role: 'host', secret, ...named }),
-        { links } = await host.first('hostWelcome'),
-        co = await joinAt(url, code, { role: 'host', secret: links?.co ?? '', ...named })
+      const { code, secret } = await openAt(url)
+      const host = await joinAt(url, code, { role: 'host', secret, ...named })
+      const { links } = await host.first('hostWelcome')
+      const co = await joinAt(url, code, { role: 'host', secret: links?.co ?? '', ...named })
       foiled((await co.first('hosts')).pages === 2, "the host's page was put out")
       await startRound(host, 3)
       for (const page of [co, host]) await done(page.command(runPlan, 100))

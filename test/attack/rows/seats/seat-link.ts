@@ -9,12 +9,12 @@ export const seatLink: Attack = {
   browser: true,
   async run({ victim: { url } }) {
     const {
-        opened,
-        students: [eve],
-      } = await classOf(url, 1),
-      token = (await eve?.first('welcome'))?.token ?? '',
-      address = `${url}/play?code=${opened.code}#name=Ana`,
-      browser = await launch()
+      opened,
+      students: [eve],
+    } = await classOf(url, 1)
+    const token = (await eve?.first('welcome'))?.token ?? ''
+    const address = `${url}/play?code=${opened.code}#name=Ana`
+    const browser = await launch()
     try {
       const page = await visit(browser, address)
       await page.waitForURL(/seat=/)

@@ -7,8 +7,8 @@ export const secondWindow: Attack = {
   tried: 'a student opens a second window in mid-round, for a second node',
   browser: true,
   async run({ victim: { url } }) {
-    const { opened, host } = await classOf(url, 0),
-      browser = await launch()
+    const { opened, host } = await classOf(url, 0)
+    const browser = await launch()
     try {
       const first = await visit(browser, `${url}/play?code=${opened.code}#name=Ana`)
       await first.waitForURL(/seat=/)

@@ -9,9 +9,9 @@ export const slippingBack: Attack = {
   tried: 'students without a seat knock in the moment in which the instructor removes them',
   long: true,
   async run({ victim: { url } }) {
-    const { host, opened, students } = await classOf(url, NAMES + 1),
-      away = students.slice(1),
-      welcomes = await Promise.all(away.map(page => page.first('welcome')))
+    const { host, opened, students } = await classOf(url, NAMES + 1)
+    const away = students.slice(1)
+    const welcomes = await Promise.all(away.map(page => page.first('welcome')))
     await Promise.all(away.map(page => page.leave()))
     await until('them to be away', () => host.lobby.here === 1)
     await done(host.command({ kind: 'brief' }))

@@ -5,9 +5,9 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { frameOf, messageOf, OPCODE, RawLine, studentAs } from '../../raw-line.ts'
 
-const AT_ONCE = 5_000,
-  WAVES = 40,
-  WARNED_BY = 90
+const AT_ONCE = 5_000
+const WAVES = 40
+const WARNED_BY = 90
 
 const many = (frame: Buffer): Buffer => Buffer.concat(Array.from({ length: AT_ONCE }, () => frame))
 /** What a line can be flooded with; each has its own way through the server. */
@@ -23,12 +23,12 @@ const FLOODS: { readonly [of: string]: Buffer } = {
 export const floods: Attack = {
   tried: 'floods of six kinds, by pages that do not care to be closed',
   async run({ victim }) {
-    const { url } = victim,
-      {
-        opened: { code },
-        host,
-        students: [clumsy],
-      } = await classOf(url, 1)
+    const { url } = victim
+    const {
+      opened: { code },
+      host,
+      students: [clumsy],
+    } = await classOf(url, 1)
     await startRound(host, 3)
     for (let n = 1; n <= WARNED_BY; n++) clumsy!.room.send('ping', { n })
     await clumsy!.first('nack', ({ reason }) => reason === 'Too many messages at once. Slow down.')

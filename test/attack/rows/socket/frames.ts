@@ -11,28 +11,28 @@ import type { Victim } from '../../victim.ts'
 /** A line says so much: then another comes. */
 const PER_LINE = 60
 /** One of them is an instructor's, the others have a seat each. */
-const LINES = 8,
-  CLASSES = 6,
-  GROWTH_MB_MAX = 12
-const FAREWELL_MS_MAX = 300,
-  ENDINGS_MAX = 100
+const LINES = 8
+const CLASSES = 6
+const GROWTH_MB_MAX = 12
+const FAREWELL_MS_MAX = 300
+const ENDINGS_MAX = 100
 /** Frames that are made up take at most so long, however many were asked for. */
 const TIME_MS_MAX = 900_000
 
 export const frames: Attack = {
   tried: 'made-up frames, by students and instructors who keep coming back',
   async run({ another, frames: wanted }) {
-    const victim = await another(),
-      endMs = performance.now() + TIME_MS_MAX,
-      each = Math.ceil(wanted / CLASSES)
+    const victim = await another()
+    const endMs = performance.now() + TIME_MS_MAX
+    const each = Math.ceil(wanted / CLASSES)
     // What is refused as too much is not read, and would try nothing.
     await victim.liftRateLimits()
     const heaps: number[] = []
-    let lines = 0,
-      answered = 0
+    let lines = 0
+    let answered = 0
     for (let one = 0; one < CLASSES && performance.now() < endMs; one++) {
-      const opened = await openAt(victim.url),
-        host = await joinAt(victim.url, opened.code, { role: 'host', secret: opened.secret })
+      const opened = await openAt(victim.url)
+      const host = await joinAt(victim.url, opened.code, { role: 'host', secret: opened.secret })
       await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: LINES - 1 }))
       await done(host.command({ kind: 'brief' }))
       await done(host.command({ kind: 'start', chaos: true }))
@@ -84,8 +84,8 @@ const tokens = new Map<string, string>()
 
 /** One line that says what was made up, and reads the answers; how many it got. */
 async function flood(victim: Victim, { code, secret }: OpenedClass, at: number, seed: number): Promise<number> {
-  const key = `${code} ${at}`,
-    token = tokens.get(key)
+  const key = `${code} ${at}`
+  const token = tokens.get(key)
   const options = at === 0 ? ({ role: 'host', secret, device: 'fuzz' } as const) : studentAs(`Fuzz ${at}`, token)
   const line = await RawLine.join(victim.url, code, options)
   // What may end the line comes last.

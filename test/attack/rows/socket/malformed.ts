@@ -44,8 +44,8 @@ const HTTP: { readonly [what: string]: string } = {
 
 /** What the server answers to bytes; it must end the line. */
 function answerTo(url: string, bytes: string): Promise<string> {
-  const { hostname, port } = new URL(url),
-    socket = connect(Number(port), hostname)
+  const { hostname, port } = new URL(url)
+  const socket = connect(Number(port), hostname)
   let text = ''
   socket.on('data', (part: Buffer) => {
     text += part.toString('latin1')

@@ -11,12 +11,12 @@ const KEYS = ['__proto__', 'constructor', 'prototype', 'toString', 'hasOwnProper
 export const pollution: Attack = {
   tried: 'names that reach into every object: __proto__, constructor, ...',
   async run({ victim }) {
-    const { url } = victim,
-      {
-        opened: { code, secret },
-        host,
-        students: [ada],
-      } = await classOf(url, 1)
+    const { url } = victim
+    const {
+      opened: { code, secret },
+      host,
+      students: [ada],
+    } = await classOf(url, 1)
     await startRound(host, 3)
     const post = async (path: string, body: unknown): Promise<number> =>
       (

@@ -5,16 +5,16 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 /** More than one network may have, three times over; each asks far too much. */
-const LINES = 600,
-  QUESTIONS = 2_000,
-  GROWTH_MB_MAX = 20,
-  CUT_MS_MAX = 10_000
+const LINES = 600
+const QUESTIONS = 2_000
+const GROWTH_MB_MAX = 20
+const CUT_MS_MAX = 10_000
 
 export const preflight: Attack = {
   tried: 'lines that need no class: hundreds at once that ask for thousands of answers and read none',
   async run({ victim }) {
-    const address = victim.url.replace('http', 'ws') + PREFLIGHT_PATH,
-      before = await victim.health()
+    const address = victim.url.replace('http', 'ws') + PREFLIGHT_PATH
+    const before = await victim.health()
     const lines = Array.from({ length: LINES }, () => {
       const line = new WebSocket(address)
       line.on('error', () => {})

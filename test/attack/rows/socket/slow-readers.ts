@@ -4,26 +4,26 @@ import type { Attack } from '../../attack.ts'
 import { frameOf, OPCODE, placeAt, RawLine } from '../../raw-line.ts'
 
 /** Signs of life come no oftener than the server bears them: it is for reading nothing that a page is to be cut off. */
-const READERS = 12,
-  ASK_EVERY_MS = 55,
-  LIFE_EVERY = 18,
-  LOOK_AFTER_MS = 4_000
+const READERS = 12
+const ASK_EVERY_MS = 55
+const LIFE_EVERY = 18
+const LOOK_AFTER_MS = 4_000
 /** A line is asked for its pulse every 3 s, and may miss two. */
-const CUT_MS_MAX = 14_000,
-  HELD_MB_MAX = 150,
-  GROWTH_MB_MAX = 30
+const CUT_MS_MAX = 14_000
+const HELD_MB_MAX = 150
+const GROWTH_MB_MAX = 30
 
 export const slowReaders: Attack = {
   tried: 'pages ask for everything and read nothing, but send signs of life',
   async run({ victim }) {
-    const { url } = victim,
-      {
-        opened: { code, secret },
-        host,
-      } = await classOf(url, 0)
-    const before = await victim.health(),
-      beganMs = performance.now(),
-      lines: RawLine[] = []
+    const { url } = victim
+    const {
+      opened: { code, secret },
+      host,
+    } = await classOf(url, 0)
+    const before = await victim.health()
+    const beganMs = performance.now()
+    const lines: RawLine[] = []
     for (let n = 0; n < READERS; n++) {
       const options =
         n % 4 === 0
@@ -59,8 +59,8 @@ export const slowReaders: Attack = {
         )
       })
       .finally(() => clearInterval(asking))
-    const tookS = (performance.now() - beganMs) / 1_000,
-      grownMb = (await victim.health()).heapMb - before.heapMb
+    const tookS = (performance.now() - beganMs) / 1_000
+    const grownMb = (await victim.health()).heapMb - before.heapMb
     for (const line of lines) line.end()
     foiled(heldMb < HELD_MB_MAX, `the server held ${heldMb.toFixed(0)} MB for them`)
     foiled(grownMb < GROWTH_MB_MAX, `the server kept ${grownMb.toFixed(0)} MB for them`)

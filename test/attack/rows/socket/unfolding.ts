@@ -5,8 +5,8 @@ import { Raw } from '../../pack.ts'
 import { frameOf, messageOf, OPCODE, RawLine } from '../../raw-line.ts'
 
 /** Lists within each other, and how often each stands in the next. */
-const DEEP = 4,
-  WIDE = 250
+const DEEP = 4
+const WIDE = 250
 
 /** MessagePack lets a value be named and stand elsewhere by its name: here each list holds the one before 250 times. */
 function unfolding(depth: number): Buffer {
@@ -19,12 +19,12 @@ function unfolding(depth: number): Buffer {
 export const unfoldingFrame: Attack = {
   tried: 'a message of 6 KB that unfolds to a million million values',
   async run({ another }) {
-    const victim = await another(),
-      {
-        opened: { code },
-        host,
-        students: [ada],
-      } = await classOf(victim.url, 1)
+    const victim = await another()
+    const {
+      opened: { code },
+      host,
+      students: [ada],
+    } = await classOf(victim.url, 1)
     await startRound(host, 3)
     const eve = await RawLine.join(victim.url, code, { role: 'student', name: 'Eve' })
     const list = new Raw(unfolding(DEEP))

@@ -13,11 +13,11 @@ export const muchWork: Attack = {
   tried: 'a student fills the disk with drafts: long ones, deep ones, and for ever new items',
   long: true,
   async run({ another }) {
-    const server = await another(),
-      { at, ada, eve } = await adaAndEve(server.url),
-      draft = async (token: string, item: string, content: string): Promise<number> =>
-        (await at(token, 'PUT', `/own/${item}`, JSON.stringify(writeOf('?', false)).replace('"?"', content))).status,
-      text = (length: number): string => JSON.stringify('x'.repeat(length - 2))
+    const server = await another()
+    const { at, ada, eve } = await adaAndEve(server.url)
+    const draft = async (token: string, item: string, content: string): Promise<number> =>
+      (await at(token, 'PUT', `/own/${item}`, JSON.stringify(writeOf('?', false)).replace('"?"', content))).status
+    const text = (length: number): string => JSON.stringify('x'.repeat(length - 2))
     const odd = [
       await draft(eve.token, SHEET, text(CONTENT_BYTES_MAX.sheet + 1)),
       await draft(eve.token, 'round.a.b', text(2 * CONTENT_BYTES_MAX.round)),

@@ -8,14 +8,14 @@ export const othersWork: Attack = {
   tried: "another student's work is read, and a draft by the instructor",
   // Wrong keys lock this machine out.
   async run({ another }) {
-    const { url } = await another(),
-      { secret, at, ada, eve } = await adaAndEve(url),
-      stranger = await adaAndEve(url),
-      { id } = ada.student
+    const { url } = await another()
+    const { secret, at, ada, eve } = await adaAndEve(url)
+    const stranger = await adaAndEve(url)
+    const { id } = ada.student
     await at(ada.token, 'PUT', `/own/${SHEET}`, writeOf(aSheet('Zebulon')))
     await at(ada.token, 'PUT', `/own/${SHEET}`, { ...writeOf(aSheet('Quartermain'), false), count: 2 })
-    const paths = ['', '/own', `/own/${SHEET}?student=${id}`, `/own/${SHEET}/${id}`, `/handed/${SHEET}/${id}`],
-      withHerId = id + eve.token.slice(id.length)
+    const paths = ['', '/own', `/own/${SHEET}?student=${id}`, `/own/${SHEET}/${id}`, `/handed/${SHEET}/${id}`]
+    const withHerId = id + eve.token.slice(id.length)
     for (const key of ['', eve.token, withHerId, keysOf(secret).wall, stranger.secret, stranger.ada.token]) {
       for (const path of paths) {
         const { text } = await at(key, 'GET', path)

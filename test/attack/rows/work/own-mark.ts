@@ -7,10 +7,10 @@ import { adaAndEve, SHEET, writeOf } from './hand-in.ts'
 export const ownMark: Attack = {
   tried: 'a student marks herself, hands in for another, and changes a sheet under its mark',
   async run({ victim: { url } }) {
-    const { secret, at, ada, eve } = await adaAndEve(url),
-      best = { of: 1, level: 'excellent', line: '' },
-      marking = `/handed/${SHEET}/${eve.student.id}/mark`,
-      write = writeOf(aSheet('little'))
+    const { secret, at, ada, eve } = await adaAndEve(url)
+    const best = { of: 1, level: 'excellent', line: '' }
+    const marking = `/handed/${SHEET}/${eve.student.id}/mark`
+    const write = writeOf(aSheet('little'))
     await at(eve.token, 'PUT', `/own/${SHEET}`, write)
     const tries = [
       await at(eve.token, 'PUT', marking, best),
@@ -20,8 +20,8 @@ export const ownMark: Attack = {
     foiled(tries.join() === '403,400,403', `she was answered ${tries.join()}`)
     await at(secret, 'PUT', marking, { ...best, level: 'minimum' })
     await at(eve.token, 'PUT', `/own/${SHEET}`, { ...writeOf(aSheet('other')), count: 3 })
-    const { pieces } = (await at<ClassWork>(secret, 'GET', '')).body,
-      stands = pieces.map(({ handed, mark }) => `${mark?.level} for ${mark?.of} of ${handed.n}`).join()
+    const { pieces } = (await at<ClassWork>(secret, 'GET', '')).body
+    const stands = pieces.map(({ handed, mark }) => `${mark?.level} for ${mark?.of} of ${handed.n}`).join()
     foiled(stands === 'minimum for 1 of 2', `the list says: ${stands}`)
     return 'all was refused, and the mark stayed with the sheet that was read'
   },

@@ -10,9 +10,9 @@ import type { StageNode, StagePacket, StageScene } from '#client/stage/scene.ts'
 const asked = new URLSearchParams(location.search)
 const viewport = asked.get('viewport') === 'student' ? 'student' : 'above'
 const renderer = asked.get('renderer') === 'webgl' ? 'webgl' : 'canvas'
-const ids = ['A', 'B', 'C', 'D', 'E', 'F', 'G'],
-  packetsMost = 60,
-  flightMs = 1_500
+const ids = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
+const packetsMost = 60
+const flightMs = 1_500
 const families = ['beat', 'ask', 'answer', 'order'] as const
 
 const nodes: StageNode[] = ids.map((id, at) => ({
@@ -33,8 +33,8 @@ const nodes: StageNode[] = ids.map((id, at) => ({
 function packetAt(n: number, nowMs: number): StagePacket {
   const from = viewport === 'student' ? (n % 2 === 0 ? 0 : 1 + (n % 6)) : n % 7
   const to = viewport === 'student' ? (n % 2 === 0 ? 1 + (n % 6) : 0) : (n + 1 + (n % 5)) % 7
-  const turn = Math.floor((nowMs + n * 211) / flightMs),
-    departMs = turn * flightMs - n * 211
+  const turn = Math.floor((nowMs + n * 211) / flightMs)
+  const departMs = turn * flightMs - n * 211
   return {
     key: `${n} ${turn}`,
     from: ids[from] ?? '',

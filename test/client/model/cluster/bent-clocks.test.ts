@@ -83,8 +83,8 @@ const wordsOf = (value: ComponentChildren): string =>
     .join(' ')
 
 test('clocks that are still bent are named, by how much faults bent them, once no fault acts; one press sets them right', () => {
-  const cluster = bent(),
-    sent: HostCommand[] = []
+  const cluster = bent()
+  const sent: HostCommand[] = []
   const session = {
     command: (command: HostCommand) => {
       sent.push(command)

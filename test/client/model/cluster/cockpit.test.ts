@@ -77,8 +77,8 @@ function brokenRound(): Fact[] {
 describe('a cockpit', () => {
   test('is the same whether a round comes as one snapshot or in pieces', () => {
     const facts = brokenRound()
-    const whole = opened(facts),
-      pieces = opened()
+    const whole = opened(facts)
+    const pieces = opened()
     for (let at = 0; at < facts.length; at += 7) {
       expect(
         pieces.facts({ cluster: 0, nowMs: facts[at]?.atMs ?? 0, facts: facts.slice(at, at + 7), badges: {} }, 0),
@@ -91,8 +91,8 @@ describe('a cockpit', () => {
   })
 
   test('a gap is noticed and changes nothing; the same facts twice are taken once', () => {
-    const facts = round(1),
-      made = opened(facts.slice(0, 50))
+    const facts = round(1)
+    const made = opened(facts.slice(0, 50))
     const before = made.clusters[0]?.score()
     expect(made.facts({ cluster: 0, nowMs: 0, facts: facts.slice(51, 60), badges: {} }, 0)).toBe('gap')
     expect(
@@ -106,8 +106,8 @@ describe('a cockpit', () => {
   })
 
   test("a breach lights its lamp, and the feed says it in the claim's own sentence", () => {
-    const facts = brokenRound(),
-      made = opened(facts)
+    const facts = brokenRound()
+    const made = opened(facts)
     const breach = facts.find(fact => fact.kind === 'breached')
     if (breach?.kind !== 'breached') throw new Error('no breach')
     const lamp = made.clusters[0]?.lamps(300_000).find(one => one.claim === breach.claim)
@@ -144,8 +144,8 @@ describe('a cockpit', () => {
 
   test('panels look again within a tenth of a second of a fact, and once for many', () => {
     vi.useFakeTimers()
-    const made = opened(),
-      facts = round(1)
+    const made = opened()
+    const facts = round(1)
     vi.advanceTimersByTime(PANELS_EVERY_MS)
     const before = made.version.value
     for (const fact of facts.slice(0, 40)) made.facts({ cluster: 0, nowMs: 0, facts: [fact], badges: {} }, 0)
@@ -156,9 +156,9 @@ describe('a cockpit', () => {
 
   test('who leads it learns from the facts, whatever the badges say', () => {
     const made = opened()
-    const beats: Fact[] = [],
-      told: (readonly string[] | undefined)[] = [],
-      due: (string | null)[][] = []
+    const beats: Fact[] = []
+    const told: (readonly string[] | undefined)[] = []
+    const due: (string | null)[][] = []
     for (const fact of round(3)) {
       made.facts({ cluster: 0, nowMs: fact.atMs, facts: [fact], badges: { B: leads } }, 0)
       if (fact.kind === 'sent' && fact.body.kind === 'beat') beats.push(fact)
@@ -173,8 +173,8 @@ describe('a cockpit', () => {
   })
 
   test('badges change by node, and only then is there a new list', () => {
-    const made = opened(),
-      first = made.clusters[0]?.badges
+    const made = opened()
+    const first = made.clusters[0]?.badges
     made.facts({ cluster: 0, nowMs: 1, facts: [], badges: {} }, 0)
     expect(made.clusters[0]?.badges).toBe(first)
     made.facts({ cluster: 0, nowMs: 1, facts: [], badges: { D: leads } }, 0)
@@ -182,8 +182,8 @@ describe('a cockpit', () => {
   })
 
   test('the plans of a cluster are those last told, and another cluster keeps its own', () => {
-    const made = opened([], 2),
-      plan = { name: 'p7', fromMs: 5_000, steps: [{ do: 'halt', atMs: 1 }], seed: null } as const
+    const made = opened([], 2)
+    const plan = { name: 'p7', fromMs: 5_000, steps: [{ do: 'halt', atMs: 1 }], seed: null } as const
     made.plans({ cluster: 1, plans: [plan] })
     expect(made.clusters.map(({ plans }) => plans)).toEqual([[], [plan]])
     made.plans({ cluster: 1, plans: [] })

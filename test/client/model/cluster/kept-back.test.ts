@@ -187,22 +187,22 @@ describe('a message that is kept back', () => {
     expect(fateOf('cut')?.endShare).toBeUndefined()
   })
 
-  const a = { x: 0, y: 0, r: 10 },
-    b = { x: 240, y: 0, r: 10 }
+  const a = { x: 0, y: 0, r: 10 }
+  const b = { x: 240, y: 0, r: 10 }
   const place = (waits: 'near' | 'far', at: number): number => {
-    const flight = { x: 0, y: 0, alpha: 0, angle: 0 },
-      packet = {
-        key: 'k',
-        from: 'A',
-        to: 'B',
-        family: 'beat',
-        letter: 'H',
-        hollow: false,
-        departMs: 0,
-        arriveMs: Infinity,
-        fate: 'kept',
-        waits,
-      } as const
+    const flight = { x: 0, y: 0, alpha: 0, angle: 0 }
+    const packet = {
+      key: 'k',
+      from: 'A',
+      to: 'B',
+      family: 'beat',
+      letter: 'H',
+      hollow: false,
+      departMs: 0,
+      arriveMs: Infinity,
+      fate: 'kept',
+      waits,
+    } as const
     expect(flightAt(packet, 5_000, a, b, false, flight)).toMatchObject({ alpha: 1 })
     queueAt(packet, at, flight)
     return flight.x
@@ -217,11 +217,11 @@ describe('a message that is kept back', () => {
 })
 
 describe('what every fault did, on its chip', () => {
-  const way: [string, string][] = [['A', 'B']],
-    between = { from: ['A'], to: ['B'] }
+  const way: [string, string][] = [['A', 'B']]
+  const between = { from: ['A'], to: ['B'] }
   const wordsOf = (...facts: Fact[]): string | null => {
-    const seen = seenOf(...facts),
-      fault = seen.faults[0]
+    const seen = seenOf(...facts)
+    const fault = seen.faults[0]
     return fault === undefined ? null : measuredWords(fault, seen.measured(fault))
   }
   test('a hold: how many it keeps back now', () => {
@@ -359,8 +359,8 @@ describe('clocks as they are now', () => {
       'L2',
       ids.map(() => 'bot' as const),
     )
-    const facts: Fact[] = [],
-      truth: number[][] = []
+    const facts: Fact[] = []
+    const truth: number[][] = []
     const sim = start({ scenario: mission, faults, sink: fact => facts.push(fact) }, 7, settings)
     sim.submit({
       kind: 'fault',

@@ -76,8 +76,8 @@ function dumbLegs(
 describe('a scene from above', () => {
   const seeds = [1, 2, 3, 5, 34, 48]
   test.each(seeds)('is right at any time, backwards too, as a dumb look at all facts finds it: seed %i', seed => {
-    const facts = round(seed, 'monkey'),
-      legs = dumbLegs(facts)
+    const facts = round(seed, 'monkey')
+    const legs = dumbLegs(facts)
     const seen = above(ids, election)
     seen.add(facts)
     for (let nowMs = 299_900; nowMs > 0; nowMs -= 1_370) {
@@ -110,8 +110,8 @@ describe('a scene from above', () => {
 
   test('is the same whether facts come all at once or one by one', () => {
     const facts = round(4, 'monkey')
-    const once = above(ids, election),
-      piecewise = above(ids, election)
+    const once = above(ids, election)
+    const piecewise = above(ids, election)
     once.add(facts)
     for (const fact of facts) piecewise.add([fact])
     for (const nowMs of [0, 61_000, 131_000, 195_000])
@@ -121,8 +121,8 @@ describe('a scene from above', () => {
 
   test('forgets old packets when told to, and only those', () => {
     const facts = round(3, 'default')
-    const all = above(ids, election),
-      short = above(ids, election, 20_000)
+    const all = above(ids, election)
+    const short = above(ids, election, 20_000)
     all.add(facts)
     for (const fact of facts) short.add([fact])
     const endMs = facts[facts.length - 1]?.atMs ?? 0

@@ -27,10 +27,10 @@ test('[POSITION-23] a plan that waits is told from the time of its step until th
       awaited: ({ chaos }: Position, nowMs: number) =>
         awaitedMilestone([{ fromMs: 0, steps: chaos }], nowMs, () => isReached),
     }) as unknown as ClusterSeen
-  const clusters = [clusterOf(0, false), clusterOf(1, true), clusterOf(2, false)],
-    idle = [{ cluster: 2, seat: 4, forMs: 10_000, letters: 0, requests: 0, rule: 'stand', isStoodIn: false }],
-    told = (atMs: number) =>
-      needsOf(mission, 'L2', clusters, idle, () => atMs, [], figure8).map(({ cluster, kind }) => `${cluster} ${kind}`)
+  const clusters = [clusterOf(0, false), clusterOf(1, true), clusterOf(2, false)]
+  const idle = [{ cluster: 2, seat: 4, forMs: 10_000, letters: 0, requests: 0, rule: 'stand', isStoodIn: false }]
+  const told = (atMs: number) =>
+    needsOf(mission, 'L2', clusters, idle, () => atMs, [], figure8).map(({ cluster, kind }) => `${cluster} ${kind}`)
   expect(told(1_000)).toEqual([])
   expect(told(60_000)).toEqual(['2 held-up', '0 awaits'])
 })
@@ -49,9 +49,9 @@ test('[POSITION-25] logs stand side by side at the end of the longest, so that n
 })
 
 test('[POSITION-26] the debrief of Figure 8 points at the early commit, not at its symptoms', () => {
-  const { facts } = replay(countedInFigure8().recording),
-    breaches = facts.flatMap(fact => (fact.kind === 'breached' ? { atMs: fact.atMs, witness: fact.because } : [])),
-    commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
+  const { facts } = replay(countedInFigure8().recording)
+  const breaches = facts.flatMap(fact => (fact.kind === 'breached' ? { atMs: fact.atMs, witness: fact.because } : []))
+  const commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
   expect(commit?.atMs).toBeLessThan(breaches[0]?.atMs ?? 0)
   expect(firstCause(breaches, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)
 })

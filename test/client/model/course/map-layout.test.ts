@@ -25,8 +25,8 @@ const piecesOf = ({ points }: Way): Box[] =>
 
 /** Whether two pieces lie on each other for some length. To cross is no harm. */
 function runTogether(one: Box, other: Box): boolean {
-  const wide = Math.min(one.right, other.right) - Math.max(one.left, other.left),
-    high = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top)
+  const wide = Math.min(one.right, other.right) - Math.max(one.left, other.left)
+  const high = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top)
   return wide >= 0 && high >= 0 && wide + high > 0
 }
 
@@ -36,8 +36,8 @@ describe.each([
   ['8 missions', eight],
   ['14 missions', fourteen],
 ])('the map of %s', (_, stops) => {
-  const { columns, rows, bands, cells, ways } = layOut(stops),
-    cellOf = (id: string) => cells.find(cell => cell.stop.id === id)!
+  const { columns, rows, bands, cells, ways } = layOut(stops)
+  const cellOf = (id: string) => cells.find(cell => cell.stop.id === id)!
 
   test('has a cell of its own for each, in the band of its part, and keeps the order of the course', () => {
     expect(cells.map(cell => cell.stop)).toEqual(stops)

@@ -83,11 +83,11 @@ describe('what a window shows', () => {
         return { from, to: from + Math.floor(draw() * (draw() < 0.1 ? 100 : 12)) - 1 }
       }).sort((a, b) => a.from - b.from)
       const tree = intervals(
-          all.map(one => one.from),
-          all.map(one => one.to),
-        ),
-        from = Math.floor(draw() * 110) - 5,
-        to = from + Math.floor(draw() * 30)
+        all.map(one => one.from),
+        all.map(one => one.to),
+      )
+      const from = Math.floor(draw() * 110) - 5
+      const to = from + Math.floor(draw() * 30)
       const found: number[] = []
       tree.touching(from, to, index => {
         found.push(index)
@@ -107,14 +107,14 @@ describe('what a window shows', () => {
 
   test('[DIAGRAM-2] lines, events and flags of a window are those of the whole round that lie in it, whatever the filter', () => {
     for (const { round, chart } of charts) {
-      const draw = drawn(round.replayed.facts.length),
-        { facts } = round.replayed,
-        everything = chart.lines(whole(chart.axis), NO_FILTER, Infinity) ?? []
+      const draw = drawn(round.replayed.facts.length)
+      const { facts } = round.replayed
+      const everything = chart.lines(whole(chart.axis), NO_FILTER, Infinity) ?? []
       const kinds = [...new Set(everything.map(({ line }) => line.kind))]
       expect(everything.length).toBeGreaterThan(100)
       for (let run = 0; run < 60; run++) {
-        const from = (draw() * 1.1 - 0.05) * chart.axis.end,
-          view = { from, to: from + draw() ** 2 * chart.axis.end }
+        const from = (draw() * 1.1 - 0.05) * chart.axis.end
+        const view = { from, to: from + draw() ** 2 * chart.axis.end }
         const filter: Filter = {
           nodes: new Set(chart.nodes.filter(() => draw() < 0.2)),
           kinds: new Set(kinds.filter(() => draw() < 0.2)),
@@ -143,8 +143,8 @@ describe('what a window shows', () => {
 
   test('[DIAGRAM-3] with more lines than can be told apart there are none, and the density counts each event once', () => {
     for (const { chart } of charts) {
-      const view = whole(chart.axis),
-        all = chart.lines(view, NO_FILTER, Infinity)?.length ?? 0
+      const view = whole(chart.axis)
+      const all = chart.lines(view, NO_FILTER, Infinity)?.length ?? 0
       expect(chart.lines(view, NO_FILTER, all)).toHaveLength(all)
       expect(chart.lines(view, NO_FILTER, all - 1)).toBeNull()
       expect(chart.events(view, 10)).toBeNull()
@@ -161,8 +161,8 @@ describe('what a window shows', () => {
     for (const { round, chart } of charts) {
       const draw = drawn(3)
       for (let run = 0; run < 50; run++) {
-        const seat = Math.floor(draw() * chart.nodes.length),
-          at = draw() * chart.axis.end
+        const seat = Math.floor(draw() * chart.nodes.length)
+        const at = draw() * chart.axis.end
         const away = round.replayed.facts
           .filter(fact => fact.node === chart.nodes[seat])
           .map(fact => Math.abs(chart.axis.of(fact.n) - at))
@@ -193,11 +193,11 @@ describe('what became of a message', () => {
       for (const fact of facts) {
         if (fact.kind !== 'sent') continue
         for (let copy = 0; copy < Math.max(1, fact.arrivals.length); copy++) {
-          const legs = legsOf.get(`${fact.n} ${copy}`) ?? [],
-            own = of.get(`${fact.message} ${copy}`) ?? []
-          const delivered = own.find(one => one.kind === 'delivered'),
-            lost = own.find(one => one.kind === 'lost'),
-            kept = own.some(one => one.kind === 'held')
+          const legs = legsOf.get(`${fact.n} ${copy}`) ?? []
+          const own = of.get(`${fact.message} ${copy}`) ?? []
+          const delivered = own.find(one => one.kind === 'delivered')
+          const lost = own.find(one => one.kind === 'lost')
+          const kept = own.some(one => one.kind === 'held')
           expect(legs.filter(leg => leg.first)).toHaveLength(1)
           expect(legs.every(leg => leg.again === copy > 0)).toBe(true)
           expect(legs[0]?.ended ?? null).toBe(lost?.n ?? delivered?.n ?? null)
@@ -294,8 +294,8 @@ describe('logical time', () => {
 describe('causal past and future', () => {
   /** All that can be reached from a fact, one way or the other, without clocks. */
   function reached(from: FactNo, next: (n: FactNo) => readonly FactNo[]): Set<FactNo> {
-    const found = new Set([from]),
-      open = [from]
+    const found = new Set([from])
+    const open = [from]
     for (let one = open.pop(); one !== undefined; one = open.pop())
       for (const other of next(one))
         if (!found.has(other)) {
@@ -314,16 +314,16 @@ describe('causal past and future', () => {
         },
       },
     } of rounds) {
-      const knowledge = new Knowledge(facts, nodes),
-        draw = drawn(5),
-        after = facts.map((): FactNo[] => [])
+      const knowledge = new Knowledge(facts, nodes)
+      const draw = drawn(5)
+      const after = facts.map((): FactNo[] => [])
       for (const { n, before } of facts) for (const cause of before) after[cause]?.push(n)
-      const lost = facts.find(fact => fact.kind === 'lost'),
-        chosen = Array.from({ length: 40 }, () => Math.floor(draw() * facts.length))
+      const lost = facts.find(fact => fact.kind === 'lost')
+      const chosen = Array.from({ length: 40 }, () => Math.floor(draw() * facts.length))
       for (const n of [...chosen, ...(lost === undefined ? [] : [lost.n])]) {
-        const past = reached(n, one => facts[one]?.before ?? []),
-          future = reached(n, one => after[one] ?? []),
-          lit = litBy(n, facts, nodes, knowledge)
+        const past = reached(n, one => facts[one]?.before ?? [])
+        const future = reached(n, one => after[one] ?? [])
+        const lit = litBy(n, facts, nodes, knowledge)
         expect(
           facts.filter(
             fact =>
@@ -348,9 +348,9 @@ describe('causal past and future', () => {
 })
 
 describe('searching', () => {
-  const round = rounds[1] as Round,
-    { facts } = round.replayed,
-    texts = runThrough(searchTexts(facts, round.scenario))
+  const round = rounds[1] as Round
+  const { facts } = round.replayed
+  const texts = runThrough(searchTexts(facts, round.scenario))
 
   test('[DIAGRAM-11] all words of a query must be said of a fact: its sentence, its message, its kind, its command', () => {
     expect(matching(texts, '  ')).toEqual([])
@@ -388,9 +388,9 @@ describe('the window', () => {
     expect(walks.length).toBeGreaterThan(0)
     for (const { round, walk } of walks) {
       for (const kind of ['true', 'logical'] as const) {
-        const { axis } = chartOf(round, kind),
-          view = fitted(axis, walk, 0),
-          last = walk.steps.at(-1)?.fact.n ?? walk.n
+        const { axis } = chartOf(round, kind)
+        const view = fitted(axis, walk, 0)
+        const last = walk.steps.at(-1)?.fact.n ?? walk.n
         expect(view.from).toBeLessThanOrEqual(axis.of(last))
         expect(view.to).toBeGreaterThanOrEqual(axis.of(last))
         expect(kind === 'logical' || view.to - view.from <= STRETCH_MS_MAX).toBe(true)
@@ -399,14 +399,14 @@ describe('the window', () => {
   })
 
   test('[DIAGRAM-14] it stays within the round, zooms round a point that stays, and turns whole pages after a cursor', () => {
-    const { axis } = chartOf(rounds[0] as Round, 'true'),
-      draw = drawn(9)
+    const { axis } = chartOf(rounds[0] as Round, 'true')
+    const draw = drawn(9)
     let stayed = 0
     for (let run = 0; run < 300; run++) {
-      const from = draw() * axis.end,
-        view = within(axis, { from, to: from + draw() * 40_000 }),
-        share = draw(),
-        point = view.from + share * (view.to - view.from)
+      const from = draw() * axis.end
+      const view = within(axis, { from, to: from + draw() * 40_000 })
+      const share = draw()
+      const point = view.from + share * (view.to - view.from)
       for (const next of [
         zoomed(axis, view, 0.5 + draw(), point),
         panned(axis, view, draw() * 4 - 2),
@@ -420,8 +420,8 @@ describe('the window', () => {
       const atEdge = near.from <= 0 || near.to >= axis.end || near.to - near.from <= 200
       stayed += atEdge ? 0 : 1
       expect(atEdge || Math.abs((point - near.from) / (near.to - near.from) - share) < 1e-6).toBe(true)
-      const place = draw() * axis.end,
-        turned = following(axis, view, place)
+      const place = draw() * axis.end
+      const turned = following(axis, view, place)
       expect(place).toBeGreaterThanOrEqual(turned.from)
       expect(place).toBeLessThanOrEqual(turned.to)
       expect(turned === view).toBe(place >= view.from && place <= view.to)

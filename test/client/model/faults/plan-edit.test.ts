@@ -14,8 +14,8 @@ import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { PlanBegun } from '#shared/wire/messages.ts'
 import type { FaultSeen } from '#client/model/cluster/fault-effects.ts'
 
-const election = scenarios['election'] as Scenario,
-  endMs = 600_000
+const election = scenarios['election'] as Scenario
+const endMs = 600_000
 const cut = (atMs: number, more: Partial<PlannedFault> = {}): PlannedFault => ({
   do: 'fault',
   atMs,
@@ -68,8 +68,8 @@ describe('what is to come is changed', () => {
       ]) {
         const all = [begun(lapsOf(ROUND_MS_MAX, () => steps))]
         for (const nowMs of [0, 100_000, 1_000_000]) {
-          const shown = comingOf(all, [], nowMs, ROUND_MS_MAX),
-            rest = restOf('x'.repeat(80), shown, [], nowMs)
+          const shown = comingOf(all, [], nowMs, ROUND_MS_MAX)
+          const rest = restOf('x'.repeat(80), shown, [], nowMs)
           expect(shown.length).toBeGreaterThan(8)
           expect(readPlan(rest, { mission, nodes })).toMatchObject({ ok: true })
         }
@@ -171,8 +171,8 @@ describe('what is to come is changed', () => {
     expect(times(notBegun([{ ...plain, atMs: 69_950 }], [], 69_900))).toEqual([69_950])
   })
   test('[PLAN-13] names stay from plan to plan, and are never those that a halt has by its place', () => {
-    const rest = restOf('Rest', waits, [], 40_000),
-      again = comingOf([{ name: 'p5', fromMs: 40_000, steps: rest.steps, seed: null }], [], 50_000, endMs)
+    const rest = restOf('Rest', waits, [], 40_000)
+    const again = comingOf([{ name: 'p5', fromMs: 40_000, steps: rest.steps, seed: null }], [], 50_000, endMs)
     expect(again.map(({ id }) => id).slice(0, 2)).toEqual(['w', 'plan1'])
     const early = restOf(
       'Rest',
@@ -249,9 +249,9 @@ describe('a plan in a link', () => {
 })
 
 test('a halt that waits is to come for as long as an earlier fault acts, and keeps its condition in a changed plan', () => {
-  const halt: PlanStep = { do: 'halt', atMs: 30_000, when: { kind: 'reached', milestone: 'mended' } },
-    acting = { id: 'cut', startedMs: 0, endedMs: null } as FaultSeen,
-    comingWith = (fault: FaultSeen) => comingOf([begun([halt])], [fault], 50_000, endMs)
+  const halt: PlanStep = { do: 'halt', atMs: 30_000, when: { kind: 'reached', milestone: 'mended' } }
+  const acting = { id: 'cut', startedMs: 0, endedMs: null } as FaultSeen
+  const comingWith = (fault: FaultSeen) => comingOf([begun([halt])], [fault], 50_000, endMs)
   expect(restOf('Rest', comingWith(acting), [acting], 50_000).steps).toEqual([{ ...halt, atMs: 0 }])
   expect(comingWith({ ...acting, endedMs: 45_000 })).toEqual([])
 })

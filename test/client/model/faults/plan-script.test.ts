@@ -140,11 +140,11 @@ describe('a script of a round', () => {
   })
   test('a plan that is begun twice is to come twice: the steps of one are not those of the other', () => {
     const steps: PlanStep[] = [{ do: 'fault', id: 'a', atMs: 10_000, type: 'ring', params: {}, durationMs: 1_000 }]
-    const seen = above(ids, election),
-      begun = [
-        { name: 'p7', fromMs: 0, steps, seed: null },
-        { name: 'p8', fromMs: 5_000, steps, seed: null },
-      ]
+    const seen = above(ids, election)
+    const begun = [
+      { name: 'p7', fromMs: 0, steps, seed: null },
+      { name: 'p8', fromMs: 5_000, steps, seed: null },
+    ]
     seen.add([
       {
         before: [],

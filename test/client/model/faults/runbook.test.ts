@@ -8,11 +8,11 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 
-const heartbeat = scenarios['heartbeat'] as Scenario,
-  { runbook } = heartbeat.lesson
+const heartbeat = scenarios['heartbeat'] as Scenario
+const { runbook } = heartbeat.lesson
 const entryAt = (atMs: number) => runbook.find(one => one.atMs === atMs)!
-const crash = runbook.find(({ does }) => does === 'crash')!,
-  planned = (steps: readonly PlanStep[]) => steps.map(step => ({ step, atMs: step.atMs }))
+const crash = runbook.find(({ does }) => does === 'crash')!
+const planned = (steps: readonly PlanStep[]) => steps.map(step => ({ step, atMs: step.atMs }))
 const ran = (type: string, startedMs: number, endedMs: number | null, id = 'plan2') => ({
   id,
   type,
@@ -71,9 +71,9 @@ describe('the runbook beside a plan', () => {
   })
 
   test('[RUNBOOK-5] a plan that waits for a leader keeps the runbook waiting, and what it says comes as late as the fault', () => {
-    const { lesson, chaos } = scenarios['election'] as Scenario,
-      times = (...given: [Parameters<typeof already>[2], Parameters<typeof already>[3], number]) =>
-        dueIn(lesson.runbook, 300_000, ...given).map(({ atMs }) => atMs)
+    const { lesson, chaos } = scenarios['election'] as Scenario
+    const times = (...given: [Parameters<typeof already>[2], Parameters<typeof already>[3], number]) =>
+      dueIn(lesson.runbook, 300_000, ...given).map(({ atMs }) => atMs)
     expect(times([], planned(chaos), 0)).toEqual([0, 40_000, 80_000, 100_000, 146_000, 195_000, 230_000])
     // Nobody leads at 1:30: neither the cut nor its end is talked about.
     expect(times([], planned(chaos), 90_000).slice(0, 3)).toEqual([0, null, null])
@@ -149,8 +149,8 @@ describe('the runbook beside a plan with drawn times and several faults of a sor
           .filter(({ does }) => does !== undefined)
           .map(entry => steps[mission.chaos.findIndex(({ atMs }) => atMs === entry.atMs)]?.atMs)
         for (let nowMs = 0; nowMs < 300_000; nowMs += 5_000) {
-          const faults = steps.filter(({ atMs }) => atMs <= nowMs).map(({ type, atMs }) => ran(type, atMs, null)),
-            due = dueIn(entries, 300_000, faults, planned(steps.filter(({ atMs }) => atMs > nowMs)), nowMs)
+          const faults = steps.filter(({ atMs }) => atMs <= nowMs).map(({ type, atMs }) => ran(type, atMs, null))
+          const due = dueIn(entries, 300_000, faults, planned(steps.filter(({ atMs }) => atMs > nowMs)), nowMs)
           expect(due).toHaveLength(entries.length)
           expect(timesOf(due.filter(({ entry }) => entry.does !== undefined)), `seed ${seed}, ${nowMs} ms`).toEqual(
             drawn,

@@ -14,8 +14,8 @@ const piece = (student: string, firstAtMs: number, markedOf: number | null = nul
 })
 
 test('[MARKING-1] a pile is one sheet at one occasion, in the order of first hand-ins', () => {
-  const round: HandedPiece = { ...piece('ada', 0), item: { kind: 'round', name: 'explain', occasion: 'h1' } },
-    piles = pilesOf([piece('cy', 3, null, 'r2'), piece('ada', 2), round, piece('ben', 1)])
+  const round: HandedPiece = { ...piece('ada', 0), item: { kind: 'round', name: 'explain', occasion: 'h1' } }
+  const piles = pilesOf([piece('cy', 3, null, 'r2'), piece('ada', 2), round, piece('ben', 1)])
   expect(piles.map(({ pieces }) => pieces.map(({ student }) => student))).toEqual([['ben', 'ada'], ['cy']])
 })
 
@@ -26,12 +26,12 @@ test('[MARKING-2] the next sheet is the next that waits, a changed one too, roun
 })
 
 test('[MARKING-3] a correction shows at once and waits for what it corrects; a mark that is not kept is told', async () => {
-  const outbox = new Outbox(),
-    ada = piece('ada', 1),
-    answers: ((told: Asked<Marked>) => void)[] = [],
-    post: Post = { send: () => new Promise(answer => void answers.push(answer)), refresh: async () => {} },
-    first = outbox.give(post, ada, { of: 2, level: 'minimum', line: '' }),
-    second = outbox.give(post, ada, { of: 2, level: 'target', line: '' })
+  const outbox = new Outbox()
+  const ada = piece('ada', 1)
+  const answers: ((told: Asked<Marked>) => void)[] = []
+  const post: Post = { send: () => new Promise(answer => void answers.push(answer)), refresh: async () => {} }
+  const first = outbox.give(post, ada, { of: 2, level: 'minimum', line: '' })
+  const second = outbox.give(post, ada, { of: 2, level: 'target', line: '' })
   await Promise.resolve()
   expect([answers.length, outbox.withMark(ada).mark?.level]).toEqual([1, 'target'])
   answers[0]?.({ ok: true, value: { outcome: 'kept', piece: ada } })

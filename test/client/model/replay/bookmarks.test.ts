@@ -84,8 +84,8 @@ describe('moments of a round', () => {
   })
 
   test("[MOMENT-3] marks are kept by the round's digest; a browser that keeps nothing says so, and nonsense is no mark", () => {
-    const kept = storage(),
-      marks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), own: true }]
+    const kept = storage()
+    const marks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), own: true }]
     expect(keepBookmarks('d1', marks, kept)).toBe(true)
     expect(keptBookmarks('d1', kept)).toEqual([{ atMs: 7, text: 'x'.repeat(BOOKMARK_CHARS_MAX), own: true }])
     expect(keptBookmarks('d2', kept)).toEqual([])
@@ -102,9 +102,9 @@ describe('moments of a round', () => {
   })
 
   test('[MOMENT-5] own marks are written into the file that is saved, and read from it again; the digests stay, and without marks so does every byte', () => {
-    const recording = recordingOf([{ kind: 'bookmark', atMs: 12_000, text: '' }, prediction(30_000, 2, 1, 'yes', 100)]),
-      text = encodeRecording(recording),
-      { endMs, digest } = replay(recording)
+    const recording = recordingOf([{ kind: 'bookmark', atMs: 12_000, text: '' }, prediction(30_000, 2, 1, 'yes', 100)])
+    const text = encodeRecording(recording)
+    const { endMs, digest } = replay(recording)
     const own: Bookmark[] = [
       { atMs: 0, text: 'The start', own: true },
       { atMs: 12_000, text: 'Here it begins', own: true },
@@ -130,13 +130,13 @@ describe('moments of a round', () => {
   })
 
   test('[MOMENT-6] a damaged recording is saved with its damage, and the marks before it', () => {
-    const recording = recordingOf(Array.from({ length: 14 }, (_, n) => prediction(n * 4_000, 0, n + 1, 'yes', 50))),
-      lines = encodeRecording(recording).split('\n'),
-      text = [...lines.slice(0, 12), 'x', ...lines.slice(13)].join('\n'),
-      cut = readRecording(text)
+    const recording = recordingOf(Array.from({ length: 14 }, (_, n) => prediction(n * 4_000, 0, n + 1, 'yes', 50)))
+    const lines = encodeRecording(recording).split('\n')
+    const text = [...lines.slice(0, 12), 'x', ...lines.slice(13)].join('\n')
+    const cut = readRecording(text)
     if (!cut.ok) throw new Error(cut.error)
-    const saved = withBookmarks(text, cut.recording, [{ atMs: 50_000, text: 'Late', own: true }]),
-      read = readRecording(saved)
+    const saved = withBookmarks(text, cut.recording, [{ atMs: 50_000, text: 'Late', own: true }])
+    const read = readRecording(saved)
     expect(
       saved
         .split('\n')
@@ -150,8 +150,8 @@ describe('moments of a round', () => {
   })
 
   test('[MOMENT-7] a note on a mark of the recording is an own mark in its place; taken away, the recorded one is back', () => {
-    const recorded: Bookmark = { atMs: 5_000, text: '', own: false },
-      own = notedBookmark([], recorded, 'Who leads?') ?? []
+    const recorded: Bookmark = { atMs: 5_000, text: '', own: false }
+    const own = notedBookmark([], recorded, 'Who leads?') ?? []
     expect(allBookmarks([recorded], own)).toEqual([{ atMs: 5_000, text: 'Who leads?', own: true }])
     expect(notedBookmark(own, own[0]!, 'Nobody leads')).toEqual([{ atMs: 5_000, text: 'Nobody leads', own: true }])
     expect(allBookmarks([recorded], [])).toEqual([recorded])

@@ -22,20 +22,20 @@ describe.each([
     ),
   )
   const {
-      facts,
-      recording: {
-        header: { nodes },
-      },
-    } = round.replayed,
-    knowledge = new Knowledge(facts, nodes)
+    facts,
+    recording: {
+      header: { nodes },
+    },
+  } = round.replayed
+  const knowledge = new Knowledge(facts, nodes)
   const about = (node: string, fact: FactNo) => newsOf(knowledge, facts, nodes, node, fact)!
 
   test('[NEWS-1] of a breach a node could know once it could know every fact that shows it, and else it is said of how many it could: by reachability', () => {
     const kinds = round.breaches.slice(0, 4).flatMap(({ n, steps }) =>
       nodes.map(node => {
-        const witness = steps.map(({ fact }) => fact.n),
-          known = new Set<FactNo>(),
-          news = about(node, n)
+        const witness = steps.map(({ fact }) => fact.n)
+        const known = new Set<FactNo>()
+        const news = about(node, n)
         // Along a node's life its past only grows.
         const first = facts.find(fact => {
           if (fact.node !== node || fact.n < (witness[0] ?? 0)) return false
@@ -61,8 +61,8 @@ describe.each([
     const seen = new Map<string, number>()
     for (const fact of facts.filter(({ n, kind }) => n % 7 === 0 && kind !== 'breached'))
       for (const node of nodes) {
-        const { kind, way } = about(node, fact.n),
-          could = nodes.filter(one => knowledge.firstKnew(one, fact.n) !== null)
+        const { kind, way } = about(node, fact.n)
+        const could = nodes.filter(one => knowledge.firstKnew(one, fact.n) !== null)
         expect(kind).toBe(
           fact.node === node ? 'own' : could.includes(node) ? 'came' : could.length === 0 ? 'nobody' : 'never',
         )
@@ -79,9 +79,9 @@ describe.each([
       const chart = chartOf(round, axis)
       for (const fact of facts.filter(({ n, node }) => n % 31 === 0 && node !== null))
         for (const node of nodes) {
-          const { way } = about(node, fact.n),
-            hops = hopsOf(chart, facts, way),
-            places = way.filter(one => facts[one]!.node !== null)
+          const { way } = about(node, fact.n)
+          const hops = hopsOf(chart, facts, way)
+          const places = way.filter(one => facts[one]!.node !== null)
           expect(hops.map(({ to }) => to.fact)).toEqual(places.slice(1))
           hops.forEach(({ from, to }, at) => {
             expect(from).toEqual(

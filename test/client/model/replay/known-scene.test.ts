@@ -42,15 +42,15 @@ const MOMENTS = draws({ test: 15, soak: 200 })
 test.each(Object.keys(engineMissions))(
   `[KNOWN-1] %s: lit is what the node's causal past shows, found by walking it, at ${MOMENTS} moments`,
   id => {
-    const round = roundOf(id, 7),
-      {
-        facts,
-        recording: {
-          header: { nodes },
-        },
-      } = round.replayed,
-      known = new KnownScene(round, new Knowledge(facts, nodes)),
-      cursor = cursorOf(round.replayed, round.scenario)
+    const round = roundOf(id, 7)
+    const {
+      facts,
+      recording: {
+        header: { nodes },
+      },
+    } = round.replayed
+    const known = new KnownScene(round, new Knowledge(facts, nodes))
+    const cursor = cursorOf(round.replayed, round.scenario)
     const look = (atMs: number, node: string): string => {
       const { fill, pennant, tab, state } = round.above
         .nodesAt(atMs, cursor.at(atMs).badges, {})
@@ -59,14 +59,14 @@ test.each(Object.keys(engineMissions))(
     }
     const seen = { lit: 0, grey: 0, litPackets: 0, greyPackets: 0 }
     for (let n = 0; n < MOMENTS; n++) {
-      const until = drawBetween(1, 'moment', n, 0, 0, facts.length - 1),
-        viewer = nodes[n % nodes.length]!,
-        atMs = facts[until]!.atMs,
-        past = knownTo(round, viewer, until)
+      const until = drawBetween(1, 'moment', n, 0, 0, facts.length - 1)
+      const viewer = nodes[n % nodes.length]!
+      const atMs = facts[until]!.atMs
+      const past = knownTo(round, viewer, until)
       const scene = known.at(round.above.sceneAt(atMs, cursor.at(atMs).badges, {}), viewer, until)
       for (const node of scene.nodes) {
-        const latest = facts.findLast(fact => fact.node === node.id && past.has(fact.n)),
-          lit = node.id === viewer || (latest !== undefined && look(latest.atMs, node.id) === look(atMs, node.id))
+        const latest = facts.findLast(fact => fact.node === node.id && past.has(fact.n))
+        const lit = node.id === viewer || (latest !== undefined && look(latest.atMs, node.id) === look(atMs, node.id))
         expect(node.unknown === true, `${viewer} of ${node.id} at fact ${until}`).toBe(!lit)
         seen[lit ? 'lit' : 'grey']++
       }

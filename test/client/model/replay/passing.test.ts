@@ -14,8 +14,8 @@ import { clockAt, trueClock } from '#shared/sim/engine/clock.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 
-const election = scenarios['election']!,
-  registry: FaultRegistry = faults
+const election = scenarios['election']!
+const registry: FaultRegistry = faults
 const ids = ['A', 'B', 'C', 'D', 'E']
 
 const replayed = replay(
@@ -30,10 +30,10 @@ describe('what a node sees of packets', () => {
   test.each(['A', 'B', 'C', 'D', 'E'])(
     "[EYES-1] %s sees its own leave and others' arrive, and nothing that it cannot know",
     node => {
-      const sent = facts.filter(fact => fact.kind === 'sent' && fact.node === node),
-        came = facts.filter(fact => fact.kind === 'delivered' && fact.node === node)
-      let leaving = 0,
-        arriving = 0
+      const sent = facts.filter(fact => fact.kind === 'sent' && fact.node === node)
+      const came = facts.filter(fact => fact.kind === 'delivered' && fact.node === node)
+      let leaving = 0
+      let arriving = 0
       for (let atMs = 500; atMs < 120_000; atMs += 500) {
         for (const packet of passing(seen, node, atMs)) {
           expect([packet.from, packet.to], 'only its own links').toContain(node)
@@ -96,8 +96,8 @@ describe("the stage through a node's eyes", () => {
     },
     0,
   )
-  const cluster = made.clusters[0]!,
-    eyes = { cluster: 0, seat: 0, node: 'A' }
+  const cluster = made.clusters[0]!
+  const eyes = { cluster: 0, seat: 0, node: 'A' }
   const known = (over: { frozen?: boolean } = {}) => ({
     round: 1,
     scenario: 'election',

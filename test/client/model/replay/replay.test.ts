@@ -75,9 +75,9 @@ describe('the cursor on the facts', () => {
   test('[WALK-1] a key a step: from the breach to the first fact that shows it, through all of them in order, to the breach again; back from there to the first and no farther', () => {
     expect(round.breaches.length).toBeGreaterThan(0)
     for (const breach of round.breaches) {
-      const stops = [...breach.steps.map(({ fact }) => fact.n), breach.n],
-        walked: (number | null)[] = [],
-        back: (number | null)[] = []
+      const stops = [...breach.steps.map(({ fact }) => fact.n), breach.n]
+      const walked: (number | null)[] = []
+      const back: (number | null)[] = []
       for (let at: number | null = breach.n, n = 0; n < stops.length; n++)
         walked.push((at = witnessBeside(breach, at ?? -1, 1)))
       expect(walked).toEqual(stops)
@@ -126,8 +126,8 @@ describe('a round made ready', () => {
       (() => {
         throw new Error(`no fact ${kind}`)
       })()
-    const sent = of('sent'),
-      delivered = of('delivered')
+    const sent = of('sent')
+    const delivered = of('delivered')
     expect(sent.kind === 'sent' && nodesOf(sent)).toEqual({
       at: sent.node,
       from: sent.node,
@@ -212,12 +212,12 @@ describe('what the viewer is told', () => {
       'This replay differs from the recording at fact 4,000 or soon after. Do not trust what follows.',
     ])
     expect(warnings({ ...sound, damage: 'Line 3 is damaged.' })[0]).toContain('Line 3 is damaged.')
-    const { header } = sound.recording,
-      older = {
-        ...sound,
-        version: 'other',
-        recording: { ...sound.recording, header: { ...header, simVersion: 2, scenarioVersion: 1 } },
-      } as const
+    const { header } = sound.recording
+    const older = {
+      ...sound,
+      version: 'other',
+      recording: { ...sound.recording, header: { ...header, simVersion: 2, scenarioVersion: 1 } },
+    } as const
     const versions = `(simulation 2, mission 1; this page has simulation ${header.simVersion}, mission ${header.scenarioVersion})`
     expect(warnings({ ...older, digestsCompared: 0 })).toEqual([
       `This round was recorded by another version of Netsplit ${versions}. Played again, it need not give the same facts.`,

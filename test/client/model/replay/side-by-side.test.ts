@@ -28,12 +28,12 @@ const beside = (other: Round) => {
 
 describe('another cluster beside the round', () => {
   test('[COMPARE-1] with the same luck both are the same until students decide otherwise: the first fact and the first decision that differ', () => {
-    const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter'),
-      { firstDifference, decision, title, fork } = beside(other)
+    const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
+    const { firstDifference, decision, title, fork } = beside(other)
     expect([title, fork]).toEqual(['Otter, with the same luck', null])
-    const ours = heron.replayed.facts,
-      theirs = other.replayed.facts,
-      first = firstDifference?.own ?? -1
+    const ours = heron.replayed.facts
+    const theirs = other.replayed.facts
+    const first = firstDifference?.own ?? -1
     // Nobody changes the world or a seat in these: all facts until then are the same, but for who decided, and at that
     // place they are not.
     const happened = (fact: object | undefined): string => JSON.stringify({ ...fact, rule: null, arrivals: [] })
@@ -65,9 +65,9 @@ describe('another cluster beside the round', () => {
   })
 
   test('[COMPARE-3] the main figures of both stand side by side as their own reports have them, and each claim once, with its first breach', () => {
-    const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter'),
-      rows = runThrough(figuresBeside(heron, other)),
-      rowOf = (key: string) => rows.find(row => row.key === key)?.values
+    const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
+    const rows = runThrough(figuresBeside(heron, other))
+    const rowOf = (key: string) => rows.find(row => row.key === key)?.values
     const [ours, theirs] = [heron, other].map(round => reportOf(round.replayed, election)) as [Report, Report]
     expect(rowOf('broke')).toEqual([String(ours.breaches.length), String(theirs.breaches.length)])
     // So few answers have no hundredth: the slowest is called that.

@@ -65,9 +65,9 @@ const unkeyed = <T extends { key: unknown }>(one: T): T => ({ ...one, key: null 
  * which only count.
  */
 function shown({ student }: Watched): unknown {
-  const seat = student.seat.value,
-    crash = student.crash.value,
-    here = new Set(seat?.self.inbox.map(({ n }) => n))
+  const seat = student.seat.value
+  const crash = student.crash.value
+  const here = new Set(seat?.self.inbox.map(({ n }) => n))
   return {
     // Of its clock what the page shows, not what it was last told.
     self: crash === null ? { ...seat?.self, clockMs: 0 } : null,
@@ -91,10 +91,10 @@ function live(
   atMs: readonly SimMs[],
   facts: readonly Fact[],
 ): unknown[] {
-  const { header } = recording,
-    watched = pageOf(scenario),
-    inputs = inputsOf(recording),
-    id = header.nodes[seat]
+  const { header } = recording
+  const watched = pageOf(scenario)
+  const inputs = inputsOf(recording)
+  const id = header.nodes[seat]
   const sim: Simulation = start(
     {
       scenario,
@@ -132,8 +132,8 @@ function again(
   atMs: readonly SimMs[],
   tamper: (watched: Watched) => void = () => undefined,
 ): unknown[] {
-  const eyes = new SeatReplay(replayed, seat),
-    watched = pageOf(scenario)
+  const eyes = new SeatReplay(replayed, seat)
+  const watched = pageOf(scenario)
   tamper(watched)
   return atMs.map(ms => {
     eyes.to(ms, watched.page)
@@ -186,22 +186,22 @@ describe("a student's screen in the replay", () => {
       [21, 'L3'],
     ] as const satisfies readonly (readonly [number, Level])[]) {
       test(`[EYES-1] ${id}, seed ${seed}, ${level}: at any time it is the one that the student had, through pauses, crashes and bent clocks`, () => {
-        const { recording } = play(scenario, { seed, level, who: 'good', minutes: 3, chaos: seed !== 8, more: DOWN }),
-          replayed = replay(recording)
+        const { recording } = play(scenario, { seed, level, who: 'good', minutes: 3, chaos: seed !== 8, more: DOWN })
+        const replayed = replay(recording)
         const atMs = timesOf(seed, replayed.endMs)
-        const was = live(recording, scenario, 0, atMs, replayed.facts),
-          found = again(replayed, scenario, 0, atMs)
+        const was = live(recording, scenario, 0, atMs, replayed.facts)
+        const found = again(replayed, scenario, 0, atMs)
         for (const [at, ms] of atMs.entries()) expect({ ms, shown: found[at] }).toEqual({ ms, shown: was[at] })
       })
     }
   }
 
   test('[EYES-2] the comparison finds a packet too many, a clock that is off, and an answer that was forgotten', () => {
-    const scenario = scenarios['logical-clocks']!,
-      { recording } = play(scenario, { seed: 8, level: 'L2', who: 'good', minutes: 3, more: DOWN }),
-      replayed = replay(recording),
-      // Backwards, so that each is found anew, and often enough to meet every answer.
-      atMs = [...Array.from({ length: 17 }, (_, n) => 170_000 - 10_000 * n), ...timesOf(8, replayed.endMs), 42_000]
+    const scenario = scenarios['logical-clocks']!
+    const { recording } = play(scenario, { seed: 8, level: 'L2', who: 'good', minutes: 3, more: DOWN })
+    const replayed = replay(recording)
+    // Backwards, so that each is found anew, and often enough to meet every answer.
+    const atMs = [...Array.from({ length: 17 }, (_, n) => 170_000 - 10_000 * n), ...timesOf(8, replayed.endMs), 42_000]
     const was = live(recording, scenario, 0, atMs, replayed.facts)
     expect(again(replayed, scenario, 0, atMs)).toEqual(was)
     const bugs: Record<string, (watched: Watched) => void> = {

@@ -16,9 +16,9 @@ let server: { piece: ReturnType<typeof pieceOf>; line: 'up' | 'deaf' | 'mute'; w
 
 function answer(_path: string, { body }: { body: string }): Promise<Response> {
   if (server.line === 'deaf') return Promise.reject(new TypeError('no line'))
-  const write = JSON.parse(body) as Write,
-    text = JSON.stringify(write.content),
-    standing = standingOfWrite(server.piece, write, text)
+  const write = JSON.parse(body) as Write
+  const text = JSON.stringify(write.content)
+  const standing = standingOfWrite(server.piece, write, text)
   server.writes++
   if (standing === 'next') server.piece = drafted(server.piece, write, text)
   if (standing === 'next' && write.handIn)
@@ -78,8 +78,8 @@ async function pass(keeper: SheetKeeper, ms: number): Promise<void> {
 
 describe('a sheet that is typed in', () => {
   test('[KEEPER-1] is in the browser at once, on the server in one write, and then there alone', async () => {
-    const slot = browser(),
-      keeper = open(slot)
+    const slot = browser()
+    const keeper = open(slot)
     expect(keeper.kept.value).toBe('untouched')
     for (const text of ['a', 'ab', 'abc']) keeper.change(saying(text))
     expect([keeper.kept.value, slot.read(), onServer()]).toMatchObject(['saving', { work: saying('abc') }, null])
@@ -150,8 +150,8 @@ describe('a sheet that is typed in', () => {
   })
 
   test("[KEEPER-7] an own write whose answer was lost is not taken for another laptop's after a reload", async () => {
-    const slot = browser(),
-      keeper = open(slot)
+    const slot = browser()
+    const keeper = open(slot)
     server.line = 'mute'
     await type(keeper, 'a')
     keeper.change(saying('ab'))
@@ -174,8 +174,8 @@ describe('a sheet that is typed in', () => {
   })
 
   test('[KEEPER-9] without a class stays in the browser; what somebody else wrote there counts as nothing', () => {
-    const slot = browser(),
-      alone = () => new SheetKeeper(beginWork('explain'), slot, null)
+    const slot = browser()
+    const alone = () => new SheetKeeper(beginWork('explain'), slot, null)
     alone().change(saying('mine'))
     expect([alone().work.value, alone().kept.value]).toEqual([saying('mine'), 'browser'])
     slot.write({ work: { ...saying('mine'), given: 7 }, base: 0, unanswered: [] })
@@ -184,10 +184,10 @@ describe('a sheet that is typed in', () => {
 })
 
 test('[KEEPER-10] an address without a round means the sheet that was begun, until it is handed in and can be filled anew', () => {
-  const begun = ownHead(pieceOf('ana', item, null)),
-    handed = { ...begun, handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null } } as const,
-    meant = (pieces: (typeof begun)[], scenario: string) =>
-      roundMeant('explain', { round: 2, pieces }, [{ round: 2, scenario, clusters: [] }])
+  const begun = ownHead(pieceOf('ana', item, null))
+  const handed = { ...begun, handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null } } as const
+  const meant = (pieces: (typeof begun)[], scenario: string) =>
+    roundMeant('explain', { round: 2, pieces }, [{ round: 2, scenario, clusters: [] }])
   expect([meant([], 'cap'), meant([begun], 'sharding'), meant([handed], 'cap'), meant([handed], 'sharding')]).toEqual([
     2, 1, 1, 2,
   ])

@@ -32,8 +32,8 @@ describe("a student's own work", () => {
   })
 
   test('corrections are for what was marked: not before, and not after a change', () => {
-    const marked = { mark: mark(1) },
-      heads = [marked, {}, { ...marked, hasDraft: true }, { ...marked, handed: { ...handed, n: 2 } }]
+    const marked = { mark: mark(1) }
+    const heads = [marked, {}, { ...marked, hasDraft: true }, { ...marked, handed: { ...handed, n: 2 } }]
     expect(heads.map(more => isMarkedAsItStands(piece('stamps', 'r1', more)))).toEqual([true, false, false, false])
   })
 })

@@ -81,8 +81,8 @@ describe('what the screen offers', () => {
   test.each<Level>(['L0', 'L1', 'L2'])(
     'at %s a whole round played by its keys: six at most, each with a number of its own, each a thing the room accepts',
     level => {
-      let pressed = 0,
-        full = 0
+      let pressed = 0
+      let full = 0
       for (let n = 0; n < 8; n++) {
         const refused: string[] = []
         const sim = round(n, level, fact => {
@@ -116,8 +116,8 @@ describe('what the screen offers', () => {
           ).toMatchObject({ ok: true })
           pressed++
           // As the room does it: a recording names letters and requests by identity.
-          const letterId = letterIdOf(node, Number(letter)),
-            requestId = node.requestIds[Number(request)]
+          const letterId = letterIdOf(node, Number(letter))
+          const requestId = node.requestIds[Number(request)]
           sim.submit({
             kind: 'act',
             atMs,
@@ -226,8 +226,8 @@ describe('what the screen offers', () => {
   test('[VERB-4] with enough votes Lead is yellow and keeps its number; standing anew is warned of', () => {
     const self = selfWith([{ from: 'B', kind: 'vote', term: 1, atMs: 59_000 }])
     Object.assign(self.memory, { role: 'candidate', votes: ['A', 'C', 'D'] })
-    const counting = deskOf(mission, self, 'L1', none, null),
-      counted = deskOf(mission, { ...self, inbox: [] }, 'L1', counting.picked, null)
+    const counting = deskOf(mission, self, 'L1', none, null)
+    const counted = deskOf(mission, { ...self, inbox: [] }, 'L1', counting.picked, null)
     expect([keyAt(counting, 1)?.action.kind, keyAt(counted, 1)]).toEqual(['count-vote', null])
     expect(counted.dock).toEqual(counting.dock)
     expect(nowLine(counted, 60_000).verbs).toEqual(['lead'])
@@ -235,8 +235,8 @@ describe('what the screen offers', () => {
   })
 
   test('[VERB-5] a leader without a lease is warned before it stamps, and the hint tells of the lease', () => {
-    const self = withRequests(selfWith([]), 1),
-      desk = (): Desk => deskOf(mission, self, 'L2', none, null)
+    const self = withRequests(selfWith([]), 1)
+    const desk = (): Desk => deskOf(mission, self, 'L2', none, null)
     Object.assign(self.memory, { role: 'leader', ledAtMs: 50_000 })
     expect(desk().tickets[0]?.choices[0]?.warning).toContain('no lease')
     expect(hintsOf(mission, 'L2', self, desk())).toEqual([expect.stringContaining('under lease')])
@@ -284,9 +284,9 @@ describe('what the screen offers', () => {
 
 describe('hands', () => {
   function setUp(live = true) {
-    const state = { nowMs: 1_000, live },
-      acts: unknown[] = [],
-      said: string[] = []
+    const state = { nowMs: 1_000, live }
+    const acts: unknown[] = []
+    const said: string[] = []
     const answers: ((answer: Answer) => void)[] = []
     const hands = makeHands({
       frozen: () => false,
@@ -383,8 +383,8 @@ describe('hands', () => {
 
   test('what was asked of a node is under way until the node did it, refused it, or has nothing left to do', async () => {
     const { hands, answers } = setUp()
-    const grant = choice({ id: 'grant 4', action: { kind: 'grant', letter: 4 } }),
-      deny = choice({ id: 'deny 5', action: { kind: 'deny', letter: 5 } })
+    const grant = choice({ id: 'grant 4', action: { kind: 'grant', letter: 4 } })
+    const deny = choice({ id: 'deny 5', action: { kind: 'deny', letter: 5 } })
     const pending = (): string[] => [...hands.underWay.value]
     const press = (...some: Choice[]): void => some.forEach(one => hands.press(one))
     press(choice(), grant, deny)

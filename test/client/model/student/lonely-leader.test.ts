@@ -25,8 +25,8 @@ test('[LONELY-1] the light shrinks round a leader that is cut off, and its ring 
       isBot: () => false,
     }).nodes
   }
-  const light = (nodes: StageNode[]): number => nodes.slice(1).reduce((sum, { freshness }) => sum + freshness, 0),
-    ring = ([own]: StageNode[]): number => own?.ring?.fraction ?? 0
+  const light = (nodes: StageNode[]): number => nodes.slice(1).reduce((sum, { freshness }) => sum + freshness, 0)
+  const ring = ([own]: StageNode[]): number => own?.ring?.fraction ?? 0
   sim.runUntil(100_000)
   const leader = sim.ids.findIndex((_, seat) => seen(seat)[0]?.pennant === true)
   expect(leader).toBeGreaterThanOrEqual(0)
@@ -35,8 +35,8 @@ test('[LONELY-1] the light shrinks round a leader that is cut off, and its ring 
   sim.submit({ kind: 'fault', atMs: 100_000, id: 'cut', type: 'partition', params, durationMs: 60_000 })
   // What was under way has arrived or is lost.
   sim.runUntil(108_000)
-  const before = seen(leader),
-    after: StageNode[][] = []
+  const before = seen(leader)
+  const after: StageNode[][] = []
   for (let atMs = 109_000; atMs <= 125_000; atMs += 1_000) {
     sim.runUntil(atMs)
     after.push(seen(leader))

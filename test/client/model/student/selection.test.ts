@@ -15,16 +15,16 @@ import { draws } from '../../../draws.ts'
 import { latinKey } from '#client/model/student/digit-key.ts'
 import { engineMissions } from '../../../missions.ts'
 
-const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9],
-  ROUND_MS = 120_000,
-  DRAWN_EVERY_MS = 240,
-  PRESSES = draws({ test: 250, soak: 10_000 })
+const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9]
+const ROUND_MS = 120_000
+const DRAWN_EVERY_MS = 240
+const PRESSES = draws({ test: 250, soak: 10_000 })
 
 /** A student at A among bots. `sent`: what their page has sent; `show` draws the screen of a moment. */
 function seated(scenario: Scenario, level: Level, seed: number) {
-  const settings = settingsFor(scenario, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot']),
-    sim = start({ scenario, faults, sink: () => {} }, seed, settings),
-    sent: Action[] = []
+  const settings = settingsFor(scenario, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot'])
+  const sim = start({ scenario, faults, sink: () => {} }, seed, settings)
+  const sent: Action[] = []
   const hands = makeHands({
     frozen: () => sim.world.nodes[0]?.pausedAtMs !== null,
     now: () => sim.world.nowMs,
@@ -52,15 +52,15 @@ const does = (key: Choice, action: Action): boolean =>
 describe.each(Object.entries(engineMissions))('%s', (_, scenario) => {
   test(`[VERB-1] of ${PRESSES} presses just after a change none does what its key did not say, and no verb moves`, async () => {
     const wrong: string[] = []
-    let presses = 0,
-      done = 0
+    let presses = 0
+    let done = 0
     for (let seed = 1; presses < PRESSES; seed++) {
       const { hands, sent, show } = seated(scenario, (['L0', 'L1', 'L2'] as const)[seed % 3]!, seed)
       /** The keys of the last half second: the finger may have set out for any of them. */
       let screens: (Choice | null)[][] = []
       for (let atMs = 0; atMs < ROUND_MS; atMs += DRAWN_EVERY_MS) {
-        const desk = show(atMs),
-          keys = NUMBERS.map(number => keyAt(desk, number))
+        const desk = show(atMs)
+        const keys = NUMBERS.map(number => keyAt(desk, number))
         for (const old of screens.at(-1) ?? [])
           if (old !== null && keys.some(key => key?.id === old.id && key.number !== old.number))
             wrong.push(`seed ${seed} at ${atMs}: ${old.id} moved`)
@@ -68,9 +68,9 @@ describe.each(Object.entries(engineMissions))('%s', (_, scenario) => {
         for (const key of [...hot.flatMap(({ choices }) => choices), ...desk.dock])
           if (!keys.includes(key)) wrong.push(`seed ${seed} at ${atMs}: ${key.id} has no number of its own`)
         screens = [...screens.slice(-Math.ceil(STEADY_MS / DRAWN_EVERY_MS)), keys]
-        const hasChanged = new Set(screens.map(one => JSON.stringify(one.map(key => key?.action)))).size > 1,
-          number = drawBetween(seed, 'key', atMs, 0, 1, NUMBERS.length),
-          said = screens.flatMap(one => one[number - 1] ?? [])
+        const hasChanged = new Set(screens.map(one => JSON.stringify(one.map(key => key?.action)))).size > 1
+        const number = drawBetween(seed, 'key', atMs, 0, 1, NUMBERS.length)
+        const said = screens.flatMap(one => one[number - 1] ?? [])
         if (said.length === 0) continue
         hands.pressNumber(desk, number)
         const action = sent.pop()
@@ -102,8 +102,8 @@ test('[VERB-2] a warning about B does not count for C', () => {
 })
 
 test("[VERB-3] a press for the node does not answer the instructor's question, and a late answer does not act", () => {
-  const { hands, sent, show } = seated(heartbeat, 'L0', 1),
-    beat = keyOf(show(1_000), 'beat').number!
+  const { hands, sent, show } = seated(heartbeat, 'L0', 1)
+  const beat = keyOf(show(1_000), 'beat').number!
   show(2_000, 'question')
   expect(hands.isSteady(beat)).toBe(false)
   show(2_000 + STEADY_MS, 'question')
@@ -113,8 +113,8 @@ test("[VERB-3] a press for the node does not answer the instructor's question, a
 })
 
 test('[VERB-6] at L0 a heartbeat that is due is named until it is sent', () => {
-  const { hands, show } = seated(heartbeat, 'L0', 1),
-    due = show(1_000)
+  const { hands, show } = seated(heartbeat, 'L0', 1)
+  const due = show(1_000)
   expect(nowLine(due, 0)).toMatchObject({ seen: [`It is time: ${keyOf(due, 'beat').label}.`], verbs: ['beat'] })
   hands.press(keyOf(due, 'beat'))
   expect([2_000, 13_000].map(atMs => nowLine(show(atMs), 0).verbs)).toEqual([[], ['beat']])

@@ -24,12 +24,12 @@ function deskAt(
   target: string | null = null,
   change: (self: Self) => void = () => {},
 ): Desk {
-  const scenario = named(id),
-    sim = start(
-      { scenario, faults, sink() {} },
-      7,
-      settingsFor(scenario, 7, 5, 300_000, level, ['student', 'bot', 'bot', 'bot', 'bot']),
-    )
+  const scenario = named(id)
+  const sim = start(
+    { scenario, faults, sink() {} },
+    7,
+    settingsFor(scenario, 7, 5, 300_000, level, ['student', 'bot', 'bot', 'bot', 'bot']),
+  )
   sim.runUntil(atMs)
   const self = structuredClone(sim.self(0))
   change(self)
@@ -114,9 +114,9 @@ describe('the hand on a slider', () => {
   })
 
   function setUp(state = { live: true }) {
-    const acts: unknown[] = [],
-      said: string[] = [],
-      answers: ((answer: Answer) => void)[] = []
+    const acts: unknown[] = []
+    const said: string[] = []
+    const answers: ((answer: Answer) => void)[] = []
     const tools = {
       live: () => state.live,
       say: (text: string) => {
@@ -235,12 +235,12 @@ describe('the hand on a slider', () => {
 describe('a question with few answers', () => {
   /** A at some time at which a customer asks which of two operations came first. */
   function asked(): Self {
-    const scenario = named('logical-clocks'),
-      sim = start(
-        { scenario, faults, sink() {} },
-        7,
-        settingsFor(scenario, 7, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']),
-      )
+    const scenario = named('logical-clocks')
+    const sim = start(
+      { scenario, faults, sink() {} },
+      7,
+      settingsFor(scenario, 7, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']),
+    )
     for (let atMs = 20_000; atMs < 280_000; atMs += 500) {
       sim.runUntil(atMs)
       const self = structuredClone(sim.self(0))
@@ -252,8 +252,8 @@ describe('a question with few answers', () => {
     deskOf(named('logical-clocks'), self, 'L2', none, null).tickets.find(({ choices }) => choices.length === 3)
 
   test('each answer is a key with a number: one press answers', () => {
-    const self = asked(),
-      ticket = ticketOf(self)
+    const self = asked()
+    const ticket = ticketOf(self)
     const [first = '', second = ''] = /(\w+) or (\w+) first/.exec(ticket?.command ?? '')?.slice(1) ?? []
     expect(
       ticket?.choices.map(({ label, consequence, asks, inRow, action }) => [
@@ -276,14 +276,14 @@ describe('a question with few answers', () => {
   })
 
   test('when the question has come to be about other events its keys are others: a finger on its way is warned', () => {
-    const self = asked(),
-      later = structuredClone(self),
-      { log } = later.disk as { log: { name: string; node: string; stamp: number[] }[] }
+    const self = asked()
+    const later = structuredClone(self)
+    const { log } = later.disk as { log: { name: string; node: string; stamp: number[] }[] }
     const last = log.at(-1)
     if (last === undefined) throw new Error('an empty book')
     log.push({ ...last, name: `${last.node}99`, stamp: last.stamp.map((one, at) => (at === 0 ? one + 9 : one)) })
-    const ids = (ticketOf(self)?.choices ?? []).map(({ id }) => id),
-      others = (ticketOf(later)?.choices ?? []).map(({ id }) => id)
+    const ids = (ticketOf(self)?.choices ?? []).map(({ id }) => id)
+    const others = (ticketOf(later)?.choices ?? []).map(({ id }) => id)
     expect([ids.length, others.length]).toEqual([3, 3])
     expect(others.filter(id => ids.includes(id))).toEqual([])
   })

@@ -25,7 +25,11 @@ const snapshot = (rest: Partial<SelfSnapshot> = {}): SelfSnapshot => ({
   ...rest,
 })
 
-let nowMs: number, gaps: number, tokens: string[], student: Student, did: Did[]
+let nowMs: number
+let gaps: number
+let tokens: string[]
+let student: Student
+let did: Did[]
 beforeEach(async () => {
   await loadMission('election')
   nowMs = 1_000
@@ -48,8 +52,8 @@ beforeEach(async () => {
 })
 
 function step(clockMs: number, seen: Seen[] = [], change: (self: Self) => void = () => {}): void {
-  const before = student.seat.value?.self ?? self(0),
-    after = structuredClone(before)
+  const before = student.seat.value?.self ?? self(0)
+  const after = structuredClone(before)
   after.clockMs = clockMs
   change(after)
   student.hear.step({ patch: compare(before, after), seen, clockMs })

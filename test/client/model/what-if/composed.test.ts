@@ -26,11 +26,11 @@ import { play } from '../../../shared/analysis/decisions.ts'
 
 /** What-ifs that are put together by hand, and kept as files. */
 
-const election = scenarios['election']!,
-  replayed = replay(play(election, { seed: 5, level: 'L1', who: 'good' }).recording)
-const round: Round = runThrough(roundSteps(replayed)),
-  cursor = cursorOf(replayed),
-  FROM_MS = 100_000
+const election = scenarios['election']!
+const replayed = replay(play(election, { seed: 5, level: 'L1', who: 'good' }).recording)
+const round: Round = runThrough(roundSteps(replayed))
+const cursor = cursorOf(replayed)
+const FROM_MS = 100_000
 const selfAt = (ms: number, seat: number) => cursor.at(ms).selves[seat] ?? null
 const pause = (node: string, durationMs: number) =>
   addedFault(round, { type: 'pause', fault: faults['pause']!, params: { nodes: [node] }, durationMs }, FROM_MS)
@@ -94,8 +94,8 @@ describe('a what-if that is put together', () => {
   })
 
   test('[COMPOSE-5] a saved history says what it is, replays to its digest, and can be forked again', () => {
-    const branch = runThrough(branchSteps(round, pause('B', 20_000), FROM_MS))!,
-      text = encodeRecording(savedFork(branch.round.replayed, FROM_MS, branch.fork?.label ?? ''))
+    const branch = runThrough(branchSteps(round, pause('B', 20_000), FROM_MS))!
+    const text = encodeRecording(savedFork(branch.round.replayed, FROM_MS, branch.fork?.label ?? ''))
     const read = readRecording(text)
     if (!read.ok) throw new Error(read.error)
     expect(read.recording.header.whatIf).toEqual({ fromMs: FROM_MS, words: branch.fork?.label ?? '' })
@@ -124,9 +124,9 @@ describe('a what-if that is put together', () => {
   })
 
   test('[COMPOSE-6] any of the recorded faults is taken away, several together too, and what else was put together stays', () => {
-    const recorded = faultsFrom(round, FROM_MS),
-      inputs = inputsOf(replayed.recording),
-      seat = otherPlayer(round, 'D', null)
+    const recorded = faultsFrom(round, FROM_MS)
+    const inputs = inputsOf(replayed.recording)
+    const seat = otherPlayer(round, 'D', null)
     const [first, second] = recorded
     expect(recorded.length).toBeGreaterThan(2)
     // All but those that were over by then.
@@ -136,9 +136,9 @@ describe('a what-if that is put together', () => {
     expect(recorded.map(({ no }) => no)).toEqual(
       inputs.flatMap((input, no) => (input.kind === 'fault' && !over.has(input.id) ? [no] : [])),
     )
-    const two = withoutFaults([seat], recorded, new Set([first!.no, second!.no])),
-      one = withoutFaults(two, recorded, new Set([second!.no])),
-      all = withoutFaults(one, recorded, new Set(recorded.map(({ no }) => no)))
+    const two = withoutFaults([seat], recorded, new Set([first!.no, second!.no]))
+    const one = withoutFaults(two, recorded, new Set([second!.no]))
+    const all = withoutFaults(one, recorded, new Set(recorded.map(({ no }) => no)))
     expect([two, one, all].map(parts => [...goneIn(parts)])).toEqual([
       [first!.no, second!.no],
       [second!.no],
@@ -156,15 +156,15 @@ describe('a what-if that is put together', () => {
 
 /** A student at A who does nothing but this. */
 function decided(mission: string, action: RecordedAction, level: Level = 'L3') {
-  const scenario = scenarios[mission]!,
-    atMs = 90_000,
-    played = replay(
-      play(scenario, { seed: 5, level, who: 'idle', minutes: 3, more: [{ kind: 'act', atMs, seat: 0, action }] })
-        .recording,
-    )
-  const own: Round = runThrough(roundSteps(played)),
-    its = cursorOf(played),
-    [decision] = decisionsFrom(own, atMs - 1_000, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
+  const scenario = scenarios[mission]!
+  const atMs = 90_000
+  const played = replay(
+    play(scenario, { seed: 5, level, who: 'idle', minutes: 3, more: [{ kind: 'act', atMs, seat: 0, action }] })
+      .recording,
+  )
+  const own: Round = runThrough(roundSteps(played))
+  const its = cursorOf(played)
+  const [decision] = decisionsFrom(own, atMs - 1_000, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
   return { own, decision: decision!, open: decision!.open[0]!, atMs }
 }
 
@@ -190,9 +190,9 @@ describe('the same decision with other values', () => {
       'A: Change timeout (40 s), not Change timeout (20 s)',
     ],
   ])('[REDECIDE-1] %s: %j can be %j, and the node then has it', (mission, action, values, label) => {
-    const { own, decision, open, atMs } = decided(mission, action),
-      { kind, ...recorded } = action,
-      other = decidedAs(decision, open, values)
+    const { own, decision, open, atMs } = decided(mission, action)
+    const { kind, ...recorded } = action
+    const other = decidedAs(decision, open, values)
     expect([open.isSame, open.values, other.label]).toEqual([true, recorded, label])
     expect(refuserAt(own, decision.input)({ kind, ...values })).toBeNull()
     const branch = runThrough(branchSteps(own, other, atMs - 1_000))!
@@ -208,8 +208,8 @@ describe('the same decision with other values', () => {
   })
 
   test('[REDECIDE-2] values are refused in the words that the student would have read, and what was done is no other decision', () => {
-    const { own, decision } = decided('quorum-store', { kind: 'set-quorum', read: 3, write: 3 }),
-      refusalOf = refuserAt(own, decision.input)
+    const { own, decision } = decided('quorum-store', { kind: 'set-quorum', read: 3, write: 3 })
+    const refusalOf = refuserAt(own, decision.input)
     expect(refusalOf({ kind: 'set-quorum', read: 3, write: 3 })).toBe('That is what was done.')
     expect(refusalOf({ kind: 'set-quorum', read: 6, write: 3 })).toBe('There are only 5 copies.')
     expect(refusalOf({ kind: 'set-quorum', read: 0, write: 3 })).toMatch(/^read must be a whole number from 1 to \d/)
@@ -217,8 +217,8 @@ describe('the same decision with other values', () => {
   })
 
   test('[REDECIDE-3] each decision finds the cluster as it was then: what was done would not have been refused, also in the millisecond in which its message came', () => {
-    const acts = inputsOf(replayed.recording).flatMap((input, no) => (input.kind === 'act' ? [{ input, no }] : [])),
-      refused = new Set(replayed.facts.flatMap(fact => (fact.kind === 'refused' ? [fact.atMs] : [])))
+    const acts = inputsOf(replayed.recording).flatMap((input, no) => (input.kind === 'act' ? [{ input, no }] : []))
+    const refused = new Set(replayed.facts.flatMap(fact => (fact.kind === 'refused' ? [fact.atMs] : [])))
     const checked = acts.filter(({ input }) => !refused.has(input.atMs)).slice(0, 60)
     expect(checked.length).toBeGreaterThan(20)
     for (const { input, no } of checked)
@@ -230,9 +230,9 @@ describe('the same decision with other values', () => {
 
   test('[REDECIDE-4] another action about the same request that asks for a value is there too, such as to whom a customer is sent on', () => {
     const asked = replay(play(election, { seed: 5, level: 'L1', who: 'idle' }).recording).facts.find(
-        fact => fact.kind === 'requested' && fact.node === 'A',
-      )!,
-      atMs = asked.atMs + 500
+      fact => fact.kind === 'requested' && fact.node === 'A',
+    )!
+    const atMs = asked.atMs + 500
     const played = replay(
       play(election, {
         seed: 5,
@@ -248,14 +248,14 @@ describe('the same decision with other values', () => {
         ],
       }).recording,
     )
-    const own: Round = runThrough(roundSteps(played)),
-      its = cursorOf(played),
-      [decision] = decisionsFrom(own, atMs, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
+    const own: Round = runThrough(roundSteps(played))
+    const its = cursorOf(played)
+    const [decision] = decisionsFrom(own, atMs, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
     expect(
       decision!.open.map(({ action, isSame, asks }) => [action.kind, isSame, asks.map(({ name }) => name)]),
     ).toEqual([['redirect', false, ['to']]])
-    const other = decidedAs(decision!, decision!.open[0]!, { to: 'C' }),
-      branch = runThrough(branchSteps(own, other, atMs))!
+    const other = decidedAs(decision!, decision!.open[0]!, { to: 'C' })
+    const branch = runThrough(branchSteps(own, other, atMs))!
     expect(
       branch.round.replayed.facts.some(
         fact => fact.kind === 'redirected' && fact.node === 'A' && fact.to === 'C' && fact.atMs === atMs,

@@ -37,20 +37,20 @@ function grantingOne(): { round: Round; no: number; atMs: number } {
   const asked = replay(play(election, idle).recording).facts.find(
     fact => fact.kind === 'delivered' && fact.node === 'A' && fact.body.kind === 'ask-vote',
   )!
-  const atMs = asked.atMs + 500,
-    played = replay(
-      play(election, {
-        ...idle,
-        more: [
-          {
-            kind: 'act',
-            atMs,
-            seat: 0,
-            action: { kind: 'grant', letter: asked.kind === 'delivered' ? asked.message : '', durable: true },
-          },
-        ],
-      }).recording,
-    )
+  const atMs = asked.atMs + 500
+  const played = replay(
+    play(election, {
+      ...idle,
+      more: [
+        {
+          kind: 'act',
+          atMs,
+          seat: 0,
+          action: { kind: 'grant', letter: asked.kind === 'delivered' ? asked.message : '', durable: true },
+        },
+      ],
+    }).recording,
+  )
   return {
     round: runThrough(roundSteps(played)),
     no: inputsOf(played.recording).findIndex(input => input.kind === 'act'),
@@ -98,16 +98,16 @@ const settle = (): Promise<void> =>
   })
 
 test('[WHATIF-1] the shares at a time are those that the futures themselves have', async () => {
-  const atMs = 200_000,
-    futures = futuresOf(originOf(election, replayed, atMs), { atMs, changes: [] }),
-    hands = [new FakeHand(futures), new FakeHand(futures)]
-  const whatIf = new WhatIf(round, new Crew(replayed, hands)),
-    [asPlayed] = at(atMs)
+  const atMs = 200_000
+  const futures = futuresOf(originOf(election, replayed, atMs), { atMs, changes: [] })
+  const hands = [new FakeHand(futures), new FakeHand(futures)]
+  const whatIf = new WhatIf(round, new Crew(replayed, hands))
+  const [asPlayed] = at(atMs)
   expect(hands.map(({ rounds }) => rounds)).toEqual([1, 1])
   whatIf.look(atMs, [asPlayed!], asPlayed!.key)
   while (hands.some(hand => hand.answer())) await settle()
-  const numbers = Array.from({ length: FUTURES }, (_, n) => n + 1),
-    expected = numbers.map(futures).reduce(counted, NO_SHARES)
+  const numbers = Array.from({ length: FUTURES }, (_, n) => n + 1)
+  const expected = numbers.map(futures).reduce(counted, NO_SHARES)
   expect(hands.flatMap(({ played }) => played).toSorted((a, b) => a - b)).toEqual(numbers)
   expect(whatIf.shares.value.get(asPlayed!.key)).toEqual(expected)
   expect(expected.any).toBeGreaterThan(0)
@@ -115,16 +115,16 @@ test('[WHATIF-1] the shares at a time are those that the futures themselves have
 })
 
 test("[WHATIF-2] a rough answer to what is chosen goes first, then the curve's shape from coarse to fine, then the rest at the cursor; a cursor that moved on is forgotten", async () => {
-  const hand = new FakeHand(),
-    whatIf = new WhatIf(round, new Crew(replayed, [hand])),
-    alternatives = at(200_000),
-    [asPlayed, other] = alternatives
+  const hand = new FakeHand()
+  const whatIf = new WhatIf(round, new Crew(replayed, [hand]))
+  const alternatives = at(200_000)
+  const [asPlayed, other] = alternatives
   whatIf.draw(asPlayed!)
   whatIf.look(200_000, [other!, asPlayed!], asPlayed!.key)
-  const seen: string[] = [],
-    atOnce = hand.asked[0]?.futures.length ?? 0,
-    own = FUTURES / atOnce,
-    first = FIRST_FUTURES / atOnce
+  const seen: string[] = []
+  const atOnce = hand.asked[0]?.futures.length ?? 0
+  const own = FUTURES / atOnce
+  const first = FIRST_FUTURES / atOnce
   for (let n = 0; n < 2 * own + CURVE_TIMES; n++) {
     seen.push(`${hand.asked[0]!.plan.atMs} ${hand.asked[0]!.plan.changes.length}`)
     hand.answer()
@@ -148,9 +148,9 @@ test("[WHATIF-2] a rough answer to what is chosen goes first, then the curve's s
 })
 
 test('[WHATIF-3] the curve can be stopped, and says how far it is; a worker that fails says why; the end ends all hands', async () => {
-  const hand = new FakeHand(() => ['one-vote']),
-    whatIf = new WhatIf(round, new Crew(replayed, [hand])),
-    [asPlayed] = at(0)
+  const hand = new FakeHand(() => ['one-vote'])
+  const whatIf = new WhatIf(round, new Crew(replayed, [hand]))
+  const [asPlayed] = at(0)
   whatIf.draw(asPlayed!)
   expect(whatIf.done.value).toBe(0)
   for (let n = 0; n < CURVE_TIMES; n++) {
@@ -180,12 +180,12 @@ test('[WHATIF-4] coarse to fine is each time once, and halves the gaps', () => {
 })
 
 test('[WHATIF-5] what to weigh at a time: as played, faults that act or come, the next decision not taken or taken otherwise, good rules; each can be forked', () => {
-  const fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!,
-    one = grantingOne(),
-    its = cursorOf(one.round.replayed)
-  const inFault = at(fault.atMs + 5_000),
-    before = at(fault.atMs - 5_000),
-    deciding = alternativesAt(one.round, one.atMs - 200, 'A', (ms, seat) => its.at(ms).selves[seat] ?? null)
+  const fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!
+  const one = grantingOne()
+  const its = cursorOf(one.round.replayed)
+  const inFault = at(fault.atMs + 5_000)
+  const before = at(fault.atMs - 5_000)
+  const deciding = alternativesAt(one.round, one.atMs - 200, 'A', (ms, seat) => its.at(ms).selves[seat] ?? null)
   expect(inFault[0]).toEqual({ key: 'as played', label: 'As played', changes: [] })
   expect(inFault.map(({ label }) => label).find(label => label.startsWith('No more: cut'))).toBeDefined()
   expect(before.map(({ label }) => label).find(label => label.startsWith('Never: cut'))).toBeDefined()
@@ -214,13 +214,15 @@ test('[WHATIF-5] what to weigh at a time: as played, faults that act or come, th
 })
 
 test('[WHATIF-6] another history beside the round: one past, the first difference, what has no place, and no double vote where it is not cast', () => {
-  const breach = round.breaches.find(({ claim }) => claim === 'one-vote')!,
-    second = breach.steps.at(-1)!.fact,
-    no = inputsOf(replayed.recording).findLastIndex(
-      input => input.kind === 'act' && input.action.kind === 'grant' && input.atMs <= second.atMs,
-    )
-  const atMs = inputsOf(replayed.recording)[no]!.atMs,
-    branch = runThrough(branchSteps(round, { key: 'x', label: 'x', changes: [{ kind: 'withdraw', input: no }] }, atMs))!
+  const breach = round.breaches.find(({ claim }) => claim === 'one-vote')!
+  const second = breach.steps.at(-1)!.fact
+  const no = inputsOf(replayed.recording).findLastIndex(
+    input => input.kind === 'act' && input.action.kind === 'grant' && input.atMs <= second.atMs,
+  )
+  const atMs = inputsOf(replayed.recording)[no]!.atMs
+  const branch = runThrough(
+    branchSteps(round, { key: 'x', label: 'x', changes: [{ kind: 'withdraw', input: no }] }, atMs),
+  )!
   expect(branch.round.breaches.some(({ n }) => n === breach.n)).toBe(false)
   expect(branch.fork?.dropped[0]).toMatchObject({ node: 'A', atMs, did: 'Grant', cause: 'withdrawn' })
   expect(branch.fork?.taken).toEqual(['A'])
@@ -249,14 +251,14 @@ test('[WHATIF-6] another history beside the round: one past, the first differenc
 
 test('[WHATIF-7] the first difference is what first happens otherwise, whatever was changed: before it all that happened is the same, and it is no change itself', () => {
   const changes = new Set([
-      'seat-changed',
-      'level-changed',
-      'fault-started',
-      'fault-turned',
-      'fault-ended',
-      'fault-refused',
-    ]),
-    fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!
+    'seat-changed',
+    'level-changed',
+    'fault-started',
+    'fault-turned',
+    'fault-ended',
+    'fault-refused',
+  ])
+  const fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!
   /** All that happened, in words that hold no number of a fact, no plan of the network and nobody's rule. */
   const happened = (facts: readonly Fact[]) =>
     facts
@@ -270,11 +272,11 @@ test('[WHATIF-7] the first difference is what first happens otherwise, whatever 
   let changesFirst = 0
   for (const ms of [fault.atMs - 5_000, fault.atMs + 5_000])
     for (const each of at(ms).slice(1)) {
-      const branch = runThrough(branchSteps(round, each, ms))!,
-        its = happened(branch.round.replayed.facts),
-        first = branch.firstDifference
-      const same = ours.findIndex((one, place) => one.as !== its[place]?.as),
-        place = same < 0 && its.length > ours.length ? ours.length : same
+      const branch = runThrough(branchSteps(round, each, ms))!
+      const its = happened(branch.round.replayed.facts)
+      const first = branch.firstDifference
+      const same = ours.findIndex((one, place) => one.as !== its[place]?.as)
+      const place = same < 0 && its.length > ours.length ? ours.length : same
       expect([each.label, first?.own, first?.its]).toEqual([
         each.label,
         ...(place < 0 ? [undefined, undefined] : [ours[place]?.n ?? null, its[place]?.n ?? null]),
@@ -294,9 +296,9 @@ test('[WHATIF-7] the first difference is what first happens otherwise, whatever 
 
 test('[WHATIF-7] after a stop the curve goes on where it was: no future is counted twice or left out, however the hands took turns', async () => {
   const broken = (n: number): string[] => [...(n % 3 === 0 ? ['one-vote'] : []), ...(n % 7 === 0 ? ['one-leader'] : [])]
-  const hands = [new FakeHand(broken), new FakeHand(broken), new FakeHand(broken)],
-    whatIf = new WhatIf(round, new Crew(replayed, hands)),
-    [asPlayed] = at(0)
+  const hands = [new FakeHand(broken), new FakeHand(broken), new FakeHand(broken)]
+  const whatIf = new WhatIf(round, new Crew(replayed, hands))
+  const [asPlayed] = at(0)
   whatIf.draw(asPlayed!)
   const some = async (turns: number): Promise<void> => {
     for (let n = 0; n < turns; n++) {
@@ -307,8 +309,8 @@ test('[WHATIF-7] after a stop the curve goes on where it was: no future is count
   for (const turns of [50, 200, 170]) {
     await some(turns)
     whatIf.stop()
-    const shares = JSON.stringify(whatIf.curve.value),
-      done = whatIf.done.value
+    const shares = JSON.stringify(whatIf.curve.value)
+    const done = whatIf.done.value
     await some(6)
     // What was under way is thrown away; the same choice drawn again leaves it stopped.
     whatIf.draw(asPlayed!)
@@ -328,8 +330,8 @@ test('[WHATIF-7] after a stop the curve goes on where it was: no future is count
 }, 20_000)
 
 test('[WHATIF-8] each claim that some future breaks can be asked about, with a share of its own', () => {
-  const shares = [['one-vote'], ['one-vote', 'one-leader'], []].reduce(counted, NO_SHARES),
-    others = [['parcels-once']].reduce(counted, NO_SHARES)
+  const shares = [['one-vote'], ['one-vote', 'one-leader'], []].reduce(counted, NO_SHARES)
+  const others = [['parcels-once']].reduce(counted, NO_SHARES)
   expect([...claimsIn([shares, others, NO_SHARES])]).toEqual(['one-vote', 'one-leader', 'parcels-once'])
   expect([null, 'one-vote', 'one-leader', 'parcels-once'].map(claim => Math.round(percentOf(shares, claim)!))).toEqual([
     67, 67, 33, 0,
@@ -337,13 +339,13 @@ test('[WHATIF-8] each claim that some future breaks can be asked about, with a s
 })
 
 test('[WHATIF-12] what differs is said from the futures: the claim whose share changes most, and when two of one luck part', () => {
-  const asPlayed = { of: 100, any: 53, claims: { 'one-vote': 50, 'steps-down': 8 } },
-    other = { of: 100, any: 96, claims: { 'one-vote': 55, 'steps-down': 90 } }
+  const asPlayed = { of: 100, any: 53, claims: { 'one-vote': 50, 'steps-down': 8 } }
+  const other = { of: 100, any: 96, claims: { 'one-vote': 55, 'steps-down': 90 } }
   expect(claimsDiffer(asPlayed, other)).toEqual([{ claim: 'steps-down', asPlayed: 8, other: 90 }])
-  const atMs = 10_000,
-    all = at(atMs),
-    [first] = all,
-    good = all.find(({ key }) => key === 'good')
+  const atMs = 10_000
+  const all = at(atMs)
+  const [first] = all
+  const good = all.find(({ key }) => key === 'good')
   if (first === undefined || good === undefined) throw new Error('no alternatives')
   expect(partingMs(round, first, first, atMs)).toBeNull()
   expect(partingMs(round, first, good, atMs)).toBeGreaterThanOrEqual(atMs)

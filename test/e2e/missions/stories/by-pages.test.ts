@@ -119,9 +119,9 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
         students: [ada, bo],
       } = await begin('logical-clocks', 'L2', 3)
       if (ada === undefined || bo === undefined) throw new Error('two students')
-      const hot = (page: Page) => page.locator('.ticket-hot'),
-        stamp = (page: Page) => hot(page).getByRole('button', { name: /Stamp and send/ }),
-        row = (page: Page) => hot(page).locator('.key-in-row')
+      const hot = (page: Page) => page.locator('.ticket-hot')
+      const stamp = (page: Page) => hot(page).getByRole('button', { name: /Stamp and send/ })
+      const row = (page: Page) => hot(page).locator('.key-in-row')
       await host.getByRole('radio', { name: '4x' }).click()
       /**
        * Stamps what is placed with each of them, until the customer of one of them asks which of two operations came
@@ -154,14 +154,14 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
         const told = (await page.locator('.ticket-hot .ticket-hold').innerText())
           .split('\n')
           .map(line => (/\[([\d ]+)\]/.exec(line)?.[1] ?? '').split(' ').map(Number))
-        const [first = [], second = []] = told,
-          place = below(first, second) ? 0 : below(second, first) ? 1 : 2
-        const key = row(page).nth(right ? place : (place + 1) % 3),
-          before = await page
-            .locator('.answers li')
-            .first()
-            .innerText()
-            .catch(() => '')
+        const [first = [], second = []] = told
+        const place = below(first, second) ? 0 : below(second, first) ? 1 : 2
+        const key = row(page).nth(right ? place : (place + 1) % 3)
+        const before = await page
+          .locator('.answers li')
+          .first()
+          .innerText()
+          .catch(() => '')
         await page.keyboard.press((await key.locator('.key-cap').innerText()).trim())
         await expect.poll(() => page.locator('.answers li').first().innerText()).not.toBe(before)
         return page.locator('.answers li').first().innerText()

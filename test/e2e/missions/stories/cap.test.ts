@@ -32,9 +32,9 @@ describe.skipIf(needs('chromium'))('cap', () => {
   const at = site('cap', () => ({ newSeed: () => SEED }))
 
   test('[CAP-CLASS] two students in a cut read the prices of their class on the keys, and pay them in the end', async () => {
-    const { code, secret } = await openAt(at.served.url),
-      host = await joinAt(at.served.url, code, { role: 'host', secret }),
-      ann = await at.visit(`/play?code=${code}#name=Ann`)
+    const { code, secret } = await openAt(at.served.url)
+    const host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const ann = await at.visit(`/play?code=${code}#name=Ann`)
     await until('Ann', () => host.lobby.here === 1)
     const bo = await at.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => host.lobby.here === 2)

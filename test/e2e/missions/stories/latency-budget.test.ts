@@ -42,10 +42,10 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
 
   test('[LATENCY-E1] at L2 both students ask the other peer and answer whole, by their keys, and the fog lifts', async () => {
     const { host, ada, bo } = await begin('L2')
-    const count = (holds: (fact: Fact) => boolean): number => factsOf(host, 0).filter(holds).length,
-      byHand = (kind: string): number =>
-        count(fact => fact.kind === 'acted' && fact.rule === null && fact.action.kind === kind),
-      ticket = (page: Page, text: string) => page.locator('.ticket-hot', { hasText: text })
+    const count = (holds: (fact: Fact) => boolean): number => factsOf(host, 0).filter(holds).length
+    const byHand = (kind: string): number =>
+      count(fact => fact.kind === 'acted' && fact.rule === null && fact.action.kind === kind)
+    const ticket = (page: Page, text: string) => page.locator('.ticket-hot', { hasText: text })
     const bothPress = (key: string, kind: string): Promise<void> =>
       slowly(host, [ada, bo], async () => {
         for (const page of [ada, bo]) await page.keyboard.press(key)
@@ -76,8 +76,8 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
 
   test('[LATENCY-E2] at L3 both see the histogram of their cluster, which begins anew when one moves a slider', async () => {
     const { host, ada, bo } = await begin('L3')
-    const summary = (page: Page) => page.locator('.drawing svg').getAttribute('aria-label'),
-      answers = (): number => factsOf(host, 0).filter(({ kind }) => kind === 'replied').length
+    const summary = (page: Page) => page.locator('.drawing svg').getAttribute('aria-label')
+    const answers = (): number => factsOf(host, 0).filter(({ kind }) => kind === 'replied').length
     await done(host.command({ kind: 'resume' }))
     await until('some pages', () => answers() >= 5)
     await done(host.command({ kind: 'pause' }))

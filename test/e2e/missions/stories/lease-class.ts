@@ -14,9 +14,9 @@ export async function press(page: Page, key: string): Promise<void> {
  * worker, who is cut off.
  */
 export async function grantedInClass(at: ReturnType<typeof site>) {
-  const { code, secret } = await openAt(at.served.url),
-    host = await joinAt(at.served.url, code, { role: 'host', secret }),
-    command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
+  const { code, secret } = await openAt(at.served.url)
+  const host = await joinAt(at.served.url, code, { role: 'host', secret })
+  const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
   const [one, other] = await Promise.all([
     at.visit(`/play?code=${code}#name=Ada`),
     at.visit(`/play?code=${code}#name=Bo`),

@@ -9,9 +9,9 @@ describe.skipIf(needs('chromium'))('paxos in a class', () => {
   const at = site('paxos', () => ({ newSeed: () => 6 }))
 
   test('[PAXOS-CLASS-1] a proposer passes over the reported gate, an acceptor rightly accepts, and the reveal says who erred', async () => {
-    const { code, secret } = await openAt(at.served.url),
-      host = await joinAt(at.served.url, code, { role: 'host', secret }),
-      command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
+    const { code, secret } = await openAt(at.served.url)
+    const host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
     const proposer = await at.visit(`/play?code=${code}#name=Ada`)
     await until('Ada', () => host.lobby.here === 1)
     const acceptor = await at.visit(`/play?code=${code}#name=Bo`)

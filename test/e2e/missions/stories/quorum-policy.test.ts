@@ -5,8 +5,8 @@ import { figure, fits, now, plate } from '../../student/sliders.ts'
 import { beginMission } from './mission-class.ts'
 
 describe.skipIf(needs('chromium'))('a class sets its quorums and watches', () => {
-  const at = site('quorum-policy'),
-    minutes = 10
+  const at = site('quorum-policy')
+  const minutes = 10
   /** How long the next customer may be in coming, who alone moves what a write takes. */
   const CUSTOMER_MS = 60_000
 
@@ -34,8 +34,8 @@ describe.skipIf(needs('chromium'))('a class sets its quorums and watches', () =>
       .getByText(/was \d/)
       .waitFor()
     // One of them alone may round to the same for the rest of the round.
-    const figures = (): Promise<string> => ada.locator('.policy-figures').innerText(),
-      was = await figures()
+    const figures = (): Promise<string> => ada.locator('.policy-figures').innerText()
+    const was = await figures()
     await expect.poll(figures, { timeout: CUSTOMER_MS }).not.toBe(was)
     await expect.poll(() => now(bo, 'A write takes').count()).toBe(1)
     await expect

@@ -9,9 +9,9 @@ describe.skipIf(needs('chromium'))('replicated-log in a class', () => {
   const at = site('replicated-log', () => ({ newSeed: () => 1 }))
 
   test('[LOG-CLASS-1] one student is elected, the other takes its entry, and only then is there a majority', async () => {
-    const { code, secret } = await openAt(at.served.url),
-      host = await joinAt(at.served.url, code, { role: 'host', secret }),
-      command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
+    const { code, secret } = await openAt(at.served.url)
+    const host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
     const leader = await at.visit(`/play?code=${code}#name=Ada`)
     await until('Ada', () => host.lobby.here === 1)
     const follower = await at.visit(`/play?code=${code}#name=Bo`)

@@ -18,9 +18,9 @@ describe.skipIf(needs('chromium'))('a class plays sharding', () => {
   }
 
   test('[SHARD-20] B gives a range to A in two presses, A takes it over, and the end says what a copy would have changed', async () => {
-    const { code, secret } = await openAt(at.served.url),
-      host = await joinAt(at.served.url, code, { role: 'host', secret }),
-      pages = [await at.visit(`/play?code=${code}#name=Ada`), await at.visit(`/play?code=${code}#name=Bo`)]
+    const { code, secret } = await openAt(at.served.url)
+    const host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const pages = [await at.visit(`/play?code=${code}#name=Ada`), await at.visit(`/play?code=${code}#name=Bo`)]
     await until('both students', () => host.lobby.here === 2)
     await done(host.command({ kind: 'set-up', scenario: 'sharding', level: 'L2', clusterSize: 5, minutes: 20 }))
     await done(host.command({ kind: 'stand-in', afterS: 0 }))

@@ -124,8 +124,8 @@ describe('freeze and ask', () => {
       await until('the crash', () => ann.all('crashed').length > before)
     }
     await crash()
-    const heard = bob.heard.length,
-      selves = ann.all('self').length
+    const heard = bob.heard.length
+    const selves = ann.all('self').length
     expect([await answer(ann, 2, null, 0, 50), await answer(ann, 3, null, 2, 95)]).toEqual([{ ok: true }, { ok: true }])
     expect(await answer(ann, 4, null, 4)).toMatchObject({ ok: false })
     expect(await answer(bob, 1, null, 0)).toMatchObject({ ok: false })

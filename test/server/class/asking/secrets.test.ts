@@ -47,8 +47,8 @@ const counts = (tally: readonly { count: number }[] | null | undefined) => tally
 test.each(['lobby', 'round'])(
   '[VOTE-6] in the %s neither votes nor the answer reach a student or the wall before their key, through a second vote and a restart',
   async phase => {
-    const { opened, host, students } = await classOf(served.url, 2),
-      [ann, bob] = students as [TestPage, TestPage]
+    const { opened, host, students } = await classOf(served.url, 2)
+    const [ann, bob] = students as [TestPage, TestPage]
     if (phase === 'round') await startRound(host, 3)
     const wall = async () => (await ask(served.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
     const heard = async (page: TestPage) => textOf(framesOf(page.room.sessionId)) + (await wall())
@@ -81,9 +81,9 @@ test.each(['lobby', 'round'])(
     if (phase !== 'round') return
 
     await done(hostAgain.command({ kind: 'end' }))
-    const { recordings } = await hostAgain.first('recordings'),
-      { text } = await ask(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] }),
-      read = readRecording(text)
+    const { recordings } = await hostAgain.first('recordings')
+    const { text } = await ask(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
+    const read = readRecording(text)
     expect(read.ok && askedIn(read.recording).map(({ answers }) => answers)).toMatchObject([
       [{ answer: 'A', count: 2 }],
       [{ answer: 'B', count: 1 }],
@@ -92,11 +92,11 @@ test.each(['lobby', 'round'])(
 )
 
 test('[SURVEY-10] each student counts once, over a restart too; nobody is told sums or answers early, and the disk has no token', async () => {
-  const { opened, host, students } = await classOf(served.url, 5),
-    [ann] = students as [TestPage],
-    { token } = await ann.first('welcome')
-  const told = (key: string) => ask(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] }),
-    before = (choices: readonly number[]) => ({ time: 'before', choices })
+  const { opened, host, students } = await classOf(served.url, 5)
+  const [ann] = students as [TestPage]
+  const { token } = await ann.first('welcome')
+  const told = (key: string) => ask(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
+  const before = (choices: readonly number[]) => ({ time: 'before', choices })
   await done(host.command({ kind: 'survey', time: 'before', open: true }))
   await Promise.all([...students, ann].map(page => done(send(page, 'survey', before(RIGHT_OPTIONS)))))
   expect(await send(host, 'survey', before(RIGHT_OPTIONS))).toEqual({ ok: false, reason: 'Only students answer.' })

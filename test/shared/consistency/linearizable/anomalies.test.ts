@@ -12,8 +12,8 @@ import { compareShapes } from './witnesses.ts'
 import type { Shapes } from './witnesses.ts'
 import { draws } from '../../../draws.ts'
 
-const types = Object.keys(models),
-  COUNT = draws({ test: 1_500, soak: 100_000 })
+const types = Object.keys(models)
+const COUNT = draws({ test: 1_500, soak: 100_000 })
 
 describe('where a shape is found, brute force finds no order', () => {
   describe.each(orders)('that is %s', (_, before) => {
@@ -500,8 +500,8 @@ describe('a break is told in a sentence', () => {
   })
 
   test('of several keys each is looked at alone', () => {
-    const x = { ...write(1, 1, [0, 1]), key: 'x' },
-      y = { ...read(2, 1, [2, 3]), key: 'y' }
+    const x = { ...write(1, 1, [0, 1]), key: 'x' }
+    const y = { ...read(2, 1, [2, 3]), key: 'y' }
     expect(explain('register', { operations: [x, y], from: [null], before: inTime })).toMatchObject({
       shape: 'thin-air',
       sentence: 'Client 2 read 1 from y, but nobody had written 1.',

@@ -231,8 +231,8 @@ describe('a budget that is spent gives unknown, never another verdict', () => {
       { type: 'register', clients: 10, operations: 8000, keys: 0, values: 50, lostIn1000: 0 },
       1,
     )
-    const reads = operations.filter(({ f, status }) => f === 'read' && status === 'ok'),
-      late = reads[Math.floor(reads.length * 0.7)]!
+    const reads = operations.filter(({ f, status }) => f === 'read' && status === 'ok')
+    const late = reads[Math.floor(reads.length * 0.7)]!
     return {
       model: { type: 'register', init },
       operations: operations.map(one =>
@@ -276,12 +276,12 @@ describe('a budget that is spent gives unknown, never another verdict', () => {
       { type: 'kv', clients: 40, operations: 2000, keys: 1, values: 0, lostIn1000: 0 },
       1,
     ).operations
-    const end = 2 * hard.length,
-      second = operationsOf(['get', null, 'never', end, end + 1]).map(operation => ({
-        ...operation,
-        id: hard.length,
-        key: 'second',
-      }))
+    const end = 2 * hard.length
+    const second = operationsOf(['get', null, 'never', end, end + 1]).map(operation => ({
+      ...operation,
+      id: hard.length,
+      key: 'second',
+    }))
     const verdict = (operations: readonly Operation[]): string =>
       checkHistory({ model: { type: 'kv', init: '' }, operations }, 'linearizable', { steps: 50_000 }).verdict
     expect([verdict(hard), verdict([...hard, ...second])]).toEqual(['unknown', 'violated'])

@@ -19,10 +19,10 @@ export const HARD: readonly number[] = [362, 624, 2202]
 /** One partition of a random history. */
 export function part(type: string, seed: number): { model: Model; operations: Operation[] } {
   const {
-      model: { init },
-      operations,
-    } = randomHistory(type, seed, seed % 4 === 0 ? sizesMiddle : undefined),
-    model = models[type]!.make(init)
+    model: { init },
+    operations,
+  } = randomHistory(type, seed, seed % 4 === 0 ? sizesMiddle : undefined)
+  const model = models[type]!.make(init)
   return {
     model,
     operations: operations.filter(one => model.partition(one) === model.partition(operations[0]!)).slice(0, 8),

@@ -1,8 +1,8 @@
 import type { Change } from './planted.ts'
 
-const register = 'linearizable/explain/register.ts',
-  text = 'linearizable/explain/text.ts',
-  objects = 'linearizable/explain/objects.ts'
+const register = 'linearizable/explain/register.ts'
+const text = 'linearizable/explain/text.ts'
+const objects = 'linearizable/explain/objects.ts'
 /** Faults in copies of the sources: which object shows it, what is wrong, and the change. */
 export const plantedAnomalies: [string, string, Change[]][] = [
   [

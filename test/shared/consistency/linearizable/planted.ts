@@ -31,9 +31,9 @@ export async function withPlanted<M, T>(file: string, changes: readonly Change[]
     for (const part of ['i18n', 'sim', 'consistency'])
       cpSync(join(shared, part), join(folder, part), { recursive: true })
     for (const change of changes) {
-      const path = join(folder, 'consistency', change.file),
-        text = readFileSync(path, 'utf8'),
-        found = [...text.matchAll(anyBlanks(change.from))]
+      const path = join(folder, 'consistency', change.file)
+      const text = readFileSync(path, 'utf8')
+      const found = [...text.matchAll(anyBlanks(change.from))]
       if (found.length !== 1) throw new Error(`${change.file} has ${found.length} times: ${change.from}`)
       writeFileSync(
         path,

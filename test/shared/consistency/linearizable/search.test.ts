@@ -11,10 +11,10 @@ import { draws, seedsTo } from '../../../draws.ts'
 interface Search {
   isLinearizable: typeof isLinearizable
 }
-const types = Object.keys(models),
-  COUNT = draws({ test: 1_000, soak: 300_000 }),
-  /** The first two show rare faults of a queue: a dequeue without an answer, and what waited at the start. */
-  SEEDS = seedsTo(COUNT, [3658, 754])
+const types = Object.keys(models)
+const COUNT = draws({ test: 1_000, soak: 300_000 })
+/** The first two show rare faults of a queue: a dequeue without an answer, and what waited at the start. */
+const SEEDS = seedsTo(COUNT, [3658, 754])
 
 /** The first history on which a search disagrees with brute force. Each fault shows with few models: all take turns. */
 function firstWrong(search: typeof isLinearizable, count: number): string | null {
@@ -25,11 +25,11 @@ function firstWrong(search: typeof isLinearizable, count: number): string | null
 }
 
 describe('a fault planted in a copy of the search is found by comparing it with brute force', () => {
-  const search = 'linearizable/search.ts',
-    visited = 'linearizable/visited.ts',
-    problem = 'linearizable/problem.ts',
-    future = 'linearizable/future.ts',
-    reach = 'linearizable/reach.ts'
+  const search = 'linearizable/search.ts'
+  const visited = 'linearizable/visited.ts'
+  const problem = 'linearizable/problem.ts'
+  const future = 'linearizable/future.ts'
+  const reach = 'linearizable/reach.ts'
   /** For copies that are right: each history is searched to its end. */
   const FEW = draws({ test: 250, soak: 2_000 })
   const weakHash: Change[] = [

@@ -19,11 +19,11 @@ import { brokenHistory, compareCuts, compareUseless, faultOf, makeOf } from './w
 import type { Cutting, Useless } from './witnesses.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 
-const types = Object.keys(models),
-  COUNT = draws({ test: 500, soak: 100_000 }),
-  /** Histories whose witness is made by brute force, and long ones. */
-  WITNESSES = draws({ test: 150, soak: 100_000 }),
-  LONG = draws({ test: 60, soak: 1_000 })
+const types = Object.keys(models)
+const COUNT = draws({ test: 500, soak: 100_000 })
+/** Histories whose witness is made by brute force, and long ones. */
+const WITNESSES = draws({ test: 150, soak: 100_000 })
+const LONG = draws({ test: 60, soak: 1_000 })
 
 describe('what is left out of a witness explains nothing', () => {
   describe.each(orders)('where the order is that %s', (_, before) => {
@@ -232,8 +232,8 @@ describe('a witness breaks alone, from all of its states, is made of the history
   })
 
   test.each([9480, 13_241, 82_633])('a compare-and-set finds nothing that was written after its answer: %i', seed => {
-    const { model, operations } = part('cas-register', seed),
-      witness = makeOf('cas-register', model, operations, inTime)
+    const { model, operations } = part('cas-register', seed)
+    const witness = makeOf('cas-register', model, operations, inTime)
     expect(isTrue(witness, model.init, operations)).toBe(true)
     const late = operations.map(one => (one.f === 'cas' && one.status === 'ok' ? { ...one, ret: 100 } : one))
     expect(isTrue(witness, model.init, late)).toBe(false)
@@ -245,14 +245,14 @@ describe('a witness breaks alone, from all of its states, is made of the history
     change: (sentence: string) => string = same => same,
   ): { told: number; cut: number; wrong: string[] } => {
     const wrong: string[] = []
-    let told = 0,
-      cut = 0
+    let told = 0
+    let cut = 0
     for (let seed = 1; seed <= count; seed++) {
-      const { init, operations } = brokenHistory(type, seed),
-        verdict = checkHistory({ model: { type, init }, operations }, 'linearizable', { steps: 1_000_000 })
+      const { init, operations } = brokenHistory(type, seed)
+      const verdict = checkHistory({ model: { type, init }, operations }, 'linearizable', { steps: 1_000_000 })
       if (verdict.verdict !== 'violated' || verdict.witness.shape === 'no-order') continue
-      const { witness } = verdict,
-        sentence = change(witness.sentence)
+      const { witness } = verdict
+      const sentence = change(witness.sentence)
       told++
       if (witness.from.length > 1) cut++
       if (isTrue({ ...witness, sentence }, init, operations) !== true) wrong.push(`${type} ${seed}: ${sentence}`)
@@ -276,8 +276,8 @@ describe('a witness breaks alone, from all of its states, is made of the history
 
   test('the first break is told as it was known then', () => {
     for (let seed = 1; seed <= WITNESSES; seed++) {
-      const { model, operations } = part('register', seed),
-        breaks = (some: readonly Operation[]): boolean => !hasOrder(model, some, [model.init], inTime)
+      const { model, operations } = part('register', seed)
+      const breaks = (some: readonly Operation[]): boolean => !hasOrder(model, some, [model.init], inTime)
       if (!breaks(operations)) continue
       const ends = firstBreak(operations, breaks, rulesFor('register', model, inTime))
         .filter(({ status }) => status === 'ok')

@@ -38,14 +38,14 @@ export function compareUseless(
   before: Before,
   count: number,
 ): { seed: number | null; spared: number; violated: number } {
-  let spared = 0,
-    violated = 0
+  let spared = 0
+  let violated = 0
   for (const seed of seedsTo(count, HARD)) {
-    const { model, operations } = part(type, seed),
-      random = randomOf(seed),
-      { idle, helpful } = rules(type, model, before)
-    const some = relaxed(operations, random, idle, 1 + random(6)),
-      less = helpful(some)
+    const { model, operations } = part(type, seed)
+    const random = randomOf(seed)
+    const { idle, helpful } = rules(type, model, before)
+    const some = relaxed(operations, random, idle, 1 + random(6))
+    const less = helpful(some)
     const fine = hasOrder(model, some, [model.init], before)
     if (
       hasOrder(model, less, [model.init], before) !== fine ||
@@ -67,8 +67,8 @@ export function compareCuts(
   type: string,
   count: number,
 ): { seed: number | null; cuts: number; fine: number } {
-  let cuts = 0,
-    fine = 0
+  let cuts = 0
+  let fine = 0
   for (const seed of seedsTo(count, HARD)) {
     const { model, operations } = part(type, seed)
     const end = cut(
@@ -108,8 +108,8 @@ export function compareShapes(
 ): { fault: string | null; found: Map<string, number> } {
   const found = new Map<string, number>(Object.keys(all[type]!).map(name => [name, 0]))
   for (const seed of seedsTo(count, HARD)) {
-    const { model, operations } = part(type, seed),
-      random = randomOf(seed)
+    const { model, operations } = part(type, seed)
+    const random = randomOf(seed)
     const from = [model.init, ...further[type]!.filter(state => !model.equal(state, model.init) && random(4) === 0)]
     const scene = { operations: relaxed(operations, random, () => false, random(4)), from, before }
     let fine: boolean | null = null
@@ -143,10 +143,10 @@ export function brokenHistory(type: string, seed: number): { init: Json; operati
   const answers = operations.filter(
     ({ status, result }) => status === 'ok' && (type.endsWith('mutex') || result !== undefined),
   )
-  const one = answers[random(answers.length)],
-    others = answers.filter(({ f }) => f === one?.f),
-    other = others[random(others.length)],
-    both = random(2) === 0
+  const one = answers[random(answers.length)]
+  const others = answers.filter(({ f }) => f === one?.f)
+  const other = others[random(others.length)]
+  const both = random(2) === 0
   // Short ones, each another.
   const short = (text: string): string =>
     text.replace(/x \d+ (\d+) y/g, (_, serial) => String.fromCharCode(0x4e00 + Number(serial)))

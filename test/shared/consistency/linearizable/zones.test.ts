@@ -14,23 +14,23 @@ import { draws } from '../../../draws.ts'
 interface Zones {
   decideByZones: typeof decideByZones
 }
-const register = models['register']!,
-  COUNT = draws({ test: 10_000, soak: 100_000 })
+const register = models['register']!
+const COUNT = draws({ test: 10_000, soak: 100_000 })
 
 /**
  * Up to six operations whose calls and returns lie anywhere, each write with a value of its own; answers are values
  * that were written, mostly, or the first one.
  */
 function uniqueHistory(random: Random): { init: Json; operations: Operation[] } {
-  const count = 2 + random(5),
-    init = random(2) === 0 ? null : 0,
-    lostIn10 = random(4)
+  const count = 2 + random(5)
+  const init = random(2) === 0 ? null : 0
+  const lostIn10 = random(4)
   const places = Array.from({ length: 2 * count }, (_, at) => at)
   const take = (): number => places.splice(random(places.length), 1)[0]!
   const operations = Array.from({ length: count }, (_, id): Operation => {
-    const [a, b] = [take(), take()],
-      lost = random(10) < lostIn10,
-      write = random(5) < 2
+    const [a, b] = [take(), take()]
+    const lost = random(10) < lostIn10
+    const write = random(5) < 2
     return {
       id,
       client: id,
@@ -62,13 +62,13 @@ function compareZones(
   decide: Zones['decideByZones'],
   count: number,
 ): { seed: number | null; fine: number; violated: number; sizes: number[] } {
-  const seen = { fine: 0, violated: 0 },
-    sizes = Array.from({ length: 7 }, () => 0)
+  const seen = { fine: 0, violated: 0 }
+  const sizes = Array.from({ length: 7 }, () => 0)
   for (let seed = 1; seed <= count; seed++) {
-    const { init, operations } = uniqueHistory(randomOf(seed)),
-      model = register.make(init)
-    const zones = decide(operations, init),
-      fine = hasOrder(model, operations, [init], inTime)
+    const { init, operations } = uniqueHistory(randomOf(seed))
+    const model = register.make(init)
+    const zones = decide(operations, init)
+    const fine = hasOrder(model, operations, [init], inTime)
     if (zones?.verdict !== (fine ? 'fine' : 'violated')) return { seed, ...seen, sizes }
     seen[zones.verdict]++
     if (zones.verdict === 'fine') continue

@@ -52,8 +52,8 @@ function verdict(
 ): 'fine' | 'violated' | 'unknown' | null {
   const state = check.startOnline()
   /** The operations as they count so far. */
-  const known = new Map<number, Operation>(),
-    unseen: Operation[] = []
+  const known = new Map<number, Operation>()
+  const unseen: Operation[] = []
   for (const event of events) {
     const { operation } = event
     if (event.kind === 'call') {

@@ -9,8 +9,8 @@ import { eventsOf, playAll } from './events.ts'
 import { randomHistory, sizesMiddle } from '../random.ts'
 
 /** More than `npm test` looks at: longer histories take many times as long as short ones. */
-const LONGER = 50_000,
-  LONGEST = 100_000
+const LONGER = 50_000
+const LONGEST = 100_000
 const types = Object.keys(models)
 
 test.each(types)('the online outcome of every event is that of brute force in longer histories: %s', type =>
@@ -27,8 +27,8 @@ test.each(types)(
         model: { init },
         operations,
       } = randomHistory(type, seed, { clientsMax: 6, operationsMin: 8, operationsMax: 24, keysMax: 2 })
-      const model = models[type]!.make(init),
-        keys = new Set(operations.map(({ key }) => key))
+      const model = models[type]!.make(init)
+      const keys = new Set(operations.map(({ key }) => key))
       const outcomes = new Set(
         [...keys].map(key =>
           isLinearizable(

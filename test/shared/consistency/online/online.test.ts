@@ -6,9 +6,9 @@ import { compareOnline } from './compare.ts'
 import { withPlanted } from '../linearizable/planted.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 
-const COUNT = draws({ test: 2_500, soak: 300_000 }),
-  /** The first showed a fault when few others did. */
-  SEEDS = seedsTo(COUNT, [4106, 4800, 2488, 20019])
+const COUNT = draws({ test: 2_500, soak: 300_000 })
+/** The first showed a fault when few others did. */
+const SEEDS = seedsTo(COUNT, [4106, 4800, 2488, 20019])
 
 describe('the online verdict is that of brute force', () => {
   test.each(Object.keys(models))(

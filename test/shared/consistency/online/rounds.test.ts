@@ -17,9 +17,9 @@ import { randomHistory, randomOf, sizesSmall } from '../random.ts'
 import { draws } from '../../../draws.ts'
 
 const types = Object.keys(models)
-const register = models['register']!.make(null),
-  ROUNDS = draws({ test: 3, soak: 12 }),
-  HISTORIES = draws({ test: 500, soak: 4_000 })
+const register = models['register']!.make(null)
+const ROUNDS = draws({ test: 3, soak: 12 })
+const HISTORIES = draws({ test: 500, soak: 4_000 })
 
 describe('long histories', () => {
   const usual: Traffic = { clients: 30, keys: 10, operations: 600, values: null, lostPerMille: 0, wrongPerMille: 0 }
@@ -34,8 +34,8 @@ describe('long histories', () => {
   ])('%s: the verdict is that of the whole history', (_what, sizes) => {
     for (let seed = 1; seed <= ROUNDS; seed++) {
       const events = traffic(seed, sizes)
-      const all = operationsOf(events),
-        keys = new Set(all.map(({ key }) => key))
+      const all = operationsOf(events)
+      const keys = new Set(all.map(({ key }) => key))
       const outcomes = new Set(
         [...keys].map(key =>
           isLinearizable(
@@ -64,9 +64,9 @@ describe('rounds of a class in which a third of the requests expire', () => {
   )
 
   test.each(['register', 'kv'])('are known to be fine with two thirds lost, and with all on one key: %s', type => {
-    const model = models[type]!.make(models[type]!.usualInit),
-      lost = { ...classRound, lostPercent: 60 },
-      hot: Round = { ...classRound, keys: 1, answerMs: [2_000, 12_000], deadlineMs: 20_000 }
+    const model = models[type]!.make(models[type]!.usualInit)
+    const lost = { ...classRound, lostPercent: 60 }
+    const hot: Round = { ...classRound, keys: 1, answerMs: [2_000, 12_000], deadlineMs: 20_000 }
     const verdicts = [lost, hot].flatMap(round =>
       Array.from({ length: draws({ test: 1, soak: 4 }) }, (_, seed) =>
         verdictOf(playAll(model, roundOf(type, seed + 1, round))),
@@ -83,11 +83,11 @@ describe('state', () => {
         model: { init },
         operations,
       } = randomHistory(type, seed)
-      const model = models[type]!.make(init),
-        events = eventsOf(operations, seed),
-        random = randomOf(seed)
-      const kept = startOnline(),
-        outcomes: unknown[] = []
+      const model = models[type]!.make(init)
+      const events = eventsOf(operations, seed)
+      const random = randomOf(seed)
+      const kept = startOnline()
+      const outcomes: unknown[] = []
       playAll(model, events, kept, outcome => outcomes.push(outcome))
       let cloned = startOnline()
       const others = events.map(event => {
@@ -101,8 +101,8 @@ describe('state', () => {
 
   test('does not grow with the length of a history', () => {
     const sizes: Traffic = { clients: 12, keys: 3, operations: 6_000, values: null, lostPerMille: 0, wrongPerMille: 0 }
-    const state = startOnline(),
-      most = [0, 0]
+    const state = startOnline()
+    const most = [0, 0]
     traffic(1, sizes).forEach((event, n, { length }) => {
       play(state, register, event)
       if (n % 50 === 0)
@@ -114,9 +114,9 @@ describe('state', () => {
 
 describe('evidence', () => {
   test.each(types)('breaks alone, from the states before it, however little is kept: %s', type => {
-    let breaks = 0,
-      moved = 0,
-      blurred = 0
+    let breaks = 0
+    let moved = 0
+    let blurred = 0
     for (let seed = 1; seed <= HISTORIES; seed++) {
       const {
         model: { init },
@@ -145,8 +145,8 @@ describe('evidence', () => {
           model: { init },
           operations,
         } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
-        const model = models[type]!.make(init),
-          broken = new Set<string>()
+        const model = models[type]!.make(init)
+        const broken = new Set<string>()
         playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, kept: 2 }), outcome => {
           if (outcome.verdict !== 'violated') return
           const {
@@ -185,11 +185,11 @@ describe('an answer that is right only if an earlier write was hidden', () => {
     ['by one that changes nothing there', 1, 1, [1, 5]],
     ['by one that makes no difference to the next', 3, 5, [3, 5]],
   ])('%s', (_what, first, lost, pair) => {
-    const before = of(0, 'write', first, 0),
-      never = of(1, 'write', lost, 2),
-      hidden = of(2, 'write', 2, 4),
-      target = of(3, 'cas', pair, 5),
-      read = of(4, 'read', null, 8)
+    const before = of(0, 'write', first, 0)
+    const never = of(1, 'write', lost, 2)
+    const hidden = of(2, 'write', 2, 4)
+    const target = of(3, 'cas', pair, 5)
+    const read = of(4, 'read', null, 8)
     const events = [
       before,
       end(before, 'ok', 1),

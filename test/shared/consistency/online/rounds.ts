@@ -35,14 +35,14 @@ export function roundOf(
   { customers, keys, durationMs, lostPercent, answerMs: [least, most], deadlineMs }: Round,
   wrong = 0,
 ): Event[] {
-  const random = randomOf(seed),
-    toy = toys[type]!,
-    states: Json[] = Array.from({ length: keys }, () => models[type]!.usualInit)
-  const queue: { atMs: number; n: number; run: () => void }[] = [],
-    events: Event[] = []
-  let position = 0,
-    id = 0,
-    n = 0
+  const random = randomOf(seed)
+  const toy = toys[type]!
+  const states: Json[] = Array.from({ length: keys }, () => models[type]!.usualInit)
+  const queue: { atMs: number; n: number; run: () => void }[] = []
+  const events: Event[] = []
+  let position = 0
+  let id = 0
+  let n = 0
   const at = (atMs: number, run: () => void): void => {
     queue.push({ atMs, n: n++, run })
   }
@@ -53,9 +53,9 @@ export function roundOf(
   const begin = (client: number, callMs: number): void =>
     at(callMs, () => {
       if (callMs > durationMs) return
-      const key = random(keys),
-        lost = random(100) < lostPercent,
-        tookMs = least + random(most - least)
+      const key = random(keys)
+      const lost = random(100) < lostPercent
+      const tookMs = least + random(most - least)
       const operation: Operation = {
         ...ask(),
         id: id++,
@@ -68,8 +68,8 @@ export function roundOf(
         atMs: [callMs, null],
       }
       events.push({ kind: 'call', operation })
-      let status: Status = 'ok',
-        result: Json | undefined
+      let status: Status = 'ok'
+      let result: Json | undefined
       const effect = (): void => {
         const done = toy.act(states[key] as Json, operation)
         if (done === null) {

@@ -50,12 +50,12 @@ export function replicaHistory(
     copy.applied[write.client]!++
   }
   for (let at = 0; at < operations; at++) {
-    const client = below(clients),
-      copy = copies[client]!,
-      key = below(keys)
+    const client = below(clients)
+    const copy = copies[client]!
+    const key = below(keys)
     for (let tries = below(4); tries > 0; tries--) {
-      const from = below(clients),
-        write = logs[from]![copy.applied[from]!]
+      const from = below(clients)
+      const write = logs[from]![copy.applied[from]!]
       if (from !== client && write?.needs.every((count, other) => other === from || copy.applied[other]! >= count))
         apply(copy, write)
     }

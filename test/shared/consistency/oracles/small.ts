@@ -26,13 +26,13 @@ export interface Size {
  */
 export function smallHistory(seed: number, size: Size): History {
   const below = chance(seed)
-  const count = size.operations - (below(3) === 0 ? below(size.operations - 1) : 0),
-    clients = 1 + below(size.clients),
-    keys = 1 + below(size.keys)
-  const unique = below(2) === 0,
-    unsure = below(3) === 0,
-    steady = below(2) === 0,
-    forward = below(4) > 0
+  const count = size.operations - (below(3) === 0 ? below(size.operations - 1) : 0)
+  const clients = 1 + below(size.clients)
+  const keys = 1 + below(size.keys)
+  const unique = below(2) === 0
+  const unsure = below(3) === 0
+  const steady = below(2) === 0
+  const forward = below(4) > 0
   let nextValue = 1
   const drafts: Operation[] = []
   const open = new Map<number, Operation>()

@@ -18,8 +18,8 @@ const without = (operations: readonly Operation[], one: Operation): Operation[] 
  * operations is relaxed.
  */
 export function expectSmallest(history: History, witness: Witness, fine: (history: History) => boolean): void {
-  const { operations, edges } = witness,
-    alone = { model: history.model, operations }
+  const { operations, edges } = witness
+  const alone = { model: history.model, operations }
   if (fine(alone)) expect.fail(`the witness does not break alone:\n${show(alone)}`)
   for (const one of operations)
     if (one.status !== 'info' && !fine({ ...alone, operations: without(operations, one) }))
@@ -77,9 +77,9 @@ export function compareWith(
 ): Compared {
   const seen: Compared['seen'] = {}
   for (const seed of seeds) {
-    const history = make(seed),
-      verdict = check.run(history, { steps: 1_000_000 }),
-      expected = fine(history) ? 'fine' : 'violated'
+    const history = make(seed)
+    const verdict = check.run(history, { steps: 1_000_000 })
+    const expected = fine(history) ? 'fine' : 'violated'
     if (verdict.verdict !== expected)
       return {
         disagrees: `seed ${seed}: the check says ${verdict.verdict}, the definition ${expected}\n${show(history)}`,

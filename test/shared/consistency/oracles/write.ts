@@ -7,8 +7,8 @@ import type { History, Operation } from '#shared/consistency/history.ts'
 export function written(...lines: readonly string[]): History {
   const operations = lines.map((line, id): Operation => {
     const [client, f, key, value] = line.split(' ')
-    const read = f === 'r',
-      lost = f === 'w?'
+    const read = f === 'r'
+    const lost = f === 'w?'
     return {
       id,
       client: Number(client!.slice(1)),

@@ -46,8 +46,8 @@ const initialReadLate = ['c1 w x 1', 'c1 w y 1', 'c1 w x 3', 'c2 w y 2', 'c2 r x
 test(`causal memory agrees with serializations for each client on ${COUNT} longer histories, and each witness breaks alone`, () => {
   const seen: { [verdict: string]: number } = {}
   for (let seed = 0; seed < COUNT; seed++) {
-    const history = longer(seed, draws({ test: 8, soak: 10 })),
-      expected = causalMemoryBySerialization(history)
+    const history = longer(seed, draws({ test: 8, soak: 10 }))
+    const expected = causalMemoryBySerialization(history)
     if (expected === null) continue
     const verdict = causalChecks.causal.run(history, budget)
     if (verdict.verdict !== (expected ? 'fine' : 'violated')) throw new Error(`seed ${seed}: ${verdict.verdict}`)

@@ -20,9 +20,9 @@ import { draws, seedsTo } from '../../../draws.ts'
 const budget = { steps: 1_000_000 }
 const fine = ({ model: { type, init }, operations }: History): boolean =>
   sequentialByEnumeration(models[type]!.make(init), operations)
-const COUNT = draws({ test: 750, soak: 100_000 }),
-  COUNT_OF_MODEL = draws({ test: 300, soak: 100_000 }),
-  OPERATIONS = draws({ test: 6, soak: 7 })
+const COUNT = draws({ test: 750, soak: 100_000 })
+const COUNT_OF_MODEL = draws({ test: 300, soak: 100_000 })
+const OPERATIONS = draws({ test: 6, soak: 7 })
 /** The first showed a fault when few others did. */
 const SEEDS = seedsTo(COUNT, [280, 405, 2124, 2664])
 const make = (seed: number): History => smallHistory(seed, { operations: OPERATIONS, clients: 3, keys: 2 })

@@ -15,8 +15,8 @@ const all: readonly Guarantee[] = ['read-your-writes', 'monotonic-reads', 'monot
 type Id = keyof typeof sessionChecks
 const ids = Object.keys(sessionChecks) as Id[]
 const budget = { steps: 1_000_000 }
-const COUNT = draws({ test: 750, soak: 100_000 }),
-  SEEDS = seedsTo(COUNT)
+const COUNT = draws({ test: 750, soak: 100_000 })
+const SEEDS = seedsTo(COUNT)
 const make = (seed: number): History =>
   smallHistory(seed, { operations: draws({ test: 6, soak: 7 }), clients: 3, keys: 2 })
 const fine =

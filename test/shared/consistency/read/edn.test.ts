@@ -243,8 +243,8 @@ test('any value that is printed, with anything between its parts, is read back',
 })
 
 test('a damaged text is read or refused; nothing else is thrown', () => {
-  let read = 0,
-    refused = 0
+  let read = 0
+  let refused = 0
   const marks = fc.constantFrom(...'()[]{}#_:;"\\ ,\n019.-+/MN^@\'nilu\u0000\ud800', '#{', '#_', '\\u')
   fc.assert(
     fc.property(

@@ -240,11 +240,11 @@ describe('the reader of JSON', () => {
     const marks = fc.constantFrom(...'{}[]",:\\ \n0123456789-+.eEtrufalsn\u0000\ud800', '"a":', '\\u00')
     fc.assert(
       fc.property(fc.jsonValue(), fc.nat(), fc.nat(3), marks, (value, where, gone, put) => {
-        const text = JSON.stringify(value),
-          at = where % (text.length + 1)
+        const text = JSON.stringify(value)
+        const at = where % (text.length + 1)
         const damaged = text.slice(0, at) + put + text.slice(at + gone)
-        let mine: unknown = 'refused',
-          theirs: unknown = 'refused'
+        let mine: unknown = 'refused'
+        let theirs: unknown = 'refused'
         try {
           mine = valueOf(damaged)
         } catch (error) {

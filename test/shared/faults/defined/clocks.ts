@@ -11,8 +11,8 @@ import { numbers } from '../wire.ts'
 
 const ROUNDS = 10
 const OFFSETS_MS = [-3_000, 1_234, 5_000]
-const FROM_MS = 7_001,
-  LASTS_MS = 300_000
+const FROM_MS = 7_001
+const LASTS_MS = 300_000
 
 /**
  * That the clocks show whole ms of what they should, which is never below 0: rounded down, at so many times of their

@@ -64,8 +64,8 @@ export const duplicate: Definition = {
   },
 }
 
-const CAUGHT = 'caught by a checksum',
-  THROUGH = 'let through'
+const CAUGHT = 'caught by a checksum'
+const THROUGH = 'let through'
 const damaging = (share: number, damage: string): FaultParams => ({ ...way, share, damage })
 
 /** What becomes of damaged messages in a running cluster, with a link that takes 100 ms. */

@@ -200,8 +200,8 @@ export const ring: Definition = {
  */
 function onAndOff(registry: FaultRegistry): void {
   for (let round = 0; round < 10; round++) {
-    const everyMs = 500 + round * 100,
-      startedMs = 777
+    const everyMs = 500 + round * 100
+    const startedMs = 777
     const { act, fault, of, sim } = bench({ registry, seed: round, latency: { shape: 'constant', ms: 0 } })
     fault(startedMs, 'f', 'flapping', { side: ['A'], everyMs }, null)
     const next = numbers(`flapping ${round}`)

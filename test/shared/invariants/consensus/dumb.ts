@@ -55,8 +55,8 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
   const votes: { node: NodeId; term: number; to: NodeId }[] = []
   const heard: { node: NodeId; term: number; from: NodeId }[] = []
   const led: { node: NodeId; term: number; voters: number }[] = []
-  let kept = true,
-    quorum = true
+  let kept = true
+  let quorum = true
   /** Whether so many nodes may have each committed entry that they are a majority: those not known to lack it. */
   const look = (): void => {
     kept &&= commits.every(commit =>

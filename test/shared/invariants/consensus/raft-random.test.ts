@@ -51,15 +51,15 @@ function anything(seed: number): Fact[] {
   }
   /** A new entry behind a place, or the one that is there with that index and term. */
   const grown = (before: number): number => {
-    const index = at(before).index + 1,
-      term = Math.max(at(before).term, chance(1, 4))
+    const index = at(before).index + 1
+    const term = Math.max(at(before).term, chance(1, 4))
     const known = tree.findIndex(one => one.index === index && one.term === term)
     return known < 0 ? tree.push({ index, term, before }) - 1 : known
   }
   for (const id of ids) store(id, 0)
   for (let left = chance(3, 14); left > 0; left--) {
-    const node = ids[chance(0, 2)] as string,
-      what = chance(0, 9)
+    const node = ids[chance(0, 2)] as string
+    const what = chance(0, 9)
     const last = logs.get(node)?.entries.at(-1)?.place ?? 0
     if (what < 3) store(node, grown(chance(0, 2) === 0 ? chance(0, tree.length - 1) : last))
     else if (what < 5) store(node, chance(0, tree.length - 1))

@@ -15,8 +15,8 @@ const register: HistorySpec<Shape> = {
     result: register.call(operation)?.f === 'write' ? undefined : (reply as unknown as { says: Json }).says,
   }),
 }
-const write = (arg: number): Asks => ({ f: 'write', key: 'x', arg }),
-  read: Asks = { f: 'read', key: 'x', arg: null }
+const write = (arg: number): Asks => ({ f: 'write', key: 'x', arg })
+const read: Asks = { f: 'read', key: 'x', arg: null }
 
 /** c0 writes, and is answered at 2 s. c1 reads twice: while the write is under way, and after it. */
 const stale: Step[] = [

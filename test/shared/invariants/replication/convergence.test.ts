@@ -22,8 +22,8 @@ function spread(chance: Chance): Laid<Delivery>[] {
   const events: Laid<Delivery>[] = []
   let acts = false
   for (let at = 0, made = 0; at < chance(4, 16); at++) {
-    const atMs = 1_000 * (at + 1),
-      node = ids[chance(0, 2)] as string
+    const atMs = 1_000 * (at + 1)
+    const node = ids[chance(0, 2)] as string
     if (chance(0, 3) === 0) {
       acts = !acts
       events.push({ atMs, fault: acts ? 'started' : 'ended' })
@@ -197,8 +197,8 @@ describe('merge-laws', () => {
   test('however many states came, what is reported is broken, and its witness alone shows it', () => {
     for (let seed = 1; seed <= 60; seed++) {
       const chance = chanceOf(seed, 'many merges')
-      const op = opOf(chance),
-        claim = claimOf(op)
+      const op = opOf(chance)
+      const claim = claimOf(op)
       const told = laid(
         'merge-laws',
         claim,

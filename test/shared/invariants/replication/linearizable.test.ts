@@ -75,8 +75,8 @@ const value = (of: number): Store['reply'] => ({ kind: 'value', value: of })
 
 describe('linearizable', () => {
   test('breaks when a read that began after a write was answered finds the value before', () => {
-    const one = court(),
-      { puts, gets, told } = requests(one)
+    const one = court()
+    const { puts, gets, told } = requests(one)
     const facts = [
       puts(1_000, 0, 1, 3),
       told(2_000, 0, 1, { kind: 'stored' }),
@@ -89,8 +89,8 @@ describe('linearizable', () => {
   })
 
   test('holds when the read began before the write was answered', () => {
-    const one = court(),
-      { puts, gets, told } = requests(one)
+    const one = court()
+    const { puts, gets, told } = requests(one)
     puts(1_000, 0, 1, 3)
     gets(1_900, 1, 1)
     told(2_000, 0, 1, { kind: 'stored' })
@@ -101,11 +101,11 @@ describe('linearizable', () => {
   })
 
   test('breaks when a read finds the old value after another found the new one, though the write is still under way', () => {
-    const one = court(),
-      { puts, gets, told } = requests(one)
+    const one = court()
+    const { puts, gets, told } = requests(one)
     const write = puts(1_000, 0, 1, 3)
-    const newer = [gets(1_500, 1, 1), told(2_000, 1, 1, value(3))],
-      older = [gets(2_500, 2, 1), told(3_000, 2, 1, value(0))]
+    const newer = [gets(1_500, 1, 1), told(2_000, 1, 1, value(3))]
+    const older = [gets(2_500, 2, 1), told(3_000, 2, 1, value(0))]
     expect(one.verdicts.map(({ witness }) => witness)).toEqual([
       [write, ...newer, ...older].filter(fact => one.verdicts[0]!.witness.includes(fact)),
     ])
@@ -113,8 +113,8 @@ describe('linearizable', () => {
   })
 
   test('holds when a write that expired takes effect much later, and breaks when what it overwrote comes back then', () => {
-    const one = court(),
-      { puts, gets, told, expires } = requests(one)
+    const one = court()
+    const { puts, gets, told, expires } = requests(one)
     puts(1_000, 0, 1, 3)
     expires(6_000, 0, 1)
     gets(60_000, 1, 1)
@@ -128,8 +128,8 @@ describe('linearizable', () => {
   })
 
   test('an answer that nobody is sure of counts as none, and one that refuses counts as no effect', () => {
-    const one = court(),
-      { puts, gets, told } = requests(one)
+    const one = court()
+    const { puts, gets, told } = requests(one)
     puts(1_000, 0, 1, 3)
     told(2_000, 0, 1, { kind: 'unsure' })
     puts(3_000, 0, 2, 4)
@@ -143,8 +143,8 @@ describe('linearizable', () => {
   })
 
   test('breaks when a write is refused whose value was read while it was under way', () => {
-    const one = court(),
-      { puts, gets, told } = requests(one)
+    const one = court()
+    const { puts, gets, told } = requests(one)
     puts(1_000, 0, 1, 3)
     gets(1_200, 1, 1)
     told(1_500, 1, 1, value(3))
@@ -154,8 +154,8 @@ describe('linearizable', () => {
   })
 
   test('a request that was sent on is one operation, from its first arrival; one that then found no node may have taken effect', () => {
-    const one = court(),
-      { puts, gets, told, unreached } = requests(one)
+    const one = court()
+    const { puts, gets, told, unreached } = requests(one)
     puts(1_000, 0, 1, 3)
     gets(1_100, 1, 1)
     puts(1_200, 0, 1, 3, 1)
@@ -167,8 +167,8 @@ describe('linearizable', () => {
   })
 
   test('a request that never arrived is no operation', () => {
-    const one = court(),
-      { gets, told, unreached, expires } = requests(one)
+    const one = court()
+    const { gets, told, unreached, expires } = requests(one)
     unreached(1_000, 0, 1)
     expires(1_500, 0, 2)
     gets(2_000, 1, 1)
@@ -177,8 +177,8 @@ describe('linearizable', () => {
   })
 
   test('a request that a paused node takes up later was called when it came', () => {
-    const one = court(),
-      { waits, puts, gets, told } = requests(one)
+    const one = court()
+    const { waits, puts, gets, told } = requests(one)
     waits(1_000, 0, 1, { kind: 'get', key: 'x' })
     puts(2_000, 1, 1, 3)
     told(3_000, 1, 1, { kind: 'stored' })
@@ -194,8 +194,8 @@ describe('linearizable', () => {
   test.each(['expires', 'unreached'] as const)(
     'a request that waited and that no node took up has had no effect: %s',
     end => {
-      const one = court(),
-        { waits, gets, told, [end]: ends } = requests(one)
+      const one = court()
+      const { waits, gets, told, [end]: ends } = requests(one)
       waits(1_000, 0, 1, { kind: 'put', key: 'x', value: 3 })
       ends(2_000, 0, 1)
       gets(3_000, 1, 1)
@@ -205,8 +205,8 @@ describe('linearizable', () => {
   )
 
   test('what one fault left behind is told once, and each object is judged alone', () => {
-    const one = court(),
-      { puts, gets, told } = requests(one)
+    const one = court()
+    const { puts, gets, told } = requests(one)
     puts(1_000, 0, 1, 3)
     told(2_000, 0, 1, { kind: 'stored' })
     for (const [n, atMs] of [3_000, 5_000].entries()) {
@@ -225,8 +225,8 @@ describe('linearizable', () => {
         linearizable: linearizable(spec, {}, { waiting: 2, configurations: 9, unanswered: 9, steps: 99, kept: 9 }),
       },
     } as unknown as Scenario
-    const one = courtOf(small, 'linearizable', 3),
-      { puts, gets, told } = requests(one)
+    const one = courtOf(small, 'linearizable', 3)
+    const { puts, gets, told } = requests(one)
     for (let customer = 0; customer < 3; customer++) puts(1_000, customer, 1, customer + 1)
     gets(2_000, 3, 1)
     told(3_000, 3, 1, value(99))
@@ -244,10 +244,10 @@ describe('random histories of customers, with little kept', () => {
   }
 
   test.each(Object.keys(models))('each breach is a true one, shown or said to lie too far back: %s', type => {
-    let shown = 0,
-      tooFar = 0
-    const COUNT = draws({ test: 250, soak: 5_000 }),
-      wrong: string[] = []
+    let shown = 0
+    let tooFar = 0
+    const COUNT = draws({ test: 250, soak: 5_000 })
+    const wrong: string[] = []
     for (let seed = 1; seed <= COUNT; seed++) {
       const {
         model: { init },
@@ -358,8 +358,8 @@ function copies(primary: boolean): Partial<Scenario> {
           const on = self.requests.find(one => one.n === action.request)
           if (on === undefined) return
           if (primary && self.id !== 'A') return out.redirect(on, 'A')
-          const disk = self.disk as { value: number },
-            { put } = on.operation as unknown as { put: number }
+          const disk = self.disk as { value: number }
+          const { put } = on.operation as unknown as { put: number }
           if (put > 0) {
             disk.value = put
             for (const peer of self.peers) out.send(peer, { kind: 'note', text: String(put) } as { kind: string })
@@ -403,8 +403,8 @@ describe('a round of a register with three copies', () => {
       claim: mission.claims!['linearizable'] as unknown as Claim<LinearizableState>,
     }
   }
-  const stale = play(false),
-    good = play(true)
+  const stale = play(false)
+  const good = play(true)
 
   test('is broken when each node answers from its own copy', () => {
     expect(stale.breaches.length).toBeGreaterThan(3)

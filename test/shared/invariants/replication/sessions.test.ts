@@ -68,8 +68,13 @@ const breaksAcross = (round: readonly SessionStep[], first: SessionStep['kind'])
   )
 
 describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across objects', id => {
-  const [first] = kinds[id],
-    chain = [step('ana', first, 2), step('ana', 'wrote', 1, 'y'), step('ben', 'read', 1, 'y'), step('ben', 'read', 1)]
+  const [first] = kinds[id]
+  const chain = [
+    step('ana', first, 2),
+    step('ana', 'wrote', 1, 'y'),
+    step('ben', 'read', 1, 'y'),
+    step('ben', 'read', 1),
+  ]
 
   test('breaks when a reader finds a write without what came before it, however late the writer is answered', () => {
     for (const order of [

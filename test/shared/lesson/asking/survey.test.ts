@@ -21,10 +21,10 @@ function must(change: Change): ClassRecord {
 }
 const refusal = (change: Change): string | null => (change.ok ? null : change.reason)
 
-const unknowing = SURVEY_QUESTIONS.map(() => DO_NOT_KNOW),
-  /** Right, but for "B has crashed". */
-  nearly = RIGHT_OPTIONS.with(0, 0),
-  times = (count: number, choices: readonly number[]) => Array.from({ length: count }, () => choices)
+const unknowing = SURVEY_QUESTIONS.map(() => DO_NOT_KNOW)
+/** Right, but for "B has crashed". */
+const nearly = RIGHT_OPTIONS.with(0, 0)
+const times = (count: number, choices: readonly number[]) => Array.from({ length: count }, () => choices)
 
 const answered = (record: ClassRecord, time: SurveyTime, all: readonly (readonly number[])[]): ClassRecord =>
   all.reduce((so, choices, at) => must(answerSurvey(so, time, `r${at}`, choices)), must(openSurvey(record, time)))
@@ -56,15 +56,15 @@ describe('the questions before and after', () => {
   })
 
   test('[SURVEY-3] the record is the same, whoever gave which answers and in whichever order', () => {
-    const open = must(openSurvey(empty, 'before')),
-      both = (...given: [string, readonly number[]][]) =>
-        given.reduce((so, [receipt, choices]) => must(answerSurvey(so, 'before', receipt, choices)), open)
+    const open = must(openSurvey(empty, 'before'))
+    const both = (...given: [string, readonly number[]][]) =>
+      given.reduce((so, [receipt, choices]) => must(answerSurvey(so, 'before', receipt, choices)), open)
     expect(both(['a', nearly], ['b', unknowing])).toEqual(both(['b', nearly], ['a', unknowing]))
   })
 
   test('[SURVEY-4] a receipt counts once, also after the end; bad answers and too many count not at all', () => {
-    const open = answered(empty, 'before', [nearly]),
-      closed = must(closeSurvey(open, 'before'))
+    const open = answered(empty, 'before', [nearly])
+    const closed = must(closeSurvey(open, 'before'))
     expect(must(answerSurvey(open, 'before', 'r0', unknowing))).toBe(open)
     expect(must(answerSurvey(closed, 'before', 'r0', nearly))).toBe(closed)
     expect(refusal(answerSurvey(closed, 'before', 'new', nearly))).toBe('These questions are not open.')
@@ -76,9 +76,9 @@ describe('the questions before and after', () => {
   })
 
   test('[SURVEY-5] sums are told only of five or more, once they can change no more', () => {
-    const five = answered(empty, 'before', times(5, nearly)),
-      four = taken(empty, 'before', times(4, nearly)),
-      shown = must(closeSurvey(five, 'before'))
+    const five = answered(empty, 'before', times(5, nearly))
+    const four = taken(empty, 'before', times(4, nearly))
+    const shown = must(closeSurvey(five, 'before'))
     expect(sittingsOf(five).before).toEqual({ open: true, answered: 5, sums: null })
     expect(sittingsOf(four).before).toEqual({ open: false, answered: 4, sums: null })
     expect(sittingsOf(shown).before?.sums?.[0]).toEqual([5, 0, 0, 0, 0])
@@ -88,9 +88,9 @@ describe('the questions before and after', () => {
   })
 
   test('[SURVEY-6] the right answers are told when the second time is closed, and then nothing opens again', () => {
-    const first = taken(empty, 'before', [nearly]),
-      second = answered(first, 'after', [nearly]),
-      over = must(closeSurvey(second, 'after'))
+    const first = taken(empty, 'before', [nearly])
+    const second = answered(first, 'after', [nearly])
+    const over = must(closeSurvey(second, 'after'))
     expect(refusal(openSurvey(answered(empty, 'before', []), 'after'))).toMatch(/still open/)
     expect([first, second, over].map(record => surveyFor(record, () => 'r0'))).toEqual([
       null,
@@ -103,9 +103,9 @@ describe('the questions before and after', () => {
 
 describe('what the sums say', () => {
   test('[SURVEY-7] shares are compared, so a class that halves has learnt nothing by it', () => {
-    const before = taken(empty, 'before', [...times(10, nearly), ...times(10, unknowing)]),
-      same = resultsOf(sittingsOf(taken(before, 'after', [...times(5, nearly), ...times(5, unknowing)]))),
-      better = resultsOf(sittingsOf(taken(before, 'after', [...times(4, RIGHT_OPTIONS), unknowing])))
+    const before = taken(empty, 'before', [...times(10, nearly), ...times(10, unknowing)])
+    const same = resultsOf(sittingsOf(taken(before, 'after', [...times(5, nearly), ...times(5, unknowing)])))
+    const better = resultsOf(sittingsOf(taken(before, 'after', [...times(4, RIGHT_OPTIONS), unknowing])))
     expect(same?.gain).toBe(0)
     expect(same?.misconceptions[0]).toMatchObject({
       idea: 'silence-is-death',

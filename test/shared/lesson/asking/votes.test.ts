@@ -16,9 +16,9 @@ function must(change: Change): ClassRecord {
 const refusal = (change: Change): string | null => (change.ok ? null : change.reason)
 
 describe('a question with a right answer', () => {
-  const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] },
-    right = { option: 1, why: 'It has the lease.' },
-    asked = must(ask(newClass('Class'), question))
+  const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] }
+  const right = { option: 1, why: 'It has the lease.' }
+  const asked = must(ask(newClass('Class'), question))
 
   test('[VOTE-1] the right answer is one of the answers, and is not shown before there is one', () => {
     const wrong = { option: 2, why: '' }
@@ -35,8 +35,8 @@ describe('a question with a right answer', () => {
   })
 
   test('[VOTE-3] a second vote begins empty, takes no late answer to the first, and is the last', () => {
-    const answer = { option: 0, confidence: 75 },
-      second = must(voteAgain(must(closeQuestion(must(answerAfter(asked, 'ann', 1, answer)))), {}))
+    const answer = { option: 0, confidence: 75 }
+    const second = must(voteAgain(must(closeQuestion(must(answerAfter(asked, 'ann', 1, answer)))), {}))
     expect(second.question).toEqual({ ...question, n: 2, open: true, answers: {}, first: { ann: answer } })
     expect(second.questions).toBe(2)
     expect(refusal(answerAfter(second, 'bob', 1, answer))).toBe('This question is closed.')
@@ -58,8 +58,8 @@ describe('a question with a right answer', () => {
 })
 
 test.each(Object.keys(english))('[VOTE-5] %s has its right answers beside its questions, in both languages', id => {
-  const mission = scenarios[id]!,
-    questions = questionsOf(mission, english)
+  const mission = scenarios[id]!
+  const questions = questionsOf(mission, english)
   expect(english[id]).toHaveLength(questions.length)
   expect(spanish[id]!.map(one => one?.option)).toEqual(english[id]!.map(one => one?.option))
   for (const one of [...english[id]!, ...spanish[id]!]) expect(one?.why.length ?? 0).toBeLessThanOrEqual(WHY_LENGTH_MAX)

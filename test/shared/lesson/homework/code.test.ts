@@ -26,15 +26,15 @@ const rounds: [string, Level][] = [
 ]
 
 describe.each(rounds)('the code of a round of %s at %s', (id, level) => {
-  const task = taskOf(id, { level }),
-    { solution, recording, digest } = solve(task),
-    code = codeOf(task, solution)
+  const task = taskOf(id, { level })
+  const { solution, recording, digest } = solve(task)
+  const code = codeOf(task, solution)
 
   test('is short, and plays to the same inputs, digest, result and decision quality', () => {
     expect(solution.moves.length).toBeGreaterThan(2)
     expect(code.length).toBeLessThan(80 + 15 * solution.moves.length)
-    const checked = check(code, task),
-      { offered, agreed } = qualityOf(recording, task.mission)[0]!
+    const checked = check(code, task)
+    const { offered, agreed } = qualityOf(recording, task.mission)[0]!
     expect(checked).toMatchObject({ solution, outcome: { digest, earned: solution.claimed.earned, offered, agreed } })
     expect(checked.ok && inputsOf(checked.outcome.recording)).toEqual(
       inputsOf(recording).filter(({ kind }) => kind !== 'bet'),
@@ -43,26 +43,26 @@ describe.each(rounds)('the code of a round of %s at %s', (id, level) => {
 
   test('is refused with any one letter changed into any other, left out, doubled, or swapped with the next', () => {
     // The checksum knows no mission: one code meets every other letter at every place, the rest a few at each.
-    const others = `${ALPHABET}U`,
-      tried = id === 'heartbeat' ? others.length : draws({ test: 2, soak: others.length }),
-      letters = code.replaceAll(' ', ''),
-      changed = letters.split('').flatMap((letter, at) => {
-        const [before, after] = [letters.slice(0, at), letters.slice(at + 1)]
-        return [
-          ...Array.from({ length: tried }, (_, n) => before + others.charAt((at + n) % others.length) + after),
-          before + after,
-          before + after.slice(0, 1) + letter + after.slice(1),
-          ...(at === 0 ? [] : [before + letter + letter + after]),
-        ]
-      })
+    const others = `${ALPHABET}U`
+    const tried = id === 'heartbeat' ? others.length : draws({ test: 2, soak: others.length })
+    const letters = code.replaceAll(' ', '')
+    const changed = letters.split('').flatMap((letter, at) => {
+      const [before, after] = [letters.slice(0, at), letters.slice(at + 1)]
+      return [
+        ...Array.from({ length: tried }, (_, n) => before + others.charAt((at + n) % others.length) + after),
+        before + after,
+        before + after.slice(0, 1) + letter + after.slice(1),
+        ...(at === 0 ? [] : [before + letter + letter + after]),
+      ]
+    })
     expect(changed.filter(one => one !== letters && readSolution(one, [task]).ok)).toEqual([])
   })
 })
 
 describe('a code on its way', () => {
-  const task = taskOf('election', { sheets: ['explain', 'reflection'] }),
-    solution = { ...solve(task).solution, sheets: ['{"text":"¿Por qué? 分区 🙂\\n"}', ''] },
-    code = codeOf(task, solution)
+  const task = taskOf('election', { sheets: ['explain', 'reflection'] })
+  const solution = { ...solve(task).solution, sheets: ['{"text":"¿Por qué? 分区 🙂\\n"}', ''] }
+  const code = codeOf(task, solution)
   const refusalOf = (text: string, against = task): unknown => {
     const checked = check(text, against)
     return checked.ok ? 'accepted' : checked.refusal
@@ -70,10 +70,10 @@ describe('a code on its way', () => {
   const forged = (differs: Partial<Solution>): string => codeOf(task, { ...solution, ...differs })
 
   test('survives a mail that wraps and quotes it, small letters, and look-alikes, among other codes and chatter', () => {
-    const mailed = code.toLowerCase().replaceAll('0', 'O').replaceAll('1', 'l').replaceAll(/.{17}/g, '$&\u200b\r\n> '),
-      found = codesIn(
-        `Dear Dr Ito, my Netsplit homework:\n> ${mailed}\nRegards\n[10:31] Ben: *${forged({ name: 'Ben' })}*`,
-      )
+    const mailed = code.toLowerCase().replaceAll('0', 'O').replaceAll('1', 'l').replaceAll(/.{17}/g, '$&\u200b\r\n> ')
+    const found = codesIn(
+      `Dear Dr Ito, my Netsplit homework:\n> ${mailed}\nRegards\n[10:31] Ben: *${forged({ name: 'Ben' })}*`,
+    )
     expect(found.map(one => readSolution(one, [taskOf('cap'), task]))).toMatchObject([
       { solution },
       { solution: { name: 'Ben' } },
@@ -89,11 +89,11 @@ describe('a code on its way', () => {
   })
 
   test('each other damage has its own reason', () => {
-    const { moves, claimed } = solution,
-      onLetter = moves.findIndex(({ action }) => 'letter' in action),
-      neverCame = moves.map((move, at) =>
-        at === onLetter ? { ...move, action: { ...move.action, letter: 900 } } : move,
-      )
+    const { moves, claimed } = solution
+    const onLetter = moves.findIndex(({ action }) => 'letter' in action)
+    const neverCame = moves.map((move, at) =>
+      at === onLetter ? { ...move, action: { ...move.action, letter: 900 } } : move,
+    )
     expect(refusalOf(code.slice(0, 18) + code.slice(29))).toEqual({ code: 'changed' })
     expect(refusalOf(code, taskOf('election', { ...task.exercise, seed: 4712 }))).toEqual({ code: 'other-exercise' })
     expect(refusalOf(code, taskOf('election', { ...task.exercise, id: 'second' }))).toEqual({ code: 'other-exercise' })
@@ -121,21 +121,23 @@ describe('a code on its way', () => {
   })
 
   test('who stops after one move is judged on the whole round, and on all that it asked', () => {
-    const whole = check(code, task),
-      short = runThrough(playSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
+    const whole = check(code, task)
+    const short = runThrough(playSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
     assert(whole.ok && short.ok, 'both can be played')
     expect(endOf(short.outcome.recording)).toBe(endOf(whole.outcome.recording))
     expect(short.outcome.agreed).toBeLessThan(short.outcome.offered)
   })
 
   test('hostile bits under a good checksum are refused, whatever they promise', () => {
-    const whole = unwrap(code),
-      bits = whole.ok ? whole.bits : [],
-      endless = new BitWriter()
+    const whole = unwrap(code)
+    const bits = whole.ok ? whole.bits : []
+    const endless = new BitWriter()
     endless.natural(2 ** 38)
     for (let n = 0; n < 300; n++) {
-      const kept = bits.slice(0, drawBetween(1, 'kept', n, 0, 0, bits.length)),
-        noise = Array.from({ length: 400 }, (_, at): Bit => (drawBetween(1, 'noise', n, at, 0, n % 9) === 0 ? 1 : 0))
+      const kept = bits.slice(0, drawBetween(1, 'kept', n, 0, 0, bits.length))
+      const noise = Array.from({ length: 400 }, (_, at): Bit =>
+        drawBetween(1, 'noise', n, at, 0, n % 9) === 0 ? 1 : 0,
+      )
       expect(readSolution(wrap([...kept, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task]).ok).toBe(false)
     }
     const [first] = solution.moves
@@ -146,8 +148,8 @@ describe('a code on its way', () => {
   })
 
   test('a copy shows under another name and with a move left out; two who did nothing are no copies', () => {
-    const own = solution.moves.map(move => ({ ...move, atMs: move.atMs + 137 })),
-      tries = { ana: solution.moves, ben: solution.moves.slice(1), cleo: own, dan: [], eva: [] }
+    const own = solution.moves.map(move => ({ ...move, atMs: move.atMs + 137 }))
+    const tries = { ana: solution.moves, ben: solution.moves.slice(1), cleo: own, dan: [], eva: [] }
     expect(Object.fromEntries(copiesAmong(new Map(Object.entries(tries))))).toEqual({
       ana: ['ben'],
       ben: ['ana'],

@@ -40,11 +40,11 @@ export function solve(
   task: Task,
   slips: Sitting['slips'] = 10,
 ): { solution: Solution; recording: Recording; digest: string } {
-  const { mission, exercise } = task,
-    durationMs = simulatedMs(mission, exercise.level, exercise.minutes),
-    { recording } = sit(mission, { ...exercise, seats: [seatIn(mission)], durationMs, slips }),
-    { facts, digest } = replay(recording),
-    earned = watchEarned(mission, recording.header)
+  const { mission, exercise } = task
+  const durationMs = simulatedMs(mission, exercise.level, exercise.minutes)
+  const { recording } = sit(mission, { ...exercise, seats: [seatIn(mission)], durationMs, slips })
+  const { facts, digest } = replay(recording)
+  const earned = watchEarned(mission, recording.header)
   for (const fact of facts) earned.take(fact)
   const solution: Solution = {
     moves: movesIn(mission, recording),

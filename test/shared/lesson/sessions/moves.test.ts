@@ -69,8 +69,8 @@ test("[SESSION-4] one key sets up the lesson's round and briefs it; paging back 
 })
 
 test('[SESSION-5] nothing covers a running round', () => {
-  const playing = started(kept(show(go(begun(lesson), 2), { kind: 'card', card: 'cap' }, 0))),
-    refused = { ok: false, reason: 'A round is being played. End it first.' }
+  const playing = started(kept(show(go(begun(lesson), 2), { kind: 'card', card: 'cap' }, 0)))
+  const refused = { ok: false, reason: 'A round is being played. End it first.' }
   expect(playing.shown).toBeUndefined()
   expect(show(playing, { kind: 'terms' }, 0)).toEqual(refused)
   expect(blank(playing, true, 0)).toEqual(refused)
@@ -155,8 +155,8 @@ test('[SESSION-17] each round of a ready plan has a debrief with minutes of its 
 
 test("[SESSION-18] a ready line stands at the cue that it is about, and an instructor's own where the step begins", () => {
   const where = (step: SessionStep, line: 'students' | 'say', first = 0): number[] =>
-      step.cues.flatMap((_, index) => (holdsAt(step, line, index, first) ? [index] : [])),
-    time = lesson.steps[5] as SessionStep
+    step.cues.flatMap((_, index) => (holdsAt(step, line, index, first) ? [index] : []))
+  const time = lesson.steps[5] as SessionStep
   expect([where(time, 'students'), where(time, 'say')]).toEqual([[1], [3]])
   expect(where({ ...time, cues: time.cues.toReversed() }, 'say')).toEqual([1])
   expect(where({ ...time, say: 'Hello.' }, 'say', 2)).toEqual([2])
@@ -167,9 +167,9 @@ test("[SESSION-18] a ready line stands at the cue that it is about, and an instr
 })
 
 test('[POSITION-21] the class of the replicated log plays Figure 8 second, in clusters of five; an unknown position is refused at once', () => {
-  const plan = coursePlans.find(({ mission }) => mission.scenario === 'replicated-log') as SessionPlan,
-    fresh = newClass('Tuesday'),
-    first = go(kept(beginSession({ ...fresh, setUp: { ...fresh.setUp, clusterSize: 3 } }, plan, at(0))), 2)
+  const plan = coursePlans.find(({ mission }) => mission.scenario === 'replicated-log') as SessionPlan
+  const fresh = newClass('Tuesday')
+  const first = go(kept(beginSession({ ...fresh, setUp: { ...fresh.setUp, clusterSize: 3 } }, plan, at(0))), 2)
   expect([first.setUp.position, first.setUp.clusterSize]).toEqual([undefined, 3])
   expect(go(first, 4)).toMatchObject({ phase: 'briefing', setUp: { position: 'figure-8', clusterSize: 5 } })
   expect(go(go(first, 4), 2).setUp.position).toBeUndefined()

@@ -7,16 +7,16 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 
 /** A round that bots played, as if the student had been its second node. */
 export function botsRound(mission: string, plan: Partial<RoundPlan> = {}): OwnRound {
-  const scenario = missionOf({ scenario: mission }),
-    facts: Fact[] = [],
-    whole: RoundPlan = {
-      seed: 1,
-      nodes: scenario.nodes.usual,
-      durationMs: 150_000,
-      rules: 'good',
-      chaos: 'default',
-      ...plan,
-    },
-    { settings } = playRound(scenario, whole, fact => facts.push(fact))
+  const scenario = missionOf({ scenario: mission })
+  const facts: Fact[] = []
+  const whole: RoundPlan = {
+    seed: 1,
+    nodes: scenario.nodes.usual,
+    durationMs: 150_000,
+    rules: 'good',
+    chaos: 'default',
+    ...plan,
+  }
+  const { settings } = playRound(scenario, whole, fact => facts.push(fact))
   return { header: headerOf(scenario, whole.seed, settings, 'Heron', 1), scenario, facts, node: 'B' }
 }

@@ -44,11 +44,11 @@ function* withOnePart(value: unknown, replace: (part: unknown) => unknown): Gene
 /** Where a JSON Schema lets through a text, a list or an object of any size. */
 function unbounded(schema: unknown, path = ''): string[] {
   if (!isObject(schema)) return []
-  const has = (...names: string[]): boolean => names.some(name => name in schema),
-    isOpen =
-      (schema['type'] === 'string' && !has('maxLength', 'enum', 'const')) ||
-      (schema['type'] === 'array' && !has('maxItems', 'prefixItems')) ||
-      (schema['type'] === 'object' && schema['additionalProperties'] !== false)
+  const has = (...names: string[]): boolean => names.some(name => name in schema)
+  const isOpen =
+    (schema['type'] === 'string' && !has('maxLength', 'enum', 'const')) ||
+    (schema['type'] === 'array' && !has('maxItems', 'prefixItems')) ||
+    (schema['type'] === 'object' && schema['additionalProperties'] !== false)
   return [
     ...(isOpen ? [path] : []),
     ...Object.entries(schema).flatMap(([key, part]) => unbounded(part, `${path}.${key}`)),
@@ -101,11 +101,11 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
   })
 
   test('[SHEET-4] says every count, its title and every sentence in both languages', async () => {
-    const [english, spanish] = [(await sheet.words.en()).words, (await sheet.words.es()).words],
-      counts = [beginWork(id), await exampleIn('en')].flatMap(markersCountsOf),
-      said = (words: typeof english) =>
-        textsIn([words, counts.map(count => words.counts[count.code]?.(count) ?? 'undefined')]),
-      there = new Map(said(spanish))
+    const [english, spanish] = [(await sheet.words.en()).words, (await sheet.words.es()).words]
+    const counts = [beginWork(id), await exampleIn('en')].flatMap(markersCountsOf)
+    const said = (words: typeof english) =>
+      textsIn([words, counts.map(count => words.counts[count.code]?.(count) ?? 'undefined')])
+    const there = new Map(said(spanish))
     expect([...there.keys()].toSorted()).toEqual(
       said(english)
         .map(([path]) => path)
@@ -119,10 +119,10 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
   })
 
   test('[SHEET-5] refuses hostile content with the place of the fault, or else can count it', async () => {
-    const example = await exampleIn('en'),
-      read = HOSTILE.flatMap(replace => Array.from(withOnePart(example, replace), readWork)),
-      errors = read.flatMap(one => (one.ok ? [] : [one.error])),
-      taken = read.flatMap(one => (one.ok ? [one.work] : []))
+    const example = await exampleIn('en')
+    const read = HOSTILE.flatMap(replace => Array.from(withOnePart(example, replace), readWork))
+    const errors = read.flatMap(one => (one.ok ? [] : [one.error]))
+    const taken = read.flatMap(one => (one.ok ? [one.work] : []))
     expect(Math.min(errors.length, taken.length)).toBeGreaterThan(0)
     expect(errors.filter(error => !/^This is no worksheet: (work|given|answers)/.test(error))).toEqual([])
     expect(taken.flatMap(markersCountsOf).filter(({ have, want }) => !Number.isFinite(have + want))).toEqual([])

@@ -18,19 +18,19 @@ describe('belief and truth', () => {
   ])
 
   test.each(sittings)("are at every second what the node's memory and the world say: %o", sitting => {
-    const { recording, rounds } = playedRound('heartbeat', sitting),
-      givens = rounds.map(round => detector.givenShape.parse(detector.given(round))),
-      drawn: string[] = [],
-      real: string[] = []
+    const { recording, rounds } = playedRound('heartbeat', sitting)
+    const givens = rounds.map(round => detector.givenShape.parse(detector.given(round)))
+    const drawn: string[] = []
+    const real: string[] = []
     const look = (sim: Simulation): void => {
-      const { nowMs } = sim.world,
-        truth = truthOf(sim),
-        stateOf = (line: Line<string>) => line.findLast(({ atMs }) => atMs <= nowMs)?.state
+      const { nowMs } = sim.world
+      const truth = truthOf(sim)
+      const stateOf = (line: Line<string>) => line.findLast(({ atMs }) => atMs <= nowMs)?.state
       for (const { node, peer, fromMs, toMs, ...lines } of givens) {
         if (nowMs < fromMs || nowMs >= toMs) continue
-        const [own, other] = [node, peer].map(id => truth.nodes.find(({ self }) => self.id === id)!),
-          held = own!.state !== 'ok' ? 'away' : suspects(own!.self as Self, peer) ? 'suspected' : 'trusted',
-          link = stateOf(lines.link) === 'delays' ? 'open' : stateOf(lines.link)
+        const [own, other] = [node, peer].map(id => truth.nodes.find(({ self }) => self.id === id)!)
+        const held = own!.state !== 'ok' ? 'away' : suspects(own!.self as Self, peer) ? 'suspected' : 'trusted'
+        const link = stateOf(lines.link) === 'delays' ? 'open' : stateOf(lines.link)
         drawn.push([nowMs, node, stateOf(lines.belief), stateOf(lines.truth), link].join(' '))
         real.push([nowMs, node, held, other!.state === 'ok' ? 'runs' : other!.state, truth.link(peer, node)].join(' '))
       }

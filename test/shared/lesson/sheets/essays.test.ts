@@ -33,19 +33,19 @@ describe('the sheets that are a text', () => {
   })
 
   test('[ESSAY-4] the copies out of reach are those beyond the cut, from either side of it', () => {
-    const round = botsRound('quorum-store'),
-      outOfReach = round.header.nodes.map(node => {
-        const given = explain.given({ ...round, node })
-        return given?.kind === 'copies' ? given.cut?.outOfReach : null
-      })
+    const round = botsRound('quorum-store')
+    const outOfReach = round.header.nodes.map(node => {
+      const given = explain.given({ ...round, node })
+      return given?.kind === 'copies' ? given.cut?.outOfReach : null
+    })
     expect(outOfReach.map(String).toSorted()).toEqual(['2', '2', '2', '3', '3'])
   })
 
   test('[ESSAY-5] the most expensive moment is a broken promise of the own node, with what had reached it before', () => {
-    const played = botsRound('quorum-store', { rules: 'no-overlap' }),
-      breach = played.facts.find(fact => fact.kind === 'breached' && fact.severity === 'severe'),
-      node = breach?.because.flatMap(n => played.facts[n]?.node ?? [])[0] ?? '',
-      given = reflection.given({ ...played, node })
+    const played = botsRound('quorum-store', { rules: 'no-overlap' })
+    const breach = played.facts.find(fact => fact.kind === 'breached' && fact.severity === 'severe')
+    const node = breach?.because.flatMap(n => played.facts[n]?.node ?? [])[0] ?? ''
+    const given = reflection.given({ ...played, node })
     expect(given).toMatchObject({ atMs: breach?.atMs, what: { kind: 'breach' }, node })
     expect(given?.heard).toHaveLength(4)
     for (const { peer, agoMs } of given?.heard ?? []) {

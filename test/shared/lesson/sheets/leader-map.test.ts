@@ -13,19 +13,19 @@ describe('moments of an election', () => {
   test.each(seedsTo(draws({ test: 2, soak: 30 })))(
     'seed %i: who is said to lead does so by its own memory, and cuts are real',
     seed => {
-      const { recording, rounds } = playedRound('election', { seed }),
-        { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!)),
-        ofLeaders = moments.filter(moment => 'old' in moment || 'leader' in moment),
-        // What crashes has no memory left: it is looked at just before.
-        lookMs = ofLeaders.map(({ kind, atMs }) => (kind === 'crashed' ? atMs - 1 : atMs)),
-        seen: unknown[] = []
+      const { recording, rounds } = playedRound('election', { seed })
+      const { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
+      const ofLeaders = moments.filter(moment => 'old' in moment || 'leader' in moment)
+      // What crashes has no memory left: it is looked at just before.
+      const lookMs = ofLeaders.map(({ kind, atMs }) => (kind === 'crashed' ? atMs - 1 : atMs))
+      const seen: unknown[] = []
       const look = (sim: Simulation): void => {
-        const moment = ofLeaders[lookMs.indexOf(sim.world.nowMs)],
-          truth = truthOf(sim)
+        const moment = ofLeaders[lookMs.indexOf(sim.world.nowMs)]
+        const truth = truthOf(sim)
         if (moment === undefined) return
         const reign = (node: string, state = 'ok') => {
-          const one = truth.nodes.find(({ self }) => self.id === node)!,
-            { memory, disk } = one.self as Self
+          const one = truth.nodes.find(({ self }) => self.id === node)!
+          const { memory, disk } = one.self as Self
           return memory.role === 'leader' && one.state === state ? { node, term: disk.term } : null
         }
         seen.push(
@@ -46,9 +46,9 @@ describe('moments of an election', () => {
   )
 
   test('many broken claims fill the rows that are left, and crowd out no other kind', () => {
-    const { facts, rounds } = playedRound('election', { seats: [0, 1, 2, 3, 4], slips: 60, durationMs: 200_000 }),
-      broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : []))),
-      { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
+    const { facts, rounds } = playedRound('election', { seats: [0, 1, 2, 3, 4], slips: 60, durationMs: 200_000 })
+    const broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
+    const { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
     const claims = moments.flatMap(moment => ('claim' in moment ? [moment.claim] : []))
     expect(claims).toEqual([...broken].slice(0, claims.length))
     expect([claims.length > 0, claims.length < broken.size, moments.length]).toEqual([true, true, 5])
@@ -60,8 +60,8 @@ describe('moments of an election', () => {
 })
 
 test('a way counts once, and "other" by its words', () => {
-  const row = (what: Row['what'], other = ''): Row => ({ what, other, sign: '', seenBy: null }),
-    ways = (...rows: Row[]) => leaderMap.count(leaderMap.exampleGiven, { rows })[0]?.have
+  const row = (what: Row['what'], other = ''): Row => ({ what, other, sign: '', seenBy: null })
+  const ways = (...rows: Row[]) => leaderMap.count(leaderMap.exampleGiven, { rows })[0]?.have
   expect(ways(row('two-leaders'), row('two-leaders', 'left over'), row('other'), row(null), row('lost-write'))).toBe(2)
   expect(ways(row('other', 'No leader'), row('other', ' no leader '), row('other', 'full disk'))).toBe(2)
 })

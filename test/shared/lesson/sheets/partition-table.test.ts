@@ -38,51 +38,50 @@ rounds.push(botsRound('quorum-store', { seed: 12, nodes: 3, durationMs: 110_000 
 
 /** Whether a row's picture and each of its English sentences hold after these facts: read from the words alone. */
 function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): boolean {
-  const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStore['disk']).copies[state.key]?.value ?? null,
-    stored = all(facts, 'stored'),
-    on = (node: string) =>
-      stored
-        .filter(fact => fact.node === node)
-        .map(valueIn)
-        .at(-1) ?? null,
-    having = (value = '') => nodes.filter(node => on(node) === value).join(''),
-    letters = (names = '') => names.replace(/and|[, ]/g, ''),
-    asked = (value = '') =>
-      all(facts, 'requested').find(({ operation }) => 'value' in operation && operation.value === value),
-    end = (value = '') =>
-      [...all(facts, 'replied'), ...all(facts, 'expired')].find(({ request }) => request === asked(value)?.request),
-    heard = (value = '') => {
-      const fact = end(value)
-      return fact?.kind === 'replied' ? `${fact.node} ${fact.reply.kind}` : fact?.kind
-    },
-    /** Whether the answers on which a write was built had the other one. */
-    knew = (value = '', other = '') => {
-      const sent = all(facts, 'sent').filter(({ body }) => body.kind === 'store'),
-        version = (of: string) =>
-          sent.flatMap(({ body }) =>
-            (body as Extract<Message, { kind: 'store' }>).copy.value === of
-              ? [body as Extract<Message, { kind: 'store' }>]
-              : [],
-          )[0]
-      const [own, its] = [version(value), version(other)]
-      return (
-        own !== undefined &&
-        its !== undefined &&
-        own.copy.version[0] > its.copy.version[0] &&
-        all(facts, 'delivered').some(
-          ({ body }) =>
-            body.kind === 'value' && (body as Message).op === own.op && JSON.stringify(body).includes(`"${other}"`),
-        )
+  const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStore['disk']).copies[state.key]?.value ?? null
+  const stored = all(facts, 'stored')
+  const on = (node: string) =>
+    stored
+      .filter(fact => fact.node === node)
+      .map(valueIn)
+      .at(-1) ?? null
+  const having = (value = '') => nodes.filter(node => on(node) === value).join('')
+  const letters = (names = '') => names.replace(/and|[, ]/g, '')
+  const asked = (value = '') =>
+    all(facts, 'requested').find(({ operation }) => 'value' in operation && operation.value === value)
+  const end = (value = '') =>
+    [...all(facts, 'replied'), ...all(facts, 'expired')].find(({ request }) => request === asked(value)?.request)
+  const heard = (value = '') => {
+    const fact = end(value)
+    return fact?.kind === 'replied' ? `${fact.node} ${fact.reply.kind}` : fact?.kind
+  }
+  /** Whether the answers on which a write was built had the other one. */
+  const knew = (value = '', other = '') => {
+    const sent = all(facts, 'sent').filter(({ body }) => body.kind === 'store')
+    const version = (of: string) =>
+      sent.flatMap(({ body }) =>
+        (body as Extract<Message, { kind: 'store' }>).copy.value === of
+          ? [body as Extract<Message, { kind: 'store' }>]
+          : [],
+      )[0]
+    const [own, its] = [version(value), version(other)]
+    return (
+      own !== undefined &&
+      its !== undefined &&
+      own.copy.version[0] > its.copy.version[0] &&
+      all(facts, 'delivered').some(
+        ({ body }) =>
+          body.kind === 'value' && (body as Message).op === own.op && JSON.stringify(body).includes(`"${other}"`),
       )
-    },
-    about = state.about.value ?? '',
-    [newest] = nodes
-      .flatMap(
-        node =>
-          (stored.findLast(fact => fact.node === node)?.disk as QuorumStore['disk'] | undefined)?.copies[state.key] ??
-          [],
-      )
-      .toSorted(({ version: a }, { version: b }) => b[0] - a[0] || b[1].localeCompare(a[1]))
+    )
+  }
+  const about = state.about.value ?? ''
+  const [newest] = nodes
+    .flatMap(
+      node =>
+        (stored.findLast(fact => fact.node === node)?.disk as QuorumStore['disk'] | undefined)?.copies[state.key] ?? [],
+    )
+    .toSorted(({ version: a }, { version: b }) => b[0] - a[0] || b[1].localeCompare(a[1]))
   const claims: [RegExp, (...found: string[]) => boolean][] = [
     [/^(?:So far only|Only) (.+) had (\d+)$/, (who, value) => having(value) === letters(who)],
     [
@@ -127,10 +126,10 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
       () => all(facts, 'fault-ended').some(({ type, atMs }) => type === 'partition' && atMs === state.atMs),
     ],
   ]
-  const cut = all(facts, 'fault-started').findLast(({ type }) => type === 'partition'),
-    isCut = state.far.every(far =>
-      state.near.every(near => cut?.links.some(([a, b]) => a === far.node && b === near.node)),
-    )
+  const cut = all(facts, 'fault-started').findLast(({ type }) => type === 'partition')
+  const isCut = state.far.every(far =>
+    state.near.every(near => cut?.links.some(([a, b]) => a === far.node && b === near.node)),
+  )
   return (
     isCut &&
     state.newest === (newest?.value ?? null) &&
@@ -154,8 +153,10 @@ describe('the partition table', () => {
     for (const round of rounds)
       for (const state of statesOf(round)) {
         kinds.add(state.kind)
-        const { facts, header } = round,
-          isTrue = facts.some(({ atMs, n }) => atMs === state.atMs && holds(state, facts.slice(0, n + 1), header.nodes))
+        const { facts, header } = round
+        const isTrue = facts.some(
+          ({ atMs, n }) => atMs === state.atMs && holds(state, facts.slice(0, n + 1), header.nodes),
+        )
         expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${words.tell(state, null)}`).toBe(true)
       }
     expect(KINDS.filter(kind => !kinds.has(kind))).toEqual([])
@@ -163,11 +164,11 @@ describe('the partition table', () => {
 
   test('[PARTITION-2] gives as many own states and kinds as there are, no copies twice, and examples marked as such', () => {
     for (const round of rounds) {
-      const states = partitionTable.given(round)?.states ?? PRACTICE_STATES,
-        own = states.filter(({ isExample }) => !isExample)
-      const found = statesOf(round),
-        kinds = new Set(own.map(({ kind }) => kind)),
-        leftOut = found.filter(state => !own.some(taken => copiesOf(taken) === copiesOf(state)))
+      const states = partitionTable.given(round)?.states ?? PRACTICE_STATES
+      const own = states.filter(({ isExample }) => !isExample)
+      const found = statesOf(round)
+      const kinds = new Set(own.map(({ kind }) => kind))
+      const leftOut = found.filter(state => !own.some(taken => copiesOf(taken) === copiesOf(state)))
       expect(states).toHaveLength(4)
       expect(own).toHaveLength(Math.min(4, new Set(found.map(copiesOf)).size))
       expect(kinds.size === 4 || leftOut.every(({ kind }) => kinds.has(kind))).toBe(true)
@@ -184,8 +185,8 @@ describe('the partition table', () => {
   })
 
   test('[PARTITION-5] two given states of one kind are two states', () => {
-    const states = PRACTICE_STATES.map((state): State => ({ ...state, kind: 'behind' })),
-      rows = states.map((): Row => ({ state: '', mark: 'safe', how: 'Why' }))
+    const states = PRACTICE_STATES.map((state): State => ({ ...state, kind: 'behind' }))
+    const rows = states.map((): Row => ({ state: '', mark: 'safe', how: 'Why' }))
     expect(partitionTable.count({ states }, { rows }).map(({ have }) => have)).toEqual([4, 4])
   })
 

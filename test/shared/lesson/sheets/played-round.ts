@@ -10,17 +10,17 @@ export function playedRound(
   mission: string,
   sitting: Partial<Sitting> = {},
 ): { recording: Recording; facts: Fact[]; rounds: OwnRound[] } {
-  const scenario = scenarios[mission]!,
-    facts: Fact[] = [],
-    { recording } = sit(scenario, {
-      seed: 1,
-      seats: [],
-      ...sitting,
-      onFact(fact, sim) {
-        facts.push(fact)
-        sitting.onFact?.(fact, sim)
-      },
-    }),
-    { header } = recording
+  const scenario = scenarios[mission]!
+  const facts: Fact[] = []
+  const { recording } = sit(scenario, {
+    seed: 1,
+    seats: [],
+    ...sitting,
+    onFact(fact, sim) {
+      facts.push(fact)
+      sitting.onFact?.(fact, sim)
+    },
+  })
+  const { header } = recording
   return { recording, facts, rounds: header.nodes.map(node => ({ header, scenario, facts, node })) }
 }

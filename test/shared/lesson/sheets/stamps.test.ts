@@ -51,11 +51,11 @@ describe('stamps are judged so that one slip costs one point', () => {
     expect(checked(written(right.with(1, [2, 1, 2, 0]).with(2, [3, 1, 2, 3])))).toEqual({ grow: 1, points: 12 }))
 
   test('an empty box in a vector that is begun is 0', () => {
-    const whole = written(right),
-      lazy = {
-        ...whole,
-        stamps: whole.stamps.map(one => ({ ...one, vector: one.vector.map(n => (n === 0 ? null : n)) })),
-      }
+    const whole = written(right)
+    const lazy = {
+      ...whole,
+      stamps: whole.stamps.map(one => ({ ...one, vector: one.vector.map(n => (n === 0 ? null : n)) })),
+    }
     expect(checked(lazy)['points']).toBe(14)
     expect(stamps.count(example, lazy)).toEqual(stamps.count(example, whole))
   })
@@ -66,8 +66,8 @@ describe('stamps are judged so that one slip costs one point', () => {
 
 describe('the answers are not given away', () => {
   test('the student is told the same of right and of wrong numbers, and who marks is not', () => {
-    const work = (answers: Answers) => ({ sheet: 'stamps' as const, from: null, given: example, answers }),
-      wrong = written(right.toReversed(), EXAMPLE_SOLVED.concurrent.toReversed())
+    const work = (answers: Answers) => ({ sheet: 'stamps' as const, from: null, given: example, answers })
+    const wrong = written(right.toReversed(), EXAMPLE_SOLVED.concurrent.toReversed())
     expect(countsOf(work(wrong))).toEqual(countsOf(work(written(right))))
     expect(markersCountsOf(work(wrong))).not.toEqual(markersCountsOf(work(written(right))))
   })
@@ -90,26 +90,26 @@ describe('four requests of a round', () => {
   ])
 
   test.each(sittings)("are concurrent as by the game's own vectors and by all facts: %o", sitting => {
-    const { facts, rounds } = playedRound('logical-clocks', { ...sitting, durationMs: 200_000 }),
-      knowledge = new Knowledge(facts, rounds[0]!.header.nodes),
-      entries = facts
-        .flatMap(fact => (fact.kind === 'replied' ? [fact.reply as Reply] : []))
-        .flatMap(reply => (reply.kind === 'placed' ? [reply.entry] : []))
+    const { facts, rounds } = playedRound('logical-clocks', { ...sitting, durationMs: 200_000 })
+    const knowledge = new Knowledge(facts, rounds[0]!.header.nodes)
+    const entries = facts
+      .flatMap(fact => (fact.kind === 'replied' ? [fact.reply as Reply] : []))
+      .flatMap(reply => (reply.kind === 'placed' ? [reply.entry] : []))
     for (const round of rounds.slice(0, 2)) {
-      const given = stamps.givenShape.parse(stamps.given(round)),
-        made = given.stampedAtMs.map((atMs, request) => {
-          const maker = given.nodes[given.events[stampedAt(given, request)]!.lane],
-            isIt = (entry: Entry, fact: FactOf<'acted'>) =>
-              entry.name === `${maker}${fact.action.request}` &&
-              entry.order === given.order &&
-              entry.verb === given.verbs[request],
-            acts = facts.filter(
-              (fact): fact is FactOf<'acted'> => fact.kind === 'acted' && fact.atMs === atMs && fact.node === maker,
-            ),
-            act = acts.find(fact => fact.action.kind === 'stamp' && entries.some(entry => isIt(entry, fact)))!
-          return { n: act.n, stamp: entries.find(entry => isIt(entry, act))!.stamp }
-        }),
-        drawn = concurrencyOf(stampsOf(given))
+      const given = stamps.givenShape.parse(stamps.given(round))
+      const made = given.stampedAtMs.map((atMs, request) => {
+        const maker = given.nodes[given.events[stampedAt(given, request)]!.lane]
+        const isIt = (entry: Entry, fact: FactOf<'acted'>) =>
+          entry.name === `${maker}${fact.action.request}` &&
+          entry.order === given.order &&
+          entry.verb === given.verbs[request]
+        const acts = facts.filter(
+          (fact): fact is FactOf<'acted'> => fact.kind === 'acted' && fact.atMs === atMs && fact.node === maker,
+        )
+        const act = acts.find(fact => fact.action.kind === 'stamp' && entries.some(entry => isIt(entry, fact)))!
+        return { n: act.n, stamp: entries.find(entry => isIt(entry, act))!.stamp }
+      })
+      const drawn = concurrencyOf(stampsOf(given))
       expect(drawn).toContain(true)
       expect(drawn).toEqual(PAIRS.map(([a, b]) => relationOf(made[a]!.stamp, made[b]!.stamp) === 'concurrent'))
       expect(drawn).toEqual(PAIRS.map(([a, b]) => !knowledge.isInPast(made[a]!.n, made[b]!.n)))

@@ -38,9 +38,9 @@ describe('the sums of a budget', () => {
   })
 
   test('the way out of a budget that is late too often does fit, and counts calls at once', () => {
-    const steps = [step(100), step(100), { ...step(100), calls: 3 }],
-      lateOneIn = oneInThatFits([...steps, EMPTY_STEP]),
-      mended = steps.map(one => ({ ...one, lateOneIn }))
+    const steps = [step(100), step(100), { ...step(100), calls: 3 }]
+    const lateOneIn = oneInThatFits([...steps, EMPTY_STEP])
+    const mended = steps.map(one => ({ ...one, lateOneIn }))
     expect([lateOneIn, counted({ steps: mended })['late'], oneInThatFits(mended)]).toEqual([500, [10, true], null])
   })
 
@@ -62,30 +62,30 @@ describe('the slowest request of a round', () => {
   )
 
   test.each(rounds)('%s, seed %i: its steps add up, and each flight is a message about it', (mission, seed) => {
-    const { facts, rounds: own } = playedRound(mission, { seed, level: 'L1', seats: [0, 1, 2], durationMs: 120_000 }),
-      { messages } = scenarios[mission]!,
-      sentOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
+    const { facts, rounds: own } = playedRound(mission, { seed, level: 'L1', seats: [0, 1, 2], durationMs: 120_000 })
+    const { messages } = scenarios[mission]!
+    const sentOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
     let flights = 0
     for (const round of own) {
       const given = timeBudget.given(round)
       if (given === null) continue
       const replies = facts.filter(
-          (fact): fact is FactOf<'replied'> => fact.kind === 'replied' && fact.node === round.node,
-        ),
-        [slowest] = replies.toSorted((a, b) => b.tookMs - a.tookMs)
+        (fact): fact is FactOf<'replied'> => fact.kind === 'replied' && fact.node === round.node,
+      )
+      const [slowest] = replies.toSorted((a, b) => b.tookMs - a.tookMs)
       let atMs = given.atMs
       for (const { kind, ms, node } of timeBudget.givenShape.parse(given).steps) {
         atMs += ms
         const isStored = facts.some(fact => fact.kind === 'stored' && fact.node === node && fact.atMs === atMs)
         expect(kind !== 'disk' || isStored, `the disk of ${node} at ${atMs}`).toBe(true)
         if (kind !== 'question' && kind !== 'answer') continue
-        const [from, to] = kind === 'question' ? [round.node, node] : [node, round.node],
-          bodies = facts
-            .filter(fact => fact.kind === 'delivered' && fact.atMs === atMs && fact.node === to && fact.from === from)
-            .map(sentOf)
-            .filter(sent => sent.atMs === atMs - ms)
-            .map(({ body }) => body)
-            .filter(body => (messages[body.kind]!.family === 'answer') === (kind === 'answer'))
+        const [from, to] = kind === 'question' ? [round.node, node] : [node, round.node]
+        const bodies = facts
+          .filter(fact => fact.kind === 'delivered' && fact.atMs === atMs && fact.node === to && fact.from === from)
+          .map(sentOf)
+          .filter(sent => sent.atMs === atMs - ms)
+          .map(({ body }) => body)
+          .filter(body => (messages[body.kind]!.family === 'answer') === (kind === 'answer'))
         // Two of the missions name the request in their messages.
         expect(bodies.filter(body => !('request' in body) || body.request === slowest!.local)).not.toEqual([])
         flights++

@@ -34,16 +34,16 @@ describe('the list of a platform', () => {
 
 describe('who is who', () => {
   const NAMES = [
-      'Ana García López',
-      'Ana Ruiz',
-      'Jürgen Groß',
-      'Li Wei',
-      'Li Wei',
-      "Seán O'Neil",
-      'Bo Ek',
-      'Bo Ek Lund',
-    ],
-    { people } = rosterOf(['Name,Mail', ...NAMES.map((name, at) => `${name},${at}@uni.example`)].join('\n'))
+    'Ana García López',
+    'Ana Ruiz',
+    'Jürgen Groß',
+    'Li Wei',
+    'Li Wei',
+    "Seán O'Neil",
+    'Bo Ek',
+    'Bo Ek Lund',
+  ]
+  const { people } = rosterOf(['Name,Mail', ...NAMES.map((name, at) => `${name},${at}@uni.example`)].join('\n'))
   const matchOf = (name: string, choices: Choices = {}) => matchAll([{ id: 's', name }], people, choices).get('s')
 
   test.each([
@@ -100,9 +100,9 @@ describe('the file for a gradebook', () => {
   })
 
   test('[TERM-19] who joined twice has one row with the better marks; no heading comes twice, or looks like an id', () => {
-    const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example'),
-      key = roster.people[0]?.key ?? '',
-      matches = matchAll(term.rows, roster.people, { zoe: key, jose: key })
+    const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example')
+    const key = roster.people[0]?.key ?? ''
+    const matches = matchAll(term.rows, roster.people, { zoe: key, jose: key })
     expect(
       gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => '=DS (12)', roundsTitle: 'Rounds' }),
     ).toBe("Name,Mail,DS 12,DS 12 #2,Rounds\r\n'=cmd(),a@uni.example,7.5,10,2\r\n")

@@ -55,12 +55,12 @@ const cellsIn = (xml: string): Held[][] =>
  * for dates and formulas switched on. `language`: its Windows language id, which is how the filter names a locale.
  */
 function opened(files: { [name: string]: string }, separator: string, language: number): { [name: string]: Held[][] } {
-  const here = join(folder, String(language)),
-    names = Object.keys(files)
+  const here = join(folder, String(language))
+  const names = Object.keys(files)
   mkdirSync(here)
   for (const [name, text] of Object.entries(files)) writeFileSync(join(here, `${name}.csv`), text)
-  const filter = `CSV:${separator.charCodeAt(0)},34,76,1,,${language},false,true,false,false,false,0,true`,
-    profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile')).href}`
+  const filter = `CSV:${separator.charCodeAt(0)},34,76,1,,${language},false,true,false,false,false,0,true`
+  const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile')).href}`
   execFileSync(
     'soffice',
     [profile, '--headless', `--infilter=${filter}`, '--convert-to', 'fods', ...names.map(name => `${name}.csv`)],
@@ -70,9 +70,9 @@ function opened(files: { [name: string]: string }, separator: string, language: 
 }
 
 describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () => {
-  const mission = scenarios['election']!,
-    round = recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' }),
-    named = [{ report: reportOf(replay(round), mission), about: null }]
+  const mission = scenarios['election']!
+  const round = recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })
+  const named = [{ report: reportOf(replay(round), mission), about: null }]
   const filesFor = (locale: string, words: typeof naming): { [name: string]: string } =>
     Object.fromEntries(
       [

@@ -19,15 +19,15 @@ import { readCsv } from '../../export/csv-reader.ts'
 import { homework, naming, piece, POINTS, reckoned, rounds, sheet, term, work } from './small-term.ts'
 
 describe('the figures of a recording', () => {
-  const mission = scenarios['election']!,
-    played = (...more: Input[]) => play(mission, { seed: 4, level: 'L0', who: 'eager', minutes: 1, more }).recording
-  const recording = played({ kind: 'seat', atMs: 45_000, seat: 0, playedBy: 'bot', reason: 'absent' }),
-    replayed = replay(recording),
-    figures = figuresOf(encodeRecording(recording))
+  const mission = scenarios['election']!
+  const played = (...more: Input[]) => play(mission, { seed: 4, level: 'L0', who: 'eager', minutes: 1, more }).recording
+  const recording = played({ kind: 'seat', atMs: 45_000, seat: 0, playedBy: 'bot', reason: 'absent' })
+  const replayed = replay(recording)
+  const figures = figuresOf(encodeRecording(recording))
 
   test('[TERM-2] are those of its report; a seat that only a bot played has no time and no decisions', () => {
-    const report = reportOf(replayed, mission),
-      { offered = 0, agreed } = report.seats[0]?.quality ?? {}
+    const report = reportOf(replayed, mission)
+    const { offered = 0, agreed } = report.seats[0]?.quality ?? {}
     expect(offered).toBeGreaterThan(0)
     expect(figures?.earned).toBe(report.figures.earned.total)
     expect(figures?.seats.slice(0, 2)).toEqual([
@@ -45,12 +45,12 @@ describe('the figures of a recording', () => {
   })
 
   test('[TERM-4] a round that plays otherwise now is told from its kept facts, without decisions; damage is no figure', () => {
-    const { header } = recording,
-      other = encodeRecording({
-        ...recording,
-        header: { ...header, scenarioVersion: header.scenarioVersion + 1, seed: 5 },
-      }),
-      facts = JSON.stringify(packedAll(replayed.facts))
+    const { header } = recording
+    const other = encodeRecording({
+      ...recording,
+      header: { ...header, scenarioVersion: header.scenarioVersion + 1, seed: 5 },
+    })
+    const facts = JSON.stringify(packedAll(replayed.facts))
     expect([figuresOf(other), figuresOf('nonsense'), figuresOf(other, '[]')]).toEqual([null, null, null])
     expect(figuresOf(other, facts)).toEqual({
       ...figures,
@@ -81,8 +81,8 @@ describe('the table of the term', () => {
   })
 
   test('[TERM-7] what is not worked out yet, or cannot be known, is no absence', () => {
-    const unseated = { round: 3, scenario: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] },
-      [row] = termOf(work, [...rounds, unseated], { ...reckoned, figures: new Map([['r1', null]]) }).rows
+    const unseated = { round: 3, scenario: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
+    const [row] = termOf(work, [...rounds, unseated], { ...reckoned, figures: new Map([['r1', null]]) }).rows
     expect(row?.parts.map(({ is }) => is)).toEqual(['unknown', 'pending', 'unknown'])
     expect(summaryOf(row!, POINTS).rounds).toBeNull()
   })
@@ -96,9 +96,9 @@ describe('the table of the term', () => {
       levelOf({ agreed, offered, earned: 0, madeAtMs: 0 }, USUAL_THRESHOLDS)
     expect([49, 50, 75, 90].map(agreed => level(agreed, 100))).toEqual(MARK_LEVELS)
     expect(level(0, 0)).toBeNull()
-    const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)],
-      levels = (from: typeof USUAL_THRESHOLDS | null) =>
-        withHomeworkLevels({ ...work, pieces }, from).pieces.map(({ mark }) => mark?.level)
+    const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)]
+    const levels = (from: typeof USUAL_THRESHOLDS | null) =>
+      withHomeworkLevels({ ...work, pieces }, from).pieces.map(({ mark }) => mark?.level)
     expect(levels(USUAL_THRESHOLDS)).toEqual(['target', 'minimum', undefined])
     expect(levels(null)).toEqual([undefined, 'minimum', undefined])
   })

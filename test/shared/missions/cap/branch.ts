@@ -17,12 +17,12 @@ export interface Branch {
 }
 
 export function branch(id: NodeId, chosen: Settings['chosen'] = {}): Branch {
-  const peers = ['A', 'B', 'C'].filter(one => one !== id),
-    timings = timingsOf(cap, 'L2', 3, chosen),
-    state = cap.state(id, peers, 0, timings, false, { between: () => 0 }),
-    self: Self = { id, peers, clockMs: 0, inbox: [], requests: [], timings, ...state },
-    sent: Branch['sent'] = [],
-    replies: Reply[] = []
+  const peers = ['A', 'B', 'C'].filter(one => one !== id)
+  const timings = timingsOf(cap, 'L2', 3, chosen)
+  const state = cap.state(id, peers, 0, timings, false, { between: () => 0 })
+  const self: Self = { id, peers, clockMs: 0, inbox: [], requests: [], timings, ...state }
+  const sent: Branch['sent'] = []
+  const replies: Reply[] = []
   let requests = 0
   return {
     self,

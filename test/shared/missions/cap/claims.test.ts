@@ -7,9 +7,9 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 
-const causes = { before: [], because: [] },
-  /** The request that a court's answers are to. */
-  asking = { ...causes, request: 'c0/1', customer: 0, deadlineAtMs: 90_000 }
+const causes = { before: [], because: [] }
+/** The request that a court's answers are to. */
+const asking = { ...causes, request: 'c0/1', customer: 0, deadlineAtMs: 90_000 }
 const post: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 0, depth: 0 }
 
 const before = (claim: string): Court => court(cap as unknown as Scenario, claim, 3)
@@ -73,9 +73,9 @@ describe('fresh-or-marked', () => {
 })
 
 test('[CAP-5] reply-after-parent: a thread may be cut short, and may have no gap', () => {
-  const one = before('reply-after-parent'),
-    second = { ...post, id: '2-2', parent: '1-1', depth: 1 },
-    third = { ...post, id: '1-3', parent: '2-2', depth: 2 }
+  const one = before('reply-after-parent')
+  const second = { ...post, id: '2-2', parent: '1-1', depth: 1 }
+  const third = { ...post, id: '1-3', parent: '2-2', depth: 2 }
   answers(one, 1_000, 'A', { kind: 'thread', posts: [post, second], held: 1 })
   expect(said(one)).toEqual([])
   answers(one, 2_000, 'A', { kind: 'thread', posts: [post, third], held: 0 })

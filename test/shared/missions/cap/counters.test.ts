@@ -8,8 +8,8 @@ import type { Branch } from './branch.ts'
 
 describe('the bank', () => {
   test('[CAP-BANK-1] a loan leaves the lender before it is told, and a second copy of the question borrows nothing', () => {
-    const [a, b] = [branch('A'), branch('B')],
-      request = a.isAsked({ kind: 'withdraw', amount: 25 })
+    const [a, b] = [branch('A'), branch('B')]
+    const request = a.isAsked({ kind: 'withdraw', amount: 25 })
     a.does({ kind: 'borrow', request: request.n, from: 'B' })
     b.does({ kind: 'lend', letter: b.hears(a) })
     b.does({ kind: 'lend', letter: b.hears(a) })
@@ -37,8 +37,8 @@ describe('the bank', () => {
   })
 
   test('[CAP-BANK-4] news is no answer to a question: it may have left before it', () => {
-    const [a, b, c] = [branch('A'), branch('B'), branch('C')],
-      request = a.isAsked({ kind: 'balance' })
+    const [a, b, c] = [branch('A'), branch('B'), branch('C')]
+    const request = a.isAsked({ kind: 'balance' })
     const answers = (peer: Branch): void => {
       peer.does({ kind: 'tell', letter: peer.hears(a) })
       a.does({ kind: 'merge', letter: a.hears(peer) })
@@ -57,9 +57,9 @@ describe('the bank', () => {
   ] as const)(
     '[CAP-BANK-5] with the prices %o, good play in a cut is %s, and the keys say why',
     (chosen, best, said) => {
-      const { self, isAsked, does } = branch('A', chosen),
-        request = isAsked({ kind: 'balance' }),
-        keys = ['say-sure', 'say-so-far', 'refuse'] as const
+      const { self, isAsked, does } = branch('A', chosen)
+      const request = isAsked({ kind: 'balance' })
+      const keys = ['say-sure', 'say-so-far', 'refuse'] as const
       does({ kind: 'ask-all', request: request.n })
       self.clockMs = 15_000
       expect(keys.filter(kind => cap.allows(self, { on: 'request', request }, { kind, request: request.n }))).toEqual([
@@ -81,8 +81,8 @@ describe('the bank', () => {
 })
 
 describe('the chat', () => {
-  const question: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 0, depth: 0 },
-    reply: Post = { ...question, id: '2-2', author: 1, parent: '1-1', depth: 1 }
+  const question: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 0, depth: 0 }
+  const reply: Post = { ...question, id: '2-2', author: 1, parent: '1-1', depth: 1 }
   const posts = (at: Branch, post: Post): void =>
     at.does({ kind: 'post', request: at.isAsked({ kind: 'post', post }).n })
   const panelOf = ({ self }: Branch) => cap.view(self).panels?.[0]

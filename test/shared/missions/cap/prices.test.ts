@@ -7,8 +7,8 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 
-const NIGHTS = draws({ test: 2, soak: 200 }),
-  NIGHT_MS = 300_000
+const NIGHTS = draws({ test: 2, soak: 200 })
+const NIGHT_MS = 300_000
 const mission = cap as unknown as Scenario
 
 /** What a class may choose. The second is the one that the runbook suggests. */
@@ -38,14 +38,14 @@ function earnedBy(way: Pick<RoundPlan, 'rules' | 'chosen'>): number[] {
 }
 
 test('[CAP-PRICES-1] under the same cuts each set of prices has another winner', () => {
-  const earned = Object.entries(WAYS).map(([way, plan]) => ({ way, totals: earnedBy(plan) })),
-    winners = Object.keys(PRICES).map((_, at) => earned.toSorted((a, b) => b.totals[at]! - a.totals[at]!)[0]?.way)
+  const earned = Object.entries(WAYS).map(([way, plan]) => ({ way, totals: earnedBy(plan) }))
+  const winners = Object.keys(PRICES).map((_, at) => earned.toSorted((a, b) => b.totals[at]! - a.totals[at]!)[0]?.way)
   expect(winners).toEqual(['marks', 'pays everybody', 'is sure or refuses'])
 })
 
 test('[CAP-PRICES-2] each answer costs its seat the price that was chosen, and silence costs more than a refusal', () => {
-  const chosen = { refusedCosts: 4, markedCosts: 3, wrongCosts: 7 },
-    watch = watchEarned(mission, startOf({ seed: 1, nodes: 5, chosen }))
+  const chosen = { refusedCosts: 4, markedCosts: 3, wrongCosts: 7 }
+  const watch = watchEarned(mission, startOf({ seed: 1, nodes: 5, chosen }))
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'balance', isSure: true } },
     { kind: 'replied', node: 'B', reply: { kind: 'balance', isSure: false } },

@@ -41,8 +41,8 @@ test('[CAP-SHOWN-1] a lender reads what it lent, and no card has a part that the
 })
 
 test('[CAP-SHOWN-2] while all may answer, the ticket and the end say “wait”; in a cut neither does', () => {
-  const all = [branch('A'), branch('B'), branch('C')] as const,
-    [a, b, c] = all
+  const all = [branch('A'), branch('B'), branch('C')] as const
+  const [a, b, c] = all
   for (const peer of [b, c]) tellsNews(peer, a)
   const request = a.isAsked({ kind: 'balance' })
   const said = (link: ReturnType<Truth['link']>) => {
@@ -79,8 +79,8 @@ test('[CAP-SHOWN-3] “Borrow” goes to the richest peer, unless its news is la
 })
 
 test('[CAP-SHOWN-4] a reply that was held is seen below its post, though a newer thread comes with that', () => {
-  const [a, b] = [branch('A'), branch('B')],
-    first: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 1, depth: 0 }
+  const [a, b] = [branch('A'), branch('B')]
+  const first: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 1, depth: 0 }
   const posts = (at: Branch, post: Post): void =>
     at.does({ kind: 'post', request: at.isAsked({ kind: 'post', post }).n })
   posts(a, { ...first, id: '2-2', parent: '1-1', depth: 1 })
@@ -120,8 +120,8 @@ test('[CAP-SHOWN-5] a customer who left is told before slow answers where that c
 })
 
 test('the wish of a customer is written inside the drawing, however much of the bar the own part takes', () => {
-  const missions = [cap, inSpanish['cap'] as unknown as Scenario<Cap>],
-    [a, ...lenders] = [branch('A'), branch('B'), branch('C')]
+  const missions = [cap, inSpanish['cap'] as unknown as Scenario<Cap>]
+  const [a, ...lenders] = [branch('A'), branch('B'), branch('C')]
   for (let loans = 0; loans < 8; loans++) {
     for (let amount = 10; amount <= 95; amount += 5) {
       const request = a.isAsked({ kind: 'withdraw', amount })

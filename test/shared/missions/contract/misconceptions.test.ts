@@ -43,8 +43,8 @@ const claimsAgainst = ({ claims }: Scenario, told: Told, whole: boolean): string
 
 /** Why a fact is not told in Spanish as it is in English, with the same names and numbers; null when it is. */
 function untranslated(fact: Fact, english: Scenario, spanish: Scenario): string | null {
-  const here = factWords(fact, english),
-    there = enEspanol(fact, spanish)
+  const here = factWords(fact, english)
+  const there = enEspanol(fact, spanish)
   const isSpanish =
     here !== there &&
     englishIn(there) === null &&

@@ -12,9 +12,9 @@ import { start } from '#shared/sim/simulation.ts'
 import { thresholds } from '../../../missions.ts'
 
 /** What must hold on the screen of any mission, those to come included. */
-const NODES = 5,
-  ROUND_MS = 240_000,
-  LOOK_MS = 1_000
+const NODES = 5
+const ROUND_MS = 240_000
+const LOOK_MS = 1_000
 const none = { letter: null, request: null, taken: null, last: null }
 
 /** One node at one moment. `boots` identifies the node and how often it has restarted. */
@@ -121,8 +121,8 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
         isBot: () => false,
       })
       for (const { id, lines } of nodes.filter(({ own }) => !own)) {
-        const { heardAtMs, patienceMs, aliveMs = patienceMs } = view.peers[id]!,
-          before = heard.get(`${boots} ${id}`) ?? null
+        const { heardAtMs, patienceMs, aliveMs = patienceMs } = view.peers[id]!
+        const before = heard.get(`${boots} ${id}`) ?? null
         expect(heardAtMs ?? -1).toBeGreaterThanOrEqual(before ?? -1)
         if (heardAtMs === null) continue
         heard.set(`${boots} ${id}`, heardAtMs)

@@ -30,8 +30,8 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
   })
 
   test('[TIMED-2] claims, which are read beside rounds of every level, say both where they differ', () => {
-    const usual = mission.timings('L2'),
-      slow = mission.timings('L0')
+    const usual = mission.timings('L2')
+    const slow = mission.timings('L0')
     const inS = (ms: number | undefined): string => `${(ms ?? 0) / 1_000} s`
     const differ = Object.keys(usual)
       .filter(name => usual[name] !== slow[name])

@@ -41,8 +41,8 @@ function watched(
 const brokeUntried = (scenario: Scenario): string[] =>
   Object.keys(scenario.misconceptions).flatMap(rules =>
     seedsTo(WRONG_NIGHTS).flatMap(seed => {
-      const found: string[] = [],
-        plan = wrongPlan(scenario, rules, seed)
+      const found: string[] = []
+      const plan = wrongPlan(scenario, rules, seed)
       watched(scenario, plan, (claim, trials) => {
         if (trials.standing(claim, 0).state === 'untried') found.push(`${claim}: ${rules}, seed ${seed}`)
       })
@@ -57,13 +57,20 @@ const needsKeys = ({ id }: Scenario, claim: string, level: 'L0' | 'L2'): boolean
 const keptAsleep = (scenario: Scenario): string[] =>
   (['L0', 'L2'] as const).flatMap(level =>
     seedsTo(NIGHTS).flatMap(seed => {
-      const chaos = (['default', 'monkey', 'none'] as const)[seed % 3] ?? 'none',
-        plan: RoundPlan = { seed, nodes: nodesFor(scenario, seed), durationMs: NIGHT_MS, rules: 'good', chaos, level },
-        trials = watched(playedBy(scenario, 'idle', level), plan),
-        states = Object.keys(scenario.claims).map(claim => ({ claim, ...trials.standing(claim, NIGHT_MS) })),
-        isUnsafe = states.some(
-          ({ claim, state }) => state === 'broken' && scenario.claims[claim]?.severity !== 'liveness',
-        )
+      const chaos = (['default', 'monkey', 'none'] as const)[seed % 3] ?? 'none'
+      const plan: RoundPlan = {
+        seed,
+        nodes: nodesFor(scenario, seed),
+        durationMs: NIGHT_MS,
+        rules: 'good',
+        chaos,
+        level,
+      }
+      const trials = watched(playedBy(scenario, 'idle', level), plan)
+      const states = Object.keys(scenario.claims).map(claim => ({ claim, ...trials.standing(claim, NIGHT_MS) }))
+      const isUnsafe = states.some(
+        ({ claim, state }) => state === 'broken' && scenario.claims[claim]?.severity !== 'liveness',
+      )
       return [
         ...states.flatMap(({ claim, state }) =>
           state === 'kept' && needsKeys(scenario, claim, level) ? [`${claim}: ${level}, seed ${seed}`] : [],
@@ -85,8 +92,8 @@ function neverTried(scenario: Scenario): string[] {
 
 /** What a night leaves behind: its facts, and the digest of its world. */
 function leftBy(scenario: Scenario): { facts: Fact[]; digest: string } {
-  const facts: Fact[] = [],
-    plan: RoundPlan = { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }
+  const facts: Fact[] = []
+  const plan: RoundPlan = { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }
   const { sim } = playRound(scenario, plan, fact => facts.push(fact))
   return { facts, digest: sim.digest() }
 }
@@ -105,8 +112,8 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, scenario)
   test('[TRIALS-3] good play under the own plan is tried in everything that it promises', () =>
     expect(neverTried(scenario), 'invariants that correct bots never both exercised and kept').toEqual([]))
   test('[TRIALS-4] the simulation never looks at trials, and they change no fact', () => {
-    const { facts, digest } = leftBy(scenario),
-      before = JSON.stringify(facts)
+    const { facts, digest } = leftBy(scenario)
+    const before = JSON.stringify(facts)
     const never = (): never => {
       throw new Error('the simulation looked at trials')
     }

@@ -65,8 +65,8 @@ describe('leaderless', () => {
   })
 
   test.each([2, 5, 50])('tells good rules from endless split votes in a round of %i minutes', minutes => {
-    const figure = figures.leaderless,
-      durationMs = minutes * 60_000
+    const figure = figures.leaderless
+    const durationMs = minutes * 60_000
     const met = ['good', 'in-step'].map(rules => {
       const state = figure.init(clusterOf(5))
       playRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact => figure.fold(state, fact))

@@ -14,8 +14,8 @@ const scenario = scenarios['election'] as Scenario
 /** Node A in a hundred rounds of three students, after what `happens`. */
 const nodesAfter = (happens: (sim: Simulation) => void): Self[] =>
   Array.from({ length: 100 }, (_, seed) => {
-    const settings = settingsFor(scenario, seed, 3, 300_000, 'L2', ['student', 'student', 'student']),
-      sim = start({ scenario, faults, sink: () => {} }, seed, settings)
+    const settings = settingsFor(scenario, seed, 3, 300_000, 'L2', ['student', 'student', 'student'])
+    const sim = start({ scenario, faults, sink: () => {} }, seed, settings)
     happens(sim)
     return sim.self(0) as Self
   })

@@ -31,9 +31,9 @@ describe('no-double-charge', () => {
   })
 
   test('[ONCE-2] one key twice is the bank’s doing, and every further booking is one more breach', () => {
-    const one = before('no-double-charge'),
-      same = charge('c1-1'),
-      [first, second, third] = [1, 2, 3].map(count => stores(one, 1_000 * count, Array<Charge>(count).fill(same)))
+    const one = before('no-double-charge')
+    const same = charge('c1-1')
+    const [first, second, third] = [1, 2, 3].map(count => stores(one, 1_000 * count, Array<Charge>(count).fill(same)))
     expect(said(one)).toEqual([
       { witness: [first, second], sentence: 'A booked c1-1 at 1 s and again at 2 s. The key was the same.' },
       { witness: [first, third], sentence: 'A booked c1-1 at 1 s and again at 3 s. The key was the same.' },
@@ -44,18 +44,18 @@ describe('no-double-charge', () => {
     ['first', 0],
     ['second', 1],
   ])('[ONCE-3] two keys are the doing of the till that made one up, if that is booked %s', (_, place) => {
-    const one = before('no-double-charge'),
-      madeUp = charge('c1-1', 'k1C2', 'C'),
-      book = [charge('c1-1')].toSpliced(place, 0, madeUp),
-      witness = [sends(one, 500, madeUp), stores(one, 1_000, book.slice(0, 1)), stores(one, 2_000, book)]
+    const one = before('no-double-charge')
+    const madeUp = charge('c1-1', 'k1C2', 'C')
+    const book = [charge('c1-1')].toSpliced(place, 0, madeUp)
+    const witness = [sends(one, 500, madeUp), stores(one, 1_000, book.slice(0, 1)), stores(one, 2_000, book)]
     expect(said(one)).toEqual([
       { witness, sentence: 'A booked c1-1 at 1 s and again at 2 s. C had sent it with a new key, k1C2.' },
     ])
   })
 
   test('[ONCE-4] a made-up key that is booked twice is the bank’s doing all the same', () => {
-    const one = before('no-double-charge'),
-      madeUp = charge('c1-1', 'k1C1', 'C')
+    const one = before('no-double-charge')
+    const madeUp = charge('c1-1', 'k1C1', 'C')
     sends(one, 500, madeUp)
     const both = stores(one, 1_000, [madeUp, madeUp])
     expect(said(one)).toEqual([{ witness: [both], sentence: expect.stringContaining('The key was the same.') }])
@@ -79,9 +79,9 @@ describe('no-lost-payment', () => {
   })
 
   test('[ONCE-7] names the bank whose word the till passed on', () => {
-    const one = before('no-lost-payment'),
-      word: Message = { kind: 'booked', key: 'c1-1' },
-      witness = [one.says(1_000, 'A', 'B', word), one.answers(4_000, 'B', reply('paid', 'c1-1'))]
+    const one = before('no-lost-payment')
+    const word: Message = { kind: 'booked', key: 'c1-1' }
+    const witness = [one.says(1_000, 'A', 'B', word), one.answers(4_000, 'B', reply('paid', 'c1-1'))]
     expect(said(one)).toEqual([{ witness, sentence: expect.stringMatching(/A had said that it was\.$/) }])
   })
 })
@@ -112,8 +112,8 @@ describe('short-line', () => {
     Array.from({ length: count }, () => one.does(0, 'A', { kind: 'take' }))
 
   test('[ONCE-10] six may wait behind the desk; the seventh breaks it, and the eighth is the same breach', () => {
-    const one = before('short-line'),
-      taken = takes(one, 7)
+    const one = before('short-line')
+    const taken = takes(one, 7)
     expect(said(one)).toEqual([])
     const [seventh] = takes(one, 2)
     expect(said(one).map(({ witness }) => witness)).toEqual([[...taken, seventh]])

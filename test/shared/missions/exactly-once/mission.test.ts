@@ -25,17 +25,17 @@ const ROUND_MS = 300_000
 
 /** A is the bank, B and C are tills; every message takes 2 s. Customers rest for 1 s. */
 function shop({ byHand = false, scenario = mission, beliefs = {}, customers = 1 } = {}) {
-  const facts: Fact[] = [],
-    lone: Scenario = {
-      ...scenario,
-      workload: { ...scenario.workload, customers: () => customers, gapMs: () => [1_000, 1_000] },
-    },
-    settings = settingsFor(lone, 1, 3, ROUND_MS, 'L1', [byHand ? 'student' : 'bot', 'bot', 'bot'], beliefs),
-    sim = start({ scenario: lone, faults, sink: fact => facts.push(fact) }, 1, {
-      ...settings,
-      turn: 0,
-      latency: { shape: 'constant', ms: 2_000 },
-    })
+  const facts: Fact[] = []
+  const lone: Scenario = {
+    ...scenario,
+    workload: { ...scenario.workload, customers: () => customers, gapMs: () => [1_000, 1_000] },
+  }
+  const settings = settingsFor(lone, 1, 3, ROUND_MS, 'L1', [byHand ? 'student' : 'bot', 'bot', 'bot'], beliefs)
+  const sim = start({ scenario: lone, faults, sink: fact => facts.push(fact) }, 1, {
+    ...settings,
+    turn: 0,
+    latency: { shape: 'constant', ms: 2_000 },
+  })
   return {
     sim,
     facts,
@@ -105,11 +105,11 @@ describe('the bank', () => {
       sim.runUntil(21_000)
       return broken()
     }
-    const { repeat } = exactlyOnce.actions,
-      hasty: typeof repeat = {
-        ...repeat,
-        perform: (self, action, out) => repeat.perform(self, action, { ...out, sync() {} }),
-      }
+    const { repeat } = exactlyOnce.actions
+    const hasty: typeof repeat = {
+      ...repeat,
+      perform: (self, action, out) => repeat.perform(self, action, { ...out, sync() {} }),
+    }
     expect(brokenBy(mission)).toEqual([])
     expect(brokenBy({ ...mission, actions: { ...mission.actions, repeat: hasty as never } })).toEqual([
       'no-lost-payment',
@@ -141,8 +141,8 @@ describe('each role', () => {
 
   /** What the bank earns and what a till earns, over some nights in which all play in one way. */
   function earnedBy(way: string): { bank: number; tills: number } {
-    const sum = { bank: 0, tills: 0 },
-      scenario = playedBy(mission, way)
+    const sum = { bank: 0, tills: 0 }
+    const scenario = playedBy(mission, way)
     for (const plan of nights.map(seed => night(seed, way in mission.misconceptions ? way : 'good'))) {
       const earned = watchEarned(scenario, startOf(plan))
       playRound(scenario, plan, earned.take)
@@ -169,8 +169,8 @@ describe('each role', () => {
   test('[ROLES-2] has a card, rules and sliders of its own', () => {
     const { sim } = shop()
     const shown = [0, 1].map(seat => {
-      const self = sim.self(seat),
-        { lesson, rules } = inRole(mission, self.role)
+      const self = sim.self(seat)
+      const { lesson, rules } = inRole(mission, self.role)
       return [
         lesson.ruleCard.title,
         'again' in rules,
@@ -217,12 +217,12 @@ function headlinesOf(rules: string): string[] {
   const known = headlines.get(rules)
   if (known !== undefined) return known
   const { inputs, settings } = playRound(
-      mission,
-      { seed: 1, nodes: 5, durationMs: ROUND_MS, rules, chaos: 'default' },
-      () => {},
-    ),
-    sim = start({ scenario: mission, faults, sink: () => {} }, 1, settings),
-    found = new Set<string>()
+    mission,
+    { seed: 1, nodes: 5, durationMs: ROUND_MS, rules, chaos: 'default' },
+    () => {},
+  )
+  const sim = start({ scenario: mission, faults, sink: () => {} }, 1, settings)
+  const found = new Set<string>()
   for (let atMs = 0; atMs < ROUND_MS; atMs += 3_000) {
     while (inputs[0]!.atMs <= atMs) sim.submit(inputs.shift()!)
     sim.runUntil(atMs)
@@ -238,12 +238,10 @@ test('[TILL-3] the keys go to the customer whose time has come, unless the stude
   const { sim, fault } = shop({ customers: 3 })
   fault(0, 'one-way', unheard, 60_000)
   sim.runUntil(2_000)
-  const self = structuredClone(
-      [1, 2].map(seat => sim.self(seat)).find(({ requests }) => requests.length === 2),
-    ) as Self,
-    hot = (takenRequest?: number) =>
-      deskOf(mission, self, 'L2', { letter: null, request: 1, taken: null, takenRequest, last: null }, null).picked
-        .request
+  const self = structuredClone([1, 2].map(seat => sim.self(seat)).find(({ requests }) => requests.length === 2)) as Self
+  const hot = (takenRequest?: number) =>
+    deskOf(mission, self, 'L2', { letter: null, request: 1, taken: null, takenRequest, last: null }, null).picked
+      .request
   expect(hot()).toBe(1)
   self.memory.tries[2]!.booked = 'c2-1'
   expect([hot(), hot(1)]).toEqual([2, 1])

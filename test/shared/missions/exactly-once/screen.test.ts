@@ -17,15 +17,15 @@ const CANVAS = { width: 700, height: 260, isCompact: false }
 /** A is the bank. A student's till charges for the one customer at 1 s and hears “booked” at 8 s. */
 function till() {
   const scenario: Scenario = {
-      ...mission,
-      workload: { ...mission.workload, customers: () => 1, gapMs: () => [1_000, 1_000], seats: () => ['B'] },
-    },
-    settings = settingsFor(scenario, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot']),
-    sim = start({ scenario, faults, sink: () => {} }, 1, {
-      ...settings,
-      turn: 0,
-      latency: { shape: 'constant', ms: 2_000 },
-    })
+    ...mission,
+    workload: { ...mission.workload, customers: () => 1, gapMs: () => [1_000, 1_000], seats: () => ['B'] },
+  }
+  const settings = settingsFor(scenario, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot'])
+  const sim = start({ scenario, faults, sink: () => {} }, 1, {
+    ...settings,
+    turn: 0,
+    latency: { shape: 'constant', ms: 2_000 },
+  })
   return {
     sim,
     press(atMs: number, kind: string) {
@@ -83,9 +83,9 @@ test.each([
   [2, 'old', '4 places are free, but this key waits already. Both answers are right.', ['take', 'busy']],
   [6, 'old', 'No place is free.', ['busy']],
 ])('[ONCE-SCREEN-5] with %i waiting, the bank is told of a key that is %s what it may do', (count, key, why, sound) => {
-  const self = structuredClone(till().sim.self(0)) as Self,
-    charge = { key: 'old', till: 'B', customer: 1, amount: 4, purchase: 'c1-1' },
-    letter = { n: 1, from: 'B', atMs: 0, handled: false, message: { kind: 'charge', ...charge, key } } as const
+  const self = structuredClone(till().sim.self(0)) as Self
+  const charge = { key: 'old', till: 'B', customer: 1, amount: 4, purchase: 'c1-1' }
+  const letter = { n: 1, from: 'B', atMs: 0, handled: false, message: { kind: 'charge', ...charge, key } } as const
   self.memory.line = Array.from({ length: count + 1 }, () => charge)
   self.inbox = [letter]
   expect(exactlyOnce.tellLetter(self, letter).why).toBe(why)

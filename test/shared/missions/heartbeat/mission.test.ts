@@ -44,8 +44,8 @@ test('in a calm cluster nobody is suspected, and the timeouts come down to the p
 
 test('the keys aim at whom the silence is longest for, or whom the student picked, and say so', () => {
   const { self } = calm(60_000)
-  const made = structuredClone(self),
-    known = made.memory.of['C']
+  const made = structuredClone(self)
+  const known = made.memory.of['C']
   if (known?.heardAtMs === null || known === undefined) throw new Error('C was not heard')
   known.heardAtMs -= 40_000
   const labels = (target: string | null): (string | null)[] =>

@@ -34,8 +34,8 @@ describe('whole-means-whole', () => {
   })
   /** A has the picture and the text, hears some more, and answers. */
   function after(said: string, ...more: [NodeId, Message][]): Court {
-    const one = court(mission, 'whole-means-whole'),
-      reply = { kind: said, page: 41 }
+    const one = court(mission, 'whole-means-whole')
+    const reply = { kind: said, page: 41 }
     asks(one)
     for (const part of ['picture', 'text'] as const) one.hears(5_000, 'A', 'B', letter(part))
     for (const [node, body] of more) one.hears(6_000, node, 'C', body)

@@ -31,11 +31,11 @@ const selfOf = (id: NodeId, clockMs: number, nodes = 5): Self => ({
 
 /** Node A by itself, driven by hand. A customer has just asked it for page 40: B, C and D are asked first. */
 function nodeAt(clockMs: number) {
-  const self = selfOf('A', clockMs),
-    said: string[] = [],
-    replies: Reply[] = [],
-    operation = { kind: 'page', page: 40, hedgeMs: 12_000, giveUpMs: 45_000 } as const,
-    request = { n: 1, operation, atMs: clockMs, deadlineAtMs: clockMs + 60_000 }
+  const self = selfOf('A', clockMs)
+  const said: string[] = []
+  const replies: Reply[] = []
+  const operation = { kind: 'page', page: 40, hedgeMs: 12_000, giveUpMs: 45_000 } as const
+  const request = { n: 1, operation, atMs: clockMs, deadlineAtMs: clockMs + 60_000 }
   self.requests.push(request)
   const out = {
     send: (to: NodeId, { kind, part }: Message) => said.push(`${kind} ${part} ${to}`),
@@ -46,15 +46,15 @@ function nodeAt(clockMs: number) {
     replies,
     /** What is sent by it, or why it is refused. */
     does(action: Action): string[] | string {
-      const spec = mission.actions[action.kind] as ActionSpec<Shape, Action>,
-        refusal = spec.refusal?.(self, action) ?? null
+      const spec = mission.actions[action.kind] as ActionSpec<Shape, Action>
+      const refusal = spec.refusal?.(self, action) ?? null
       if (refusal !== null) return refusal.code
       spec.perform(self, action, out)
       return said.splice(0)
     },
     hears(from: NodeId, kind: Message['kind'], part: Message['part']): number {
-      const message = { kind, request: 1, page: 40, part },
-        n = self.inbox.length + 1
+      const message = { kind, request: 1, page: 40, part }
+      const n = self.inbox.length + 1
       self.inbox.push({ n, from, message, atMs: self.clockMs, handled: false })
       arrive(self, from, message)
       return n
@@ -120,8 +120,8 @@ describe('a page', () => {
   })
 
   test('leaves the keys to other customers until a part is late', () => {
-    const { self, does } = nodeAt(0),
-      isEarlyAt = (clockMs: number) => mission.tellRequest({ ...self, clockMs }, self.requests[0]!).early
+    const { self, does } = nodeAt(0)
+    const isEarlyAt = (clockMs: number) => mission.tellRequest({ ...self, clockMs }, self.requests[0]!).early
     expect(isEarlyAt(0)).toBe(false)
     does({ kind: 'ask', request: 1 })
     expect([11_999, 12_000].map(isEarlyAt)).toEqual([true, false])
@@ -179,8 +179,8 @@ describe('the screen', () => {
   })
 
   test('tells a page that was just answered from the same page for the next customer', () => {
-    const { self, does } = nodeAt(0),
-      holdOf = (): string => mission.tellRequest(self, self.requests[0]!).hold
+    const { self, does } = nodeAt(0)
+    const holdOf = (): string => mission.tellRequest(self, self.requests[0]!).hold
     expect(holdOf()).toBe('Nobody was asked yet.')
     does({ kind: 'degrade', request: 1 })
     self.requests[0] = { ...self.requests[0]!, n: 2 }
@@ -188,10 +188,10 @@ describe('the screen', () => {
   })
 
   test('in hindsight says where a right answer fell behind par', () => {
-    const { self, does, hears } = nodeAt(0),
-      truth = { nodes: [], link: () => 'open' as const },
-      toldAt = (clockMs: number) =>
-        mission.hindsight?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, truth)?.was
+    const { self, does, hears } = nodeAt(0)
+    const truth = { nodes: [], link: () => 'open' as const }
+    const toldAt = (clockMs: number) =>
+      mission.hindsight?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, truth)?.was
     does({ kind: 'ask', request: 1 })
     self.clockMs = 9_000
     for (const part of PARTS) hears(holdersOf(self, 40, part)[0], 'part', part)

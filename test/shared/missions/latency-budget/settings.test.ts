@@ -39,9 +39,9 @@ const planOf = (minutes: number): RoundPlan => ({
 
 /** Five students at L3, in a round in which nothing breaks. */
 function cluster() {
-  const settings = settingsFor(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student')),
-    watch = watchFigures(mission, { seed: 1, settings }),
-    sim = start({ scenario: mission, faults, sink: fact => watch.take(fact) }, 1, settings)
+  const settings = settingsFor(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student'))
+  const watch = watchFigures(mission, { seed: 1, settings })
+  const sim = start({ scenario: mission, faults, sink: fact => watch.take(fact) }, 1, settings)
   return {
     sim,
     p99Ms: () => watch.at(sim.world.nowMs).values['p99'],
@@ -58,15 +58,15 @@ describe('settings', () => {
   test('the runbook tells what they come to as the simulator has it, and only the well set meet the budget', () => {
     const plan = planOf(30)
     const measured = TRADE.map(([hedge, places]) => {
-      const set = { ...wellSet('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) },
-        tuned: Scenario = { ...mission, timings: level => ({ ...mission.timings(level), ...set }) },
-        [figures, earned] = [watchFigures(tuned, startOf(plan)), watchEarned(tuned, startOf(plan))]
+      const set = { ...wellSet('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) }
+      const tuned: Scenario = { ...mission, timings: level => ({ ...mission.timings(level), ...set }) }
+      const [figures, earned] = [watchFigures(tuned, startOf(plan)), watchEarned(tuned, startOf(plan))]
       playRound(tuned, plan, fact => {
         figures.take(fact)
         earned.take(fact)
       })
-      const { p99, asks } = figures.at(plan.durationMs).values,
-        { total } = earned.result(plan.durationMs)
+      const { p99, asks } = figures.at(plan.durationMs).values
+      const { total } = earned.result(plan.durationMs)
       expect(Number(p99) <= BUDGET_MS).toBe(
         set.hedgeMs === wellSet('L3').hedgeMs && set.places === wellSet('L3').places,
       )
@@ -76,8 +76,8 @@ describe('settings', () => {
   })
 
   test('par is played well set: a cluster that touches nothing ends far below it', () => {
-    const replayed = replay(recordRound(mission, planOf(10))),
-      earned = watchEarned(mission, replayed.recording.header)
+    const replayed = replay(recordRound(mission, planOf(10)))
+    const earned = watchEarned(mission, replayed.recording.header)
     for (const fact of replayed.facts) earned.take(fact)
     expect(earned.result(replayed.endMs).total).toBeLessThan(0.85 * parRounds(originOf(mission, replayed, 0))(1).total)
   })
@@ -107,8 +107,8 @@ describe('what is judged', () => {
 
   test('below L3 good play misses no objective, and a round that ends in a fault keeps its last recovery', () => {
     for (const seed of seedsTo(3)) {
-      const plan: RoundPlan = { ...planOf(13), seed, level: 'L2' },
-        watch = watchFigures(mission, startOf(plan))
+      const plan: RoundPlan = { ...planOf(13), seed, level: 'L2' }
+      const watch = watchFigures(mission, startOf(plan))
       playRound(mission, plan, fact => watch.take(fact))
       const { values } = watch.at(plan.durationMs)
       expect(Object.keys(values).filter(id => meets(mission.figures[id]!, values[id]!) === false)).toEqual([])
@@ -118,8 +118,8 @@ describe('what is judged', () => {
 
   test('the headline tells what a slider has gained, and only if one was moved', () => {
     const headlineAfter = (more: Input[]): string => {
-      const { recording } = play(mission, { seed: 1, level: 'L3', who: 'idle', minutes: 4, more }),
-        error = runThrough(revealSteps(mission, recording, 0)).worst?.error
+      const { recording } = play(mission, { seed: 1, level: 'L3', who: 'idle', minutes: 4, more })
+      const error = runThrough(revealSteps(mission, recording, 0)).worst?.error
       return error?.kind === 'mission' ? error.headline.join(' ') : ''
     }
     expect(headlineAfter([])).toMatch(/^You waited \d+ s for /)
@@ -133,10 +133,10 @@ describe('the histogram', () => {
   test('has a square for each page, up to a limit, and counts as misses just those beyond the budget', () => {
     const { after } = cluster()
     expect(after(0)).toEqual({ now: null, before: null, tried: [] })
-    const tail = after(30 * MINUTE_MS),
-      { pages, columns, missed, missedBy } = tail.now!,
-      { marks } = mission.chart!.draw(tail, CANVASES[0]),
-      squares = marks.filter(mark => mark.kind === 'box')
+    const tail = after(30 * MINUTE_MS)
+    const { pages, columns, missed, missedBy } = tail.now!
+    const { marks } = mission.chart!.draw(tail, CANVASES[0])
+    const squares = marks.filter(mark => mark.kind === 'box')
     expect([pages, squares.length, columns.reduce((sum, count) => sum + count)]).toEqual(Array(3).fill(PAGES_MAX))
     expect(squares.filter(({ tone }) => tone === 'told')).toHaveLength(missed)
     // The union bound: a page misses only where a part does.
@@ -145,8 +145,8 @@ describe('the histogram', () => {
   })
 
   test('begins anew with a setting, and keeps the last one that lasted to compare with', () => {
-    const { after, sets } = cluster(),
-      untuned = after(10 * MINUTE_MS).now
+    const { after, sets } = cluster()
+    const untuned = after(10 * MINUTE_MS).now
     sets(0, { kind: 'set-hedge', hedgeMs: 20_000 })
     after(20_000)
     sets(1, { kind: 'set-hedge', hedgeMs: 9_000 })
@@ -157,12 +157,12 @@ describe('the histogram', () => {
   })
 
   test('settings that were left stand in a table with their p99, but not those that were only passed', () => {
-    const { after, sets } = cluster(),
-      rowsOf = (tail: Tail) => {
-        const panel = mission.chart!.tried(tail)
-        return panel.kind === 'table' ? panel.rows.map(({ cells }) => cells.join(' ')) : null
-      },
-      first = after(8 * MINUTE_MS)
+    const { after, sets } = cluster()
+    const rowsOf = (tail: Tail) => {
+      const panel = mission.chart!.tried(tail)
+      return panel.kind === 'table' ? panel.rows.map(({ cells }) => cells.join(' ')) : null
+    }
+    const first = after(8 * MINUTE_MS)
     expect(rowsOf(first)).toEqual([])
     sets(0, { kind: 'set-give-up', giveUpMs: 30_000 })
     after(5_000)
@@ -181,11 +181,11 @@ describe('the histogram', () => {
   })
 
   test('fits both canvases in both languages, whatever is set', () => {
-    const { after, sets } = cluster(),
-      tails = [50_000, 10_000, 28_000, 55_000].flatMap(giveUpMs => {
-        sets(0, { kind: 'set-give-up', giveUpMs })
-        return [0, 20_000, MINUTE_MS, (giveUpMs === 10_000 ? 18 : 4) * MINUTE_MS].map(after)
-      })
+    const { after, sets } = cluster()
+    const tails = [50_000, 10_000, 28_000, 55_000].flatMap(giveUpMs => {
+      sets(0, { kind: 'set-give-up', giveUpMs })
+      return [0, 20_000, MINUTE_MS, (giveUpMs === 10_000 ? 18 : 4) * MINUTE_MS].map(after)
+    })
     for (const { chart } of [mission, inSpanish['latency-budget']!])
       for (const canvas of CANVASES)
         expect(tails.flatMap(tail => misfitsIn(chart!.draw(tail, canvas).marks, canvas))).toEqual([])

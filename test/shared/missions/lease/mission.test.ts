@@ -24,30 +24,30 @@ const IDS = nodeIds(4)
 
 /** A is the lock, C the file, B and D work. Every message takes 1 s, and no clock shows what another does. */
 function office(students: readonly string[]) {
-  const facts: Fact[] = [],
-    scenario: Scenario = {
-      ...mission,
-      workload: { ...mission.workload, customers: () => 6, gapMs: () => [1_000, 1_000], firstByMs: () => null },
-    },
-    playedBy = IDS.map(id => (students.includes(id) ? ('student' as const) : ('bot' as const))),
-    settings = {
-      ...settingsFor(scenario, 1, 4, 300_000, 'L2', playedBy),
-      turn: 0,
-      latency: { shape: 'constant', ms: 1_000 } as const,
-      clockOffsetsMs: [5_000, -5_000, 0, 2_000],
-    },
-    earned = watchEarned(scenario, { seed: 1, settings }),
-    sink = (fact: Fact): void => {
-      facts.push(fact)
-      earned.take(fact)
-    },
-    sim = start({ scenario, faults, sink }, 1, settings),
-    self = (id: string) => sim.self(IDS.indexOf(id)) as Self,
-    wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms),
-    keys = (id: string) => {
-      const { dock, cards } = deskOf(scenario, self(id), 'L2', none, null)
-      return [...cards.flatMap(({ state, choices }) => (state === 'hot' ? choices : [])), ...dock]
-    }
+  const facts: Fact[] = []
+  const scenario: Scenario = {
+    ...mission,
+    workload: { ...mission.workload, customers: () => 6, gapMs: () => [1_000, 1_000], firstByMs: () => null },
+  }
+  const playedBy = IDS.map(id => (students.includes(id) ? ('student' as const) : ('bot' as const)))
+  const settings = {
+    ...settingsFor(scenario, 1, 4, 300_000, 'L2', playedBy),
+    turn: 0,
+    latency: { shape: 'constant', ms: 1_000 } as const,
+    clockOffsetsMs: [5_000, -5_000, 0, 2_000],
+  }
+  const earned = watchEarned(scenario, { seed: 1, settings })
+  const sink = (fact: Fact): void => {
+    facts.push(fact)
+    earned.take(fact)
+  }
+  const sim = start({ scenario, faults, sink }, 1, settings)
+  const self = (id: string) => sim.self(IDS.indexOf(id)) as Self
+  const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
+  const keys = (id: string) => {
+    const { dock, cards } = deskOf(scenario, self(id), 'L2', none, null)
+    return [...cards.flatMap(({ state, choices }) => (state === 'hot' ? choices : [])), ...dock]
+  }
   function until(holds: () => boolean): void {
     for (let step = 0; !holds(); step++) {
       if (step > 400) throw new Error(`never: ${holds.toString()}`)
@@ -63,8 +63,8 @@ function office(students: readonly string[]) {
     press(id: string, kind: string): void {
       const find = () => keys(id).find(({ action }) => action.kind === kind)
       until(() => find() !== undefined)
-      const seat = IDS.indexOf(id),
-        read = actionOf({ scenario, sim }, seat, find()!.action as never)
+      const seat = IDS.indexOf(id)
+      const read = actionOf({ scenario, sim }, seat, find()!.action as never)
       if (read.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: read.action })
     },
     fault: (type: string, params: Json, durationMs: number) =>
@@ -198,9 +198,9 @@ describe('the lock', () => {
   })
 
   test('[LEASE-6] a worker counts from its ask, so it stops before the lock does, whose clock is 10 s ahead', () => {
-    const at = withSleeper(),
-      { fromMs, leaseMs } = at.self('A').disk.grant!,
-      [lock, worker] = [at.self('A'), at.self('B')]
+    const at = withSleeper()
+    const { fromMs, leaseMs } = at.self('A').disk.grant!
+    const [lock, worker] = [at.self('A'), at.self('B')]
     expect(fromMs + leaseMs - lock.clockMs - (worker.memory.held!.endsMs - worker.clockMs)).toBe(1_000)
   })
 
@@ -249,12 +249,12 @@ describe('the lock', () => {
     const at = office(['A', 'B', 'D'])
     at.press('B', 'ask')
     at.press('A', 'grant')
-    const lock = at.self('A'),
-      ask = lock.disk.grant!.ask + byMs,
-      isAllowed = (from: string): boolean => {
-        const letter = { n: 9, from, message: { kind: 'ask', ask, askedMs: ask }, atMs: lock.clockMs, handled: false }
-        return mission.allows({ ...lock, inbox: [letter] }, { on: 'message', letter }, { kind: 'grant', letter: 9 })
-      }
+    const lock = at.self('A')
+    const ask = lock.disk.grant!.ask + byMs
+    const isAllowed = (from: string): boolean => {
+      const letter = { n: 9, from, message: { kind: 'ask', ask, askedMs: ask }, atMs: lock.clockMs, handled: false }
+      return mission.allows({ ...lock, inbox: [letter] }, { on: 'message', letter }, { kind: 'grant', letter: 9 })
+    }
     expect([isAllowed('B'), isAllowed('D')]).toEqual([may, false])
   })
 
@@ -289,8 +289,8 @@ test('[LEASE-10] as the turn goes round each seat has the lock and the file once
 
 test('[LEASE-11] the plan puts a lone student to sleep at work, and brings the file a write that is too old', () => {
   for (const seed of seedsTo(draws({ test: 3, soak: 100 }))) {
-    const seat = (turnIn({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5,
-      seen = new Set<string>()
+    const seat = (turnIn({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5
+    const seen = new Set<string>()
     sit(mission, {
       seed,
       seats: [seat],

@@ -5,12 +5,12 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { playAllByHand, playByHand } from './by-hand.ts'
 import { draws } from '../../../draws.ts'
 
-const mission = scenarios['logical-clocks'] as Scenario,
-  ROUNDS = draws({ test: 40, soak: 10_000 })
+const mission = scenarios['logical-clocks'] as Scenario
+const ROUNDS = draws({ test: 40, soak: 10_000 })
 
 test(`[HAND-1] in ${ROUNDS} rounds of stamps typed by hand each right one is the true one and blames nobody, and each wrong one is named as soon as a pair shows it, by that pair`, () => {
-  const { rounds, right, typed, slips } = playAllByHand(1, ROUNDS),
-    all = Object.values(slips)
+  const { rounds, right, typed, slips } = playAllByHand(1, ROUNDS)
+  const all = Object.values(slips)
   expect([rounds, right + all.reduce((sum, one) => sum + one.typed, 0)]).toEqual([ROUNDS, ROUNDS])
   expect(typed).toBeGreaterThan(5 * ROUNDS)
   expect(all.reduce((sum, one) => sum + one.atOnce, 0)).toBeGreaterThan(ROUNDS / 10)

@@ -89,12 +89,12 @@ function nextMove(
  * they are found out.
  */
 export function playByHand(seed: Seed, scenario = scenarios['logical-clocks'] as Scenario): ByHand {
-  const chance = chanceOf(seed, 'by hand'),
-    nodes = chance(3, 6),
-    seat = chance(0, nodes - 1),
-    hasty = chance(0, 4) === 0
-  const wanted = seed % 3 === 0 ? null : (SLIPS[chance(0, SLIPS.length - 1)] ?? null),
-    slipAt = chance(1, 10)
+  const chance = chanceOf(seed, 'by hand')
+  const nodes = chance(3, 6)
+  const seat = chance(0, nodes - 1)
+  const hasty = chance(0, 4) === 0
+  const wanted = seed % 3 === 0 ? null : (SLIPS[chance(0, SLIPS.length - 1)] ?? null)
+  const slipAt = chance(1, 10)
   const settings = settingsFor(
     scenario,
     seed,
@@ -105,9 +105,9 @@ export function playByHand(seed: Seed, scenario = scenarios['logical-clocks'] as
   )
   // Who is slow does later what was clicked. Nobody types the next stamp before the last one is written, or known to be
   // lost.
-  let pending: 'slip' | 'right' | null = null,
-    slip: string | null = null,
-    typed = 0
+  let pending: 'slip' | 'right' | null = null
+  let slip: string | null = null
+  let typed = 0
   const leaders = watchLeaders(scenario)
   const sink = (fact: Fact): void => {
     leaders.take(fact)
@@ -150,12 +150,12 @@ export function playByHand(seed: Seed, scenario = scenarios['logical-clocks'] as
     pending = 'right'
     if (action.kind === 'stamp' || action.kind === 'apply') {
       const job: Job = {
-          own:
-            observer.history.all[observer.history.lastOf(self.id)]?.stamp ?? Array.from({ length: nodes + 1 }, () => 0),
-          told,
-          seat,
-        },
-        good = right(job)
+        own:
+          observer.history.all[observer.history.lastOf(self.id)]?.stamp ?? Array.from({ length: nodes + 1 }, () => 0),
+        told,
+        seat,
+      }
+      const good = right(job)
       action['stamp'] =
         wanted !== null && slip === null && typed + 1 >= slipAt ? (slips[wanted]?.(job, chance) ?? good) : good
       if (String(action['stamp']) !== String(good)) {
@@ -206,8 +206,8 @@ export function playAllByHand(from: Seed, to: Seed): Tally {
     tally.rounds++
     tally.events += events
     tally.typed += typed
-    const of = slip === null ? undefined : tally.slips[slip],
-      when = Object.values(first)
+    const of = slip === null ? undefined : tally.slips[slip]
+    const when = Object.values(first)
     if (of === undefined) {
       tally.right++
       continue

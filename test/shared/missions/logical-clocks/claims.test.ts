@@ -26,8 +26,8 @@ const applies = (one: Court, atMs: number, node: string, what: string, stamp: St
 describe('clock-condition', () => {
   test('breaks when an applied operation gets no higher clock than its maker gave it, and names both', () => {
     const one = court('clock-condition')
-    const made = stamps(one, 1_000, 'A', 1, [5, 1, 0, 0]),
-      late = applies(one, 4_000, 'B', 'A1', [5, 1, 1, 0])
+    const made = stamps(one, 1_000, 'A', 1, [5, 1, 0, 0])
+    const late = applies(one, 4_000, 'B', 'A1', [5, 1, 1, 0])
     expect(one.verdicts).toMatchObject([
       {
         witness: [made, late],
@@ -38,8 +38,8 @@ describe('clock-condition', () => {
 
   test("breaks when a node's own clock stands still", () => {
     const one = court('clock-condition')
-    const first = stamps(one, 1_000, 'A', 1, [1, 1, 0, 0]),
-      second = stamps(one, 2_000, 'A', 2, [1, 2, 0, 0])
+    const first = stamps(one, 1_000, 'A', 1, [1, 1, 0, 0])
+    const second = stamps(one, 2_000, 'A', 2, [1, 2, 0, 0])
     expect(one.verdicts).toMatchObject([{ witness: [first, second] }])
   })
 
@@ -57,8 +57,8 @@ describe('clock-condition', () => {
 describe('vector-exactness', () => {
   test('breaks when the maximum of the other entries is forgotten', () => {
     const one = court('vector-exactness')
-    const made = stamps(one, 1_000, 'A', 1, [1, 1, 0, 0]),
-      late = applies(one, 4_000, 'B', 'A1', [2, 0, 1, 0])
+    const made = stamps(one, 1_000, 'A', 1, [1, 1, 0, 0])
+    const late = applies(one, 4_000, 'B', 'A1', [2, 0, 1, 0])
     expect(one.verdicts).toMatchObject([
       {
         witness: [made, late],
@@ -91,8 +91,8 @@ describe('causal-delivery', () => {
     const one = court('causal-delivery')
     const cause = stamps(one, 1_000, 'A', 1, [1, 1, 0, 0])
     const known = applies(one, 3_000, 'B', 'A1', [2, 1, 1, 0])
-    const made = stamps(one, 4_000, 'B', 1, [3, 1, 2, 0]),
-      early = applies(one, 6_000, 'C', 'B1', [4, 1, 2, 1])
+    const made = stamps(one, 4_000, 'B', 1, [3, 1, 2, 0])
+    const early = applies(one, 6_000, 'C', 'B1', [4, 1, 2, 1])
     expect([cause, known]).toEqual([0, 1])
     expect(one.verdicts).toMatchObject([
       {
@@ -116,13 +116,13 @@ describe('causal-delivery', () => {
 describe('same-outcome', () => {
   const stores = (one: Court, atMs: number, node: string, log: object[]): FactNo =>
     one.lay(atMs, { kind: 'stored', node, disk: { stamp: [9, 0, 0, 0], log, outbox: [] }, before: [], because: [] })
-  const create = entry('A1', [1, 1, 0, 0]),
-    cancel = entry('B1', [2, 0, 1, 0], { verb: 'cancel' })
+  const create = entry('A1', [1, 1, 0, 0])
+  const cancel = entry('B1', [2, 0, 1, 0], { verb: 'cancel' })
 
   test('breaks when two books with the same operations say different things of an order', () => {
     const one = court('same-outcome')
-    const first = stores(one, 1_000, 'A', [create, cancel]),
-      second = stores(one, 2_000, 'B', [cancel, create])
+    const first = stores(one, 1_000, 'A', [create, cancel])
+    const second = stores(one, 2_000, 'B', [cancel, create])
     expect(one.verdicts).toMatchObject([{ witness: [first, second] }])
     expect(one.verdicts[0]?.sentence).toMatch(
       /^A at 1 s and B at 2 s had the same updates \(A1 and B1\), but the states .*cancelled.* and .*open.*\.$/,
@@ -130,8 +130,8 @@ describe('same-outcome', () => {
   })
 
   test("holds where another operation is there, and where order makes no difference to any order's state", () => {
-    const one = court('same-outcome'),
-      other = entry('B2', [3, 0, 2, 0], { order: 2 })
+    const one = court('same-outcome')
+    const other = entry('B2', [3, 0, 2, 0], { order: 2 })
     stores(one, 1_000, 'A', [create])
     stores(one, 2_000, 'B', [create, cancel])
     stores(one, 3_000, 'A', [create, other])
@@ -148,8 +148,8 @@ describe('right-answer', () => {
     relation: Relation,
   ): { one: Court; facts: { [name: string]: FactNo }; said: FactNo } {
     const one = court('right-answer')
-    const A1 = stamps(one, 1_000, 'A', 1, [1, 1, 0, 0]),
-      applied = applies(one, 3_000, 'B', 'A1', [2, 1, 1, 0])
+    const A1 = stamps(one, 1_000, 'A', 1, [1, 1, 0, 0])
+    const applied = applies(one, 3_000, 'B', 'A1', [2, 1, 1, 0])
     const facts = {
       A1,
       applied,
@@ -179,10 +179,10 @@ describe('right-answer', () => {
   test('shows the shortest way of several, and of each node only where word came in and went out', () => {
     const one = court('right-answer')
     const made = stamps(one, 1_000, 'A', 1, [1, 1, 0, 0])
-    const over = applies(one, 2_000, 'B', 'A1', [2, 1, 1, 0]),
-      further = stamps(one, 3_000, 'B', 1, [3, 1, 2, 0])
-    const detour = applies(one, 4_000, 'C', 'B1', [4, 1, 2, 1]),
-      direct = applies(one, 5_000, 'C', 'A1', [5, 1, 2, 2])
+    const over = applies(one, 2_000, 'B', 'A1', [2, 1, 1, 0])
+    const further = stamps(one, 3_000, 'B', 1, [3, 1, 2, 0])
+    const detour = applies(one, 4_000, 'C', 'B1', [4, 1, 2, 1])
+    const direct = applies(one, 5_000, 'C', 'A1', [5, 1, 2, 2])
     stamps(one, 6_000, 'C', 1, [6, 1, 2, 3])
     const last = stamps(one, 7_000, 'C', 2, [7, 1, 2, 4])
     expect([over, further, detour]).toEqual([1, 2, 3])

@@ -3,8 +3,8 @@ import { compare, entry, filled, got, names, node, offers, op, perform, place, r
 import type { Done } from './laid.ts'
 
 /** The verbs of the mission: what each does, what physics refuses, and what is only a slip. */
-const B1 = entry('B1', [4, 0, 4, 0]),
-  C1 = entry('C1', [7, 0, 4, 3], { rests: [0, 1, 0] })
+const B1 = entry('B1', [4, 0, 4, 0])
+const C1 = entry('C1', [7, 0, 4, 3], { rests: [0, 1, 0] })
 
 describe('the next stamp', () => {
   test('counts one event: the clock and the own entry, nothing else', () => {
@@ -13,8 +13,8 @@ describe('the next stamp', () => {
   })
 
   test('takes the maximum of each number first, of what it was told and what it has', () => {
-    const higher = op(1, 'B', entry('B1', [9, 1, 5, 2])),
-      lower = op(1, 'B', entry('B1', [2, 1, 1, 0]))
+    const higher = op(1, 'B', entry('B1', [9, 1, 5, 2]))
+    const lower = op(1, 'B', entry('B1', [2, 1, 1, 0]))
     expect(filled(node({ stamp: [6, 3, 2, 4] }), 'apply', higher)).toEqual({ stamp: [10, 4, 5, 4] })
     expect(filled(node({ stamp: [6, 3, 2, 4] }), 'apply', lower)).toEqual({ stamp: [7, 4, 2, 4] })
   })
@@ -57,8 +57,8 @@ describe('stamp', () => {
   })
 
   test('does not put off the repetition of what has waited longer, and begins the wait of what waits alone', () => {
-    const alone = filing(),
-      behind = filing()
+    const alone = filing()
+    const behind = filing()
     behind.disk.outbox = [{ name: 'A1', acks: ['B'] }]
     perform(alone, { kind: 'stamp', request: 3, stamp: typed })
     perform(behind, { kind: 'stamp', request: 3, stamp: typed })
@@ -144,8 +144,8 @@ describe('apply', () => {
 
 describe('acknowledgements', () => {
   test('say only what is true: a node that lacks the operation acknowledges nothing', () => {
-    const has = node({ log: [B1], inbox: [op(1, 'C', B1)] }),
-      lacks = node({ inbox: [op(1, 'C', B1)] })
+    const has = node({ log: [B1], inbox: [op(1, 'C', B1)] })
+    const lacks = node({ inbox: [op(1, 'C', B1)] })
     expect(perform(has, { kind: 'ack', letter: 1 })).toEqual<Done[]>(['sync', ['C', { kind: 'got', name: 'B1' }]])
     expect(perform(lacks, { kind: 'ack', letter: 1 })).toEqual([])
     expect(offers(lacks, lacks.inbox[0] ?? null)).toEqual(['apply'])
@@ -173,8 +173,8 @@ describe('acknowledgements', () => {
 
 describe('repeat', () => {
   test('sends each operation to whom has not acknowledged it, and to nobody else; the wait begins anew', () => {
-    const A1 = entry('A1', [1, 1, 0, 0]),
-      A2 = entry('A2', [2, 2, 0, 0])
+    const A1 = entry('A1', [1, 1, 0, 0])
+    const A2 = entry('A2', [2, 2, 0, 0])
     const self = node({
       log: [A1, A2],
       outbox: [

@@ -61,8 +61,8 @@ export class History {
   }
 
   #acted(fact: FactOf<'acted'>): number | null {
-    const action = fact.action as Action,
-      place = this.all.length
+    const action = fact.action as Action
+    const place = this.all.length
     if (action.kind !== 'stamp' && action.kind !== 'apply') return null
     const edges = [this.lastOf(fact.node)]
     if (action.kind === 'apply') {

@@ -3,15 +3,15 @@ import { scenarios } from '#shared/missions/index.ts'
 import { sit } from '../../reveal/students.ts'
 
 test('[VERB-9] "which came first?" keeps its two operations while the book grows', () => {
-  const mission = scenarios['logical-clocks']!,
-    asked = new Map<number, { commands: Set<string>; books: Set<string> }>()
+  const mission = scenarios['logical-clocks']!
+  const asked = new Map<number, { commands: Set<string>; books: Set<string> }>()
   sit(mission, {
     seed: 1,
     seats: [0],
     slips: 'idle',
     onFact({ atMs }, sim) {
-      const self = sim.self(0),
-        request = self.requests.find(({ operation }) => operation.kind === 'compare')
+      const self = sim.self(0)
+      const request = self.requests.find(({ operation }) => operation.kind === 'compare')
       if (request === undefined || atMs < 30_000 || sim.world.nodes[0]?.up !== true) return
       const seen = asked.get(request.n) ?? { commands: new Set(), books: new Set() }
       seen.commands.add(mission.tellRequest(self, request).command)

@@ -10,26 +10,26 @@ import { start } from '#shared/sim/simulation.ts'
 
 const mission = scenarios['logical-clocks']!
 /** With more customers than L1 has, so that several keys wait at once. */
-const scenario = { ...mission, workload: { ...mission.workload, customers: () => 4 } },
-  nothing = { letter: null, request: null, taken: null, last: null }
+const scenario = { ...mission, workload: { ...mission.workload, customers: () => 4 } }
+const nothing = { letter: null, request: null, taken: null, last: null }
 
 test.each([0, 4_000])(
   'whoever presses all keys at once, at a node that takes %i ms for each, breaks nothing by it',
   workMs => {
     let clicks = 0
     for (let seed = 1; seed <= 10; seed++) {
-      const facts: Fact[] = [],
-        sim = start(
-          {
-            scenario,
-            faults,
-            sink: fact => {
-              facts.push(fact)
-            },
+      const facts: Fact[] = []
+      const sim = start(
+        {
+          scenario,
+          faults,
+          sink: fact => {
+            facts.push(fact)
           },
-          seed,
-          settingsFor(scenario, seed, 5, 240_000, 'L1', ['student', 'bot', 'bot', 'bot', 'bot']),
-        )
+        },
+        seed,
+        settingsFor(scenario, seed, 5, 240_000, 'L1', ['student', 'bot', 'bot', 'bot', 'bot']),
+      )
       if (workMs > 0)
         sim.submit({
           kind: 'fault',

@@ -15,9 +15,9 @@ const came = (letter: Letter<Message>): Event => ({ on: 'message', letter })
 const asked = (request: OpenRequest<Operation>): Event => ({ on: 'request', request })
 const rang = (name: string): Event => ({ on: 'alarm', name, dueMs: 100_000 })
 
-const A1 = entry('A1', [1, 1, 0, 0]),
-  B1 = entry('B1', [4, 0, 4, 0]),
-  C1 = entry('C1', [7, 0, 4, 3], { rests: [0, 1, 0] })
+const A1 = entry('A1', [1, 1, 0, 0])
+const B1 = entry('B1', [4, 0, 4, 0])
+const C1 = entry('C1', [7, 0, 4, 3], { rests: [0, 1, 0] })
 const before = { name: 'B1', stamp: B1.stamp }
 
 describe('a bot', () => {
@@ -41,8 +41,8 @@ describe('a bot', () => {
   })
 
   test('lets a customer wait for what it builds on, and files it then with a stamp above what it brought', () => {
-    const self = node({ requests: [place(1, before), place(2)] }),
-      [waits, free] = self.requests as [OpenRequest<Operation>, OpenRequest<Operation>]
+    const self = node({ requests: [place(1, before), place(2)] })
+    const [waits, free] = self.requests as [OpenRequest<Operation>, OpenRequest<Operation>]
     expect(decides(self, 'stamp', asked(waits))).toBeNull()
     expect(decides(self, 'stamp', asked(free))).toEqual([{ kind: 'stamp', request: 2, stamp: [1, 1, 0, 0] }])
     self.disk = { ...self.disk, stamp: [3, 1, 1, 0], log: [B1] }
@@ -103,16 +103,16 @@ describe('a decision', () => {
     right.flatMap((_, at) => [-1, 1].map(by => right.map((value, place) => (place === at ? value + by : value))))
 
   test('to stamp is good with the next stamp alone: off by one in any number is not', () => {
-    const self = node({ stamp: [5, 1, 4, 2], log: [B1], requests: [place(1, before)] }),
-      event = asked(place(1, before))
+    const self = node({ stamp: [5, 1, 4, 2], log: [B1], requests: [place(1, before)] })
+    const event = asked(place(1, before))
     expect(allows(self, event, { kind: 'stamp', request: 1, stamp: [6, 2, 4, 2] })).toBe(true)
     expect(wrong([6, 2, 4, 2]).filter(stamp => allows(self, event, { kind: 'stamp', request: 1, stamp }))).toEqual([])
     expect(allows({ ...self, requests: [] }, event, { kind: 'stamp', request: 1, stamp: [6, 2, 4, 2] })).toBe(false)
   })
 
   test('to apply is good with the maximum plus one: the own count alone, or the one that was told, is not', () => {
-    const self = node({ stamp: [5, 5, 0, 2], inbox: [op(1, 'B', B1)] }),
-      event = came(op(1, 'B', B1))
+    const self = node({ stamp: [5, 5, 0, 2], inbox: [op(1, 'B', B1)] })
+    const event = came(op(1, 'B', B1))
     expect(allows(self, event, { kind: 'apply', letter: 1, stamp: [6, 6, 4, 2] })).toBe(true)
     expect(
       [...wrong([6, 6, 4, 2]), [6, 6, 0, 2], [4, 0, 4, 0], [5, 5, 0, 2]].filter(stamp =>
@@ -122,8 +122,8 @@ describe('a decision', () => {
   })
 
   test('to apply too early, or once more, is not good however well it is stamped', () => {
-    const early = node({ inbox: [op(1, 'C', C1)] }),
-      again = node({ stamp: [5, 1, 4, 0], log: [B1], inbox: [op(1, 'B', B1)] })
+    const early = node({ inbox: [op(1, 'C', C1)] })
+    const again = node({ stamp: [5, 1, 4, 0], log: [B1], inbox: [op(1, 'B', B1)] })
     expect(allows(early, came(op(1, 'C', C1)), { kind: 'apply', letter: 1, stamp: [8, 1, 4, 3] })).toBe(false)
     expect(allows(again, came(op(1, 'B', B1)), { kind: 'apply', letter: 1, stamp: [6, 2, 4, 0] })).toBe(false)
   })
@@ -142,8 +142,8 @@ describe('a decision', () => {
   })
 
   test('to answer is good with the truth of the vectors alone, and "too few" only where it is so', () => {
-    const self = node({ log: [A1, B1], requests: [compare(1)] }),
-      event = asked(compare(1))
+    const self = node({ log: [A1, B1], requests: [compare(1)] })
+    const event = asked(compare(1))
     expect(
       (['before', 'after', 'concurrent'] as const).map(relation =>
         allows(self, event, { kind: 'answer', request: 1, relation }),

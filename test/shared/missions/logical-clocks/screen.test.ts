@@ -9,9 +9,9 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { compare, entry, got, node, op, place } from './laid.ts'
 
 /** What a student reads and can press. */
-const A1 = entry('A1', [1, 1, 0, 0]),
-  B1 = entry('B1', [4, 0, 4, 0], { verb: 'pay' }),
-  C1 = entry('C1', [7, 0, 4, 3], { rests: [0, 1, 0] })
+const A1 = entry('A1', [1, 1, 0, 0])
+const B1 = entry('B1', [4, 0, 4, 0], { verb: 'pay' })
+const C1 = entry('C1', [7, 0, 4, 3], { rests: [0, 1, 0] })
 const before = { name: 'B1', stamp: B1.stamp }
 
 describe('the page', () => {

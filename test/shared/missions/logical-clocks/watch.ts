@@ -31,20 +31,20 @@ export interface Watcher {
  * that is.
  */
 export function watch(nodes: readonly NodeId[]): Watcher {
-  const history = new History(nodes),
-    complaints: string[] = [],
-    first: Watched['first'] = {}
-  const tainted = new Set<number>(),
-    depths = new Map<number, number>()
-  let wrongAt: NodeId | null = null,
-    wrong = -1
+  const history = new History(nodes)
+  const complaints: string[] = []
+  const first: Watched['first'] = {}
+  const tainted = new Set<number>()
+  const depths = new Map<number, number>()
+  let wrongAt: NodeId | null = null
+  let wrong = -1
   /** The newest event, until another fact than a breach follows. */
   let newest: { place: number; named: { [C in Judged]: number[] } } | null = null
 
   const breached = (fact: FactOf<'breached'>, claim: Judged): void => {
-    const { because } = fact,
-      places = because.map((n: FactNo) => history.all.findIndex(one => one.fact === n)),
-      [early, late] = places
+    const { because } = fact
+    const places = because.map((n: FactNo) => history.all.findIndex(one => one.fact === n))
+    const [early, late] = places
     const says = `${claim} named ${because.join(' and ')}`
     if (newest === null || places.length !== 2 || early === undefined || late !== newest.place) {
       complaints.push(`${says}, which is not what just happened and one before it.`)

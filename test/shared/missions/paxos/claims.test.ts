@@ -9,8 +9,8 @@ const under = (number: number, gate: Gate): Report => ({ number, gate })
 
 /** A claim among five nodes, and facts about flight 7. What is on disk at time 0 is a start position's. */
 function trial(claim: string, atMs = 1) {
-  const one = court(scenarios['paxos']!, claim),
-    cause = { before: [], because: [] }
+  const one = court(scenarios['paxos']!, claim)
+  const cause = { before: [], because: [] }
   const writes = (nodes: string, promised: number, accepted: Report, flight = 7): void => {
     for (const node of nodes)
       one.lay(atMs, { ...cause, kind: 'stored', node, disk: { slots: [{ flight, promised, accepted }] } })
@@ -22,8 +22,8 @@ function trial(claim: string, atMs = 1) {
     sends: (from: string, message: Message) => one.says(atMs, from, 'E', message),
     tells: (gate: Gate, flight = 7) => one.answers(atMs, 'A', { kind: 'gate', flight, gate } as { kind: string }),
     wishes(wish: Gate, flight = 7) {
-      const operation = { kind: 'gate', flight, wish },
-        request = { request: 'c0/1', customer: 0, local: 1, hop: 0, deadlineAtMs: 60_000 }
+      const operation = { kind: 'gate', flight, wish }
+      const request = { request: 'c0/1', customer: 0, local: 1, hop: 0, deadlineAtMs: 60_000 }
       one.lay(atMs, { ...cause, ...request, kind: 'requested', node: 'B', operation })
     },
     said: () => one.verdicts.map(({ sentence }) => sentence),

@@ -28,10 +28,10 @@ export const erring = {
 
 /** Two minutes from a position, with a student at A who takes 2 to 12 s for a key. */
 export function playedFrom(mission: Scenario, position: string, seed: number) {
-  const facts: Fact[] = [],
-    watch = mission.positions![position]!.closing.watch(),
-    onFact = (fact: Fact): void => void facts.push(fact),
-    { recording } = sit(mission, { seed, seats: [0], position, durationMs: 120_000, keyS: [2, 12], onFact })
+  const facts: Fact[] = []
+  const watch = mission.positions![position]!.closing.watch()
+  const onFact = (fact: Fact): void => void facts.push(fact)
+  const { recording } = sit(mission, { seed, seats: [0], position, durationMs: 120_000, keyS: [2, 12], onFact })
   for (const fact of facts) watch.take(fact)
   return { recording, facts, ending: watch.ending() }
 }

@@ -23,26 +23,26 @@ const flight = 7
 
 /** C of five, without a network. Its customer wants north, and it has asked for promises under 13. */
 function proposer() {
-  const peers = ['A', 'B', 'D', 'E'],
-    timings = paxos.timings('L2'),
-    self: Self = {
-      ...paxos.state('C', peers, 0, timings, false, LEAST),
-      id: 'C',
-      peers,
-      clockMs: 0,
-      inbox: [],
-      requests: [{ n: 1, operation: { kind: 'gate', flight, wish: 'north' }, atMs: 0, deadlineAtMs: 60_000 }],
-      timings,
-    },
-    sent: Message[] = [],
-    none = (): void => undefined,
-    out = {
-      send: (_to: string, one: Message) => void sent.push(one),
-      reply: none,
-      redirect: none,
-      choose: none,
-      sync: none,
-    }
+  const peers = ['A', 'B', 'D', 'E']
+  const timings = paxos.timings('L2')
+  const self: Self = {
+    ...paxos.state('C', peers, 0, timings, false, LEAST),
+    id: 'C',
+    peers,
+    clockMs: 0,
+    inbox: [],
+    requests: [{ n: 1, operation: { kind: 'gate', flight, wish: 'north' }, atMs: 0, deadlineAtMs: 60_000 }],
+    timings,
+  }
+  const sent: Message[] = []
+  const none = (): void => undefined
+  const out = {
+    send: (_to: string, one: Message) => void sent.push(one),
+    reply: none,
+    redirect: none,
+    choose: none,
+    sync: none,
+  }
   const does = (action: Action): void =>
     (paxos.actions[action.kind] as ActionSpec<Paxos, Action>).perform(self, action, out)
   const gets = (from: string, message: Message): number => {
@@ -91,8 +91,8 @@ test.each([
 const ticketOf = (self: Self) => paxos.tellRequest(self, self.requests[0]!)
 
 test('[PAXOS-25] a ticket says to wait, then who beat it, and whether its customer outlasts the rest', () => {
-  const { self, gets } = proposer(),
-    no = (from: string) => gets(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
+  const { self, gets } = proposer()
+  const no = (from: string) => gets(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
   for (const from of 'AB') no(from)
   expect(ticketOf(self)).toMatchObject({ hold: expect.stringMatching(/Wait for 3.$/), early: true })
   expect(paxos.view(self).ring?.label).toBe('your try for flight 7 ends')
@@ -155,25 +155,25 @@ test.each([
   ['promise', { kind: 'prepare', flight, number: 25 }],
   ['accept', { kind: 'accept', flight, number: 25, gate: 'west' }],
 ] as const)('[PAXOS-43] to %s is sound only with the disk', (kind, message) => {
-  const { self, gets } = proposer(),
-    letter = gets('E', message)
+  const { self, gets } = proposer()
+  const letter = gets('E', message)
   expect([true, false].map(durable => isSound(self, { kind, letter, durable }))).toEqual([true, false])
 })
 
 test('[PAXOS-16] no number is used twice, though the power fails everywhere again and again', () => {
   const oneFlight: Scenario = {
-      ...mission,
-      workload: { ...mission.workload, operation: () => ({ kind: 'gate', flight, wish: 'north' }), deadlineMs: 5_000 },
-    },
-    numbers: number[] = [],
-    sink = (fact: Fact): void => {
-      if (fact.kind === 'sent' && fact.body.kind === 'prepare') numbers.push((fact.body as Message).number)
-    },
-    sim = start({ scenario: oneFlight, faults, sink }, 1, {
-      ...settingsFor(oneFlight, 1, 3, 200_000, 'L2', ['bot', 'bot', 'bot']),
-      // No prepare arrives: only its own disk tells a node which numbers it has used.
-      latency: { shape: 'constant', ms: 60_000 },
-    })
+    ...mission,
+    workload: { ...mission.workload, operation: () => ({ kind: 'gate', flight, wish: 'north' }), deadlineMs: 5_000 },
+  }
+  const numbers: number[] = []
+  const sink = (fact: Fact): void => {
+    if (fact.kind === 'sent' && fact.body.kind === 'prepare') numbers.push((fact.body as Message).number)
+  }
+  const sim = start({ scenario: oneFlight, faults, sink }, 1, {
+    ...settingsFor(oneFlight, 1, 3, 200_000, 'L2', ['bot', 'bot', 'bot']),
+    // No prepare arrives: only its own disk tells a node which numbers it has used.
+    latency: { shape: 'constant', ms: 60_000 },
+  })
   for (let atMs = 10_000; atMs < 60_000; atMs += 10_000)
     sim.submit({
       kind: 'fault',
@@ -200,9 +200,9 @@ test('[PAXOS-17] proposers who do not rest duel: that costs customers, and break
 })
 
 test('[PAXOS-18] a student finds another gate reported, and a number below the promise, several times a round', () => {
-  const rounds = draws({ test: 3, soak: 100 }),
-    seats = [0, 1, 2, 3, 4],
-    met = { otherGate: 0, below: 0 }
+  const rounds = draws({ test: 3, soak: 100 })
+  const seats = [0, 1, 2, 3, 4]
+  const met = { otherGate: 0, below: 0 }
   for (const seed of seedsTo(rounds))
     sit(mission, {
       seed,
@@ -219,8 +219,8 @@ test('[PAXOS-18] a student finds another gate reported, and a number below the p
 })
 
 test('[PAXOS-19] recovery does not count time in which no customer waits', () => {
-  const { init, fold, value } = mission.figures['recovery']!,
-    state = init({ nodes: [], timings: {}, majority: 3 })
+  const { init, fold, value } = mission.figures['recovery']!
+  const state = init({ nodes: [], timings: {}, majority: 3 })
   for (const fact of [
     { kind: 'fault-started', atMs: 0, fault: 'cut' },
     { kind: 'requested', atMs: 1_000, customer: 0 },

@@ -11,9 +11,9 @@ import { draws, seedsTo } from '../../../draws.ts'
 import { playWatched } from '../contract/rounds.ts'
 import { erring, playedFrom } from './erring.ts'
 
-const mission = scenarios['paxos']!,
-  { verdicts } = english.ending,
-  SEEDS = seedsTo(draws({ test: 2, soak: 100 }))
+const mission = scenarios['paxos']!
+const { verdicts } = english.ending
+const SEEDS = seedsTo(draws({ test: 2, soak: 100 }))
 
 describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
   test('has a short brief, and a plan that may be played', () => {
@@ -44,9 +44,9 @@ test('[PAXOS-21] in two-gates a student chooses between two reported gates, and 
 
 test('[PAXOS-22] in late-letter a student meets a proposal after a crash, which only the promise on disk forbids', () => {
   for (const seed of SEEDS) {
-    const { facts, ending } = playedFrom(mission, 'late-letter', seed),
-      back = facts.findIndex(({ kind }) => kind === 'restarted'),
-      no = facts.find(fact => fact.kind === 'sent' && fact.node === 'A' && fact.body.kind === 'no')
+    const { facts, ending } = playedFrom(mission, 'late-letter', seed)
+    const back = facts.findIndex(({ kind }) => kind === 'restarted')
+    const no = facts.find(fact => fact.kind === 'sent' && fact.node === 'A' && fact.body.kind === 'no')
     expect(ending.verdict, `seed ${seed}`).toBe(verdicts.kept)
     expect(no, `seed ${seed}`).toMatchObject({ body: { to: 'accept', number: 14 } })
     expect(facts.slice(0, back)).not.toContain(no)
@@ -58,12 +58,12 @@ test('[PAXOS-22] in late-letter a student meets a proposal after a crash, which 
 })
 
 describe('a second gate', () => {
-  const { recording, facts } = playedFrom(erring, 'two-gates', 1),
-    breach = facts.filter(fact => fact.kind === 'breached').find(({ claim }) => claim === 'agreement')!
+  const { recording, facts } = playedFrom(erring, 'two-gates', 1)
+  const breach = facts.filter(fact => fact.kind === 'breached').find(({ claim }) => claim === 'agreement')!
 
   test('[PAXOS-23] is pictured in the reveal when it is chosen, with both majorities, whatever comes later', () => {
-    const reveal = runThrough(revealSteps(mission, recording, 0)),
-      worst = reveal.worst!
+    const reveal = runThrough(revealSteps(mission, recording, 0))
+    const worst = reveal.worst!
     expect(worst.atMs).toBe(Math.ceil(breach.atMs / 1_000) * 1_000)
     expect(headlineOf(worst)).toEqual(['You proposed south.', 'Now flight 1 has two gates.'])
     expect(captionOf(worst, reveal)).toContain('C, D and E had chosen west #15. Then A, B and C chose south #21.')

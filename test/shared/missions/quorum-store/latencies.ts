@@ -21,14 +21,14 @@ const whole = (values: number[], percent: number): number =>
  * breaks, in whole seconds.
  */
 export function latencyOf(read: number, write: number): Latency {
-  const { choices } = quorumStore,
-    scenario = {
-      ...quorumStore,
-      choices: {
-        read: { ...choices?.['read'], usual: () => read },
-        write: { ...choices?.['write'], usual: () => write },
-      },
-    } as unknown as Scenario
+  const { choices } = quorumStore
+  const scenario = {
+    ...quorumStore,
+    choices: {
+      read: { ...choices?.['read'], usual: () => read },
+      write: { ...choices?.['write'], usual: () => write },
+    },
+  } as unknown as Scenario
   const took: { [kind in Operation['kind']]: number[] } = { read: [], write: [] }
   for (let seed = 1; seed <= SEEDS; seed++) {
     const kinds = new Map<string, Operation['kind']>()

@@ -16,8 +16,8 @@ import { draws, seedsTo } from '../../../draws.ts'
  * one that was set while the answer waited for the disk.
  */
 const store = scenarios['quorum-store'] as Scenario
-const BEFORE = 3,
-  OTHER = 5
+const BEFORE = 3
+const OTHER = 5
 
 interface Round {
   sim: Simulation
@@ -48,16 +48,16 @@ const click = ({ sim }: Round, action: { kind: string; [name: string]: string | 
  */
 function written(acks: number): { round: Round; request: string } {
   for (let seed = 1; seed <= 20; seed++) {
-    const round = begin(seed),
-      { sim } = round
+    const round = begin(seed)
+    const { sim } = round
     for (let atMs = 100; atMs < 100_000; atMs += 100) {
       sim.runUntil(atMs)
-      const self = sim.self(0),
-        under = (self.memory as QuorumStore['memory']).under,
-        ids = sim.world.nodes[0]?.requestIds ?? {}
+      const self = sim.self(0)
+      const under = (self.memory as QuorumStore['memory']).under
+      const ids = sim.world.nodes[0]?.requestIds ?? {}
       for (const { n, operation } of self.requests) {
-        const one = under[n],
-          request = ids[n] ?? ''
+        const one = under[n]
+        const request = ids[n] ?? ''
         if ((operation as QuorumStore['operation']).kind !== 'write') continue
         if (one === undefined) click(round, { kind: 'query', request, durable: true })
         else if (one.phase === 'query' && Object.keys(one.answers).length >= BEFORE) {
@@ -88,8 +88,8 @@ const blames = ({ facts }: Round): string[] =>
 
 describe('quorum-before-ack', () => {
   test('does not blame who answered by the W with which the customer asked, though a higher one is set before the answer has left', () => {
-    const { round, request } = written(BEFORE),
-      { sim, facts } = round
+    const { round, request } = written(BEFORE)
+    const { sim, facts } = round
     click(round, { kind: 'reply-ok', request })
     click(round, { kind: 'set-quorum', read: BEFORE, write: OTHER })
     sim.runUntil(sim.world.nowMs + 1_000)
@@ -98,8 +98,8 @@ describe('quorum-before-ack', () => {
   })
 
   test('blames who answers too soon, also if a lower W is set before the answer has left', () => {
-    const { round, request } = written(2),
-      { sim } = round
+    const { round, request } = written(2)
+    const { sim } = round
     click(round, { kind: 'reply-ok', request })
     click(round, { kind: 'set-quorum', read: BEFORE, write: 1 })
     sim.runUntil(sim.world.nowMs + 1_000)
@@ -109,15 +109,15 @@ describe('quorum-before-ack', () => {
 
 /** What the bots of a mission leave to a student who sets numbers in the midst of a night of random faults. */
 function changing(seed: number, own: { first: [number, number]; then: [number, number] }): Fact[] {
-  const facts: Fact[] = [],
-    { sim, inputs } = playRound(
-      store,
-      { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'monkey', level: 'L3' },
-      () => {},
-    ),
-    settings: Settings = { ...sim.world.settings, chosen: { read: own.first[0], write: own.first[1] } },
-    again = start({ scenario: store, faults, sink: fact => facts.push(fact) }, seed, settings),
-    [read, write] = own.then
+  const facts: Fact[] = []
+  const { sim, inputs } = playRound(
+    store,
+    { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'monkey', level: 'L3' },
+    () => {},
+  )
+  const settings: Settings = { ...sim.world.settings, chosen: { read: own.first[0], write: own.first[1] } }
+  const again = start({ scenario: store, faults, sink: fact => facts.push(fact) }, seed, settings)
+  const [read, write] = own.then
   let isSet = false
   for (const input of inputs) {
     if (!isSet && input.atMs > 90_000) {
@@ -131,12 +131,12 @@ function changing(seed: number, own: { first: [number, number]; then: [number, n
 
 describe('one R and W for the whole cluster', () => {
   test('[EPOCH-1] what one node sets holds for all at once, and customers ask for keys that nobody has written yet', () => {
-    const facts = changing(3, { first: [3, 3], then: [1, 5] }),
-      at = facts.findIndex(({ kind }) => kind === 'chosen'),
-      asked = (some: readonly Fact[]) =>
-        new Set(
-          some.flatMap(fact => (fact.kind === 'requested' && fact.hop === 0 ? [JSON.stringify(fact.operation)] : [])),
-        )
+    const facts = changing(3, { first: [3, 3], then: [1, 5] })
+    const at = facts.findIndex(({ kind }) => kind === 'chosen')
+    const asked = (some: readonly Fact[]) =>
+      new Set(
+        some.flatMap(fact => (fact.kind === 'requested' && fact.hop === 0 ? [JSON.stringify(fact.operation)] : [])),
+      )
     expect(facts.filter(({ kind }) => kind === 'chosen').length).toBeGreaterThan(2)
     for (const one of asked(facts.slice(0, at))) expect(one).toMatch(/"key":"[xy]".*"read":3,"write":3/)
     for (const one of asked(facts.slice(at))) expect(one).toMatch(/"key":"[xy]2".*"read":1,"write":5|"key":"[xy]"/)

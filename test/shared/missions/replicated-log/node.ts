@@ -25,27 +25,27 @@ export const append = (term: number, [index, before]: [number, number], count = 
 
 /** Node A by itself, without a world: it is handed letters, and what it sends is kept. No rule runs. */
 export function node(terms: readonly number[], term = terms.at(-1) ?? 0, nodes = 5) {
-  const [id = 'A', ...peers] = nodeIds(nodes),
-    timings = replicatedLog.timings('L2'),
-    self: Self = {
-      id,
-      peers,
-      clockMs: 0,
-      timings,
-      inbox: [],
-      requests: [],
-      memory: replicatedLog.state(id, peers, 0, timings, false, LEAST).memory,
-      disk: { term, votedFor: null, log: logOf(terms), written: terms.length },
-    },
-    sent: [to: string, message: Message][] = [],
-    nothing = (): void => undefined,
-    out: Out<ReplicatedLog> = {
-      send: (to, message) => void sent.push([to, message]),
-      reply: nothing,
-      redirect: nothing,
-      choose: nothing,
-      sync: nothing,
-    }
+  const [id = 'A', ...peers] = nodeIds(nodes)
+  const timings = replicatedLog.timings('L2')
+  const self: Self = {
+    id,
+    peers,
+    clockMs: 0,
+    timings,
+    inbox: [],
+    requests: [],
+    memory: replicatedLog.state(id, peers, 0, timings, false, LEAST).memory,
+    disk: { term, votedFor: null, log: logOf(terms), written: terms.length },
+  }
+  const sent: [to: string, message: Message][] = []
+  const nothing = (): void => undefined
+  const out: Out<ReplicatedLog> = {
+    send: (to, message) => void sent.push([to, message]),
+    reply: nothing,
+    redirect: nothing,
+    choose: nothing,
+    sync: nothing,
+  }
   function does(action: Action): void {
     const letter = self.inbox.find(({ n }) => 'letter' in action && n === action.letter)
     if (letter !== undefined) letter.handled = true

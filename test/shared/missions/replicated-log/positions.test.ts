@@ -21,8 +21,8 @@ import { runThrough } from '#shared/recording/run-steps.ts'
 import { revealSteps } from '#shared/reveal/reveal.ts'
 import { parRounds } from '#shared/report/par.ts'
 
-const positions = mission.positions!,
-  { verdicts } = english.figure8
+const positions = mission.positions!
+const { verdicts } = english.figure8
 
 interface Seen extends Ending {
   broken: string[]
@@ -30,8 +30,8 @@ interface Seen extends Ending {
 
 /** How a round from a position ended. `play` plays it, and shows its facts. */
 function seen(position: string, play: (take: (fact: Fact) => void) => unknown): Seen {
-  const watch = positions[position]!.closing.watch(),
-    broken = new Set<string>()
+  const watch = positions[position]!.closing.watch()
+  const broken = new Set<string>()
   play(fact => {
     watch.take(fact)
     if (fact.kind === 'breached') broken.add(fact.claim)
@@ -87,8 +87,8 @@ describe('figure 8', () => {
     ['among four others', [0, 1, 2, 3, 4]],
   ])('[FIGURE-8-2] a student at A, %s, who take 2 to 20 s for a key: the entry is cut from the own log', (_, seats) => {
     for (const seed of SEEDS) {
-      const sitting = { seed, seats, keyS: [2, 20] } as const,
-        counted = byStudents(counting, sitting)
+      const sitting = { seed, seats, keyS: [2, 20] } as const
+      const counted = byStudents(counting, sitting)
       expect(counted, `seed ${seed}`).toMatchObject({ verdict: verdicts.lost, lostFrom: { A: 1 } })
       expect(counted.broken).toContain('no-lost-commit')
       expect(byStudents(mission, sitting), `seed ${seed}`).toMatchObject({ verdict: verdicts.waited, broken: [] })
@@ -110,15 +110,15 @@ describe('figure 8', () => {
   })
 
   test('[FIGURE-8-6] the old entry alone may be committed once a majority has the new one', () => {
-    const act = () => [{ kind: 'commit', index: 2 }],
-      modest = { ...mission, rules: { ...mission.rules, commit: { ...mission.rules['commit']!, act } } },
-      plan = planOf('figure-8', { chaos: 'none', durationMs: 30_000 })
+    const act = () => [{ kind: 'commit', index: 2 }]
+    const modest = { ...mission, rules: { ...mission.rules, commit: { ...mission.rules['commit']!, act } } }
+    const plan = planOf('figure-8', { chaos: 'none', durationMs: 30_000 })
     expect(seen('figure-8', take => playRound(modest, plan, take)).verdict).toBe(verdicts.kept)
   })
 
   test('[FIGURE-8-5] is where its forks begin: the promise breaks in every future after the commit, and par has a number', () => {
-    const played = replay(recordRound(mission, planOf('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 }))),
-      future = futuresOf(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
+    const played = replay(recordRound(mission, planOf('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 })))
+    const future = futuresOf(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
     expect([1, 2, 3].map(n => future(n).length > 0)).toEqual([true, true, true])
     expect(parRounds(originOf(mission, played, 0))(1).total).toBeGreaterThan(0)
   })
@@ -136,20 +136,20 @@ describe('figure 8', () => {
 
   test('[FIGURE-8-8] who waits is praised for it and loses no customer; who commits, however late, is not praised', () => {
     const momentsOf = (who: Scenario) => {
-        const { recording } = sit(who, {
-          seed: 1,
-          seats: [0],
-          keyS: [14, 14],
-          position: 'figure-8',
-          durationMs: 90_000,
-        })
-        return runThrough(revealSteps(mission, recording, 0)).moments
-      },
-      praise = expect.objectContaining({
-        verdict: 'good',
-        review: expect.objectContaining({ did: 'You did not commit entry 2 of term 2.' }),
-      }),
-      waited = momentsOf(mission)
+      const { recording } = sit(who, {
+        seed: 1,
+        seats: [0],
+        keyS: [14, 14],
+        position: 'figure-8',
+        durationMs: 90_000,
+      })
+      return runThrough(revealSteps(mission, recording, 0)).moments
+    }
+    const praise = expect.objectContaining({
+      verdict: 'good',
+      review: expect.objectContaining({ did: 'You did not commit entry 2 of term 2.' }),
+    })
+    const waited = momentsOf(mission)
     expect(chiefMoments(waited)).toContainEqual(praise)
     expect(waited.filter(({ kind }) => kind === 'left')).toEqual([])
     expect(momentsOf(counting)).not.toContainEqual(praise)
@@ -175,8 +175,8 @@ describe('figure 7', () => {
   test('[FIGURE-7-1] is won by A, B, D and E, and by nobody else; what is cut follows from who won', () => {
     const winners = new Set<string>()
     for (const seed of seedsTo(draws({ test: 2, soak: 200 }), [7, 14])) {
-      const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 }),
-        winner = verdict.slice(0, 1)
+      const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 })
+      const winner = verdict.slice(0, 1)
       winners.add(winner)
       // A leader may be replaced before its first letter has arrived: then only what every leader cuts is known.
       const isReplaced = story.includes('Later leaders')

@@ -19,9 +19,9 @@ describe('a follower', () => {
     ['cuts from the first entry that differs', [1, 1, 2, 2], append(3, [1, 1], 2, 1), 'cut', [1, 1, 1]],
     ['keeps its end when a late letter comes', [1, 1, 1], append(1, [0, 0], 2), 'take', [1, 1, 1]],
   ])('[LOG-1] %s', (_what, terms, letter, kind, after) => {
-    const a = node(terms),
-      n = a.hears('B', letter),
-      allowed = a.allowed(...answers(n), { kind: 'cut', letter: n, durable: true })
+    const a = node(terms)
+    const n = a.hears('B', letter)
+    const allowed = a.allowed(...answers(n), { kind: 'cut', letter: n, durable: true })
     // Where there is nothing to cut, to cut is to take, and has no key.
     expect(allowed.map(one => one.kind).filter(one => one !== 'cut' || terms.length > letter.prev.index)).toEqual([
       kind,
@@ -48,8 +48,8 @@ describe('a follower', () => {
     [{ index: 2, term: 2 }, 'deny'],
     [{ index: 9, term: 1 }, 'deny'],
   ])('[LOG-4] whose log ends in entry 3 of term 2 answers a log that ends in %o: %s', (last, kind) => {
-    const a = node([1, 2, 2]),
-      letter = a.hears('B', { kind: 'ask-vote', term: 4, last })
+    const a = node([1, 2, 2])
+    const letter = a.hears('B', { kind: 'ask-vote', term: 4, last })
     expect(a.allowed({ kind: 'grant', letter }, { kind: 'deny', letter })).toEqual([{ kind, letter }])
   })
 
@@ -89,8 +89,8 @@ describe('a leader', () => {
   })
 
   test('[LOG-8] finds a request in its log by its name, whatever it asks for', () => {
-    const read = (customer: number, number: number): Operation => ({ kind: 'read', key: 'x', customer, number }),
-      log = [read(1, 1), null, read(1, 3), read(2, 1)].map((command, at) => ({ written: at + 1, term: 1, command }))
+    const read = (customer: number, number: number): Operation => ({ kind: 'read', key: 'x', customer, number })
+    const log = [read(1, 1), null, read(1, 3), read(2, 1)].map((command, at) => ({ written: at + 1, term: 1, command }))
     expect([read(1, 1), read(1, 2), read(1, 3), read(1, 4), read(3, 1)].map(one => indexOf(log, one))).toEqual([
       1,
       null,
@@ -102,10 +102,10 @@ describe('a leader', () => {
 })
 
 test('[LOG-9] under the mission’s plan entries are cut off, the figure counts them, and none is in a log twice', () => {
-  const figure = figures['cut-off'],
-    state = figure.init({ nodes: [], timings: {}, majority: 3 }),
-    logs = new Map<string, Disk['log']>(),
-    cutters = new Set<string>()
+  const figure = figures['cut-off']
+  const state = figure.init({ nodes: [], timings: {}, majority: 3 })
+  const logs = new Map<string, Disk['log']>()
+  const cutters = new Set<string>()
   let gone = 0
   playRound(mission, { seed: 2, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }, fact => {
     figure.fold(state, fact)

@@ -15,9 +15,9 @@ const boxesOf = (self: Self, tone: string): number =>
 
 describe('the desk', () => {
   test('[LOG-DESK-1] holds out the older of two letters, since the later builds on it', () => {
-    const a = node([1]),
-      hot = () => a.desk().cards.find(({ state }) => state === 'hot')?.letter.n,
-      [first, second] = [a.hears('B', append(1, [1, 1], 1)), a.hears('B', append(1, [2, 1], 1))]
+    const a = node([1])
+    const hot = () => a.desk().cards.find(({ state }) => state === 'hot')?.letter.n
+    const [first, second] = [a.hears('B', append(1, [1, 1], 1)), a.hears('B', append(1, [2, 1], 1))]
     expect(hot()).toBe(first)
     a.does({ kind: 'take', letter: first, durable: true })
     expect(hot()).toBe(second)
@@ -59,8 +59,8 @@ describe('the desk', () => {
   })
 
   test('[LOG-DESK-5] an entry keeps its key while others come and go', () => {
-    const a = node([1, 1]),
-      keyOf = (index: number) => a.desk().dock.find(({ action }) => action['index'] === index)
+    const a = node([1, 1])
+    const keyOf = (index: number) => a.desk().dock.find(({ action }) => action['index'] === index)
     a.leads()
     const { id, number } = keyOf(3)!
     a.does({ kind: 'commit', index: 1 })
@@ -70,9 +70,9 @@ describe('the desk', () => {
   })
 
   test('[LOG-DESK-6] one no speaks for all letters that do not fit, until entries are taken', () => {
-    const a = node([1, 1, 1]),
-      asked = (level: 'L0' | 'L2') => waitsFor(mission, level, a.self).rule,
-      first = a.hears('B', append(2, [4, 2]))
+    const a = node([1, 1, 1])
+    const asked = (level: 'L0' | 'L2') => waitsFor(mission, level, a.self).rule
+    const first = a.hears('B', append(2, [4, 2]))
     a.hears('B', append(2, [3, 2], 1))
     a.does({ kind: 'refuse', letter: first })
     expect(a.desk().cards.filter(({ state }) => state === 'hot' || state === 'new')).toEqual([])
@@ -86,8 +86,8 @@ describe('the desk', () => {
   })
 
   test.each([2, 3])('[LOG-DESK-7] tells of an answer whose entry is cut off, and of no other: cut at %i', cutAt => {
-    const a = node([1, 1, 1]),
-      operation = { kind: 'write', customer: 1, number: 1, key: 'x', value: 59 } as const
+    const a = node([1, 1, 1])
+    const operation = { kind: 'write', customer: 1, number: 1, key: 'x', value: 59 } as const
     a.self.disk.log[1]!.command = operation
     a.self.requests.push({ n: 1, operation, atMs: 0, deadlineAtMs: 9 })
     a.self.memory.commit = 2
@@ -155,8 +155,8 @@ describe('the reveal', () => {
   const { review, surprise } = replicatedLog.hindsight!
 
   test('[LOG-REVEAL-1] names the committed entry that a candidate lacked', () => {
-    const a = node([1, 1, 1]),
-      letter = a.hears('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
+    const a = node([1, 1, 1])
+    const letter = a.hears('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
     a.self.memory.commit = 2
     expect(review(a.self, { kind: 'grant', letter }, truthOf(a.self, node([1]).self))).toMatchObject({
       was: 'Your log was more up to date: 3 entries, last term 1. B lacked the committed entry 2.',

@@ -11,14 +11,14 @@ const said = ({ verdicts }: Court): string[] => verdicts.map(({ sentence }) => s
 
 /** A disk that has had range 3 under an epoch, and no other range. */
 function stores(one: Court, atMs: number, node: string, epoch: number, how: 'held' | 'leaving' | 'gone'): number {
-  const shard = { range: 3, epoch, values: {} },
-    disk: Disk = {
-      map: { owners: [], epochs: [] },
-      held: how === 'held' ? [shard] : [],
-      taken: RANGES.map(range => (range === 3 ? epoch : 0)),
-      leaving: how === 'leaving' ? { shard, to: 'E', isServed: false } : null,
-      crowdedFrom: 2,
-    }
+  const shard = { range: 3, epoch, values: {} }
+  const disk: Disk = {
+    map: { owners: [], epochs: [] },
+    held: how === 'held' ? [shard] : [],
+    taken: RANGES.map(range => (range === 3 ? epoch : 0)),
+    leaving: how === 'leaving' ? { shard, to: 'E', isServed: false } : null,
+    crowdedFrom: 2,
+  }
   return one.lay(atMs, { kind: 'stored', node, disk, before: [], because: [] })
 }
 
@@ -36,8 +36,8 @@ describe('one-owner', () => {
   })
 
   test('[SHARD-2] breaks at the second disk with the same epoch, though the first has given it on', () => {
-    const one = court(sharding, 'one-owner'),
-      first = stores(one, 1, 'C', 2, 'held')
+    const one = court(sharding, 'one-owner')
+    const first = stores(one, 1, 'C', 2, 'held')
     stores(one, 2, 'C', 2, 'gone')
     const second = stores(one, 3, 'E', 2, 'held')
     expect(one.verdicts).toMatchObject([
@@ -59,8 +59,8 @@ describe('no-old-owner', () => {
   })
 
   test('[SHARD-4] breaks when it answers after the new one, for any key of the range', () => {
-    const one = court(sharding, 'no-old-owner'),
-      witness = [answers(one, 1, 'E', '34', 2), answers(one, 2, 'B', '37', 1)]
+    const one = court(sharding, 'no-old-owner')
+    const witness = [answers(one, 1, 'E', '34', 2), answers(one, 2, 'B', '37', 1)]
     expect(one.verdicts).toMatchObject([
       { witness, sentence: 'B answered for range 3 in epoch 1, after E had answered for it in epoch 2.' },
     ])

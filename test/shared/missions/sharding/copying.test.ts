@@ -14,26 +14,26 @@ import { draws } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
 import { inSpanish } from '../in-spanish.ts'
 
-const sharding = scenarios['sharding']!,
-  copying = await sharding.counterfactual!.load(),
-  plan: RoundPlan = {
-    seed: 1,
-    nodes: 5,
-    durationMs: draws({ test: 150_000, soak: 300_000 }),
-    rules: 'good',
-    chaos: 'default',
-  }
+const sharding = scenarios['sharding']!
+const copying = await sharding.counterfactual!.load()
+const plan: RoundPlan = {
+  seed: 1,
+  nodes: 5,
+  durationMs: draws({ test: 150_000, soak: 300_000 }),
+  rules: 'good',
+  chaos: 'default',
+}
 
 function played(mission: Scenario): { facts: Fact[]; served: Served } {
-  const facts: Fact[] = [],
-    earned = watchEarned(mission, startOf(plan))
+  const facts: Fact[] = []
+  const earned = watchEarned(mission, startOf(plan))
   playRound(mission, plan, fact => facts.push(fact))
   for (const fact of facts) earned.take(fact)
   const { right, wrong } = earned.result(plan.durationMs)
   return { facts, served: { right, wrong } }
 }
-const moved = played(sharding),
-  copied = played(copying)
+const moved = played(sharding)
+const copied = played(copying)
 
 test('[COPY-1] with copies nothing moves: one node writes a range, two read it, and some read is old', () => {
   const mostNodes = (kind: Reply['kind']): number => {
@@ -49,8 +49,8 @@ test('[COPY-1] with copies nothing moves: one node writes a range, two read it, 
 })
 
 test('[COPY-2] the fork has the seed and the faults of its round, and rounds add up', () => {
-  const recording = recordRound(sharding, plan),
-    twice = ({ right, wrong }: Served): Served => ({ right: 2 * right, wrong: 2 * wrong })
+  const recording = recordRound(sharding, plan)
+  const twice = ({ right, wrong }: Served): Served => ({ right: 2 * right, wrong: 2 * wrong })
   expect(runThrough(counterfactualSteps(sharding, copying, [recording, recording]))).toEqual({
     round: twice(moved.served),
     fork: twice(copied.served),
@@ -59,12 +59,12 @@ test('[COPY-2] the fork has the seed and the faults of its round, and rounds add
 
 test('[COPY-3] the round is what its students did, and bots play the fork: copies beat a class that moved nothing', () => {
   const { recording } = sit(sharding, {
-      seed: plan.seed,
-      durationMs: plan.durationMs,
-      seats: [0, 1, 2, 3, 4],
-      slips: 'idle',
-    }),
-    { round, fork } = runThrough(counterfactualSteps(sharding, copying, [recording]))
+    seed: plan.seed,
+    durationMs: plan.durationMs,
+    seats: [0, 1, 2, 3, 4],
+    slips: 'idle',
+  })
+  const { round, fork } = runThrough(counterfactualSteps(sharding, copying, [recording]))
   expect(fork).toEqual(copied.served)
   expect([round.right < fork.right, fork.right < moved.served.right]).toEqual([true, true])
 })

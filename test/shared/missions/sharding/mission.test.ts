@@ -13,8 +13,8 @@ const answersFor = (facts: readonly Fact[], range: number): string[] =>
 
 describe('two presses make a sentence', () => {
   test('[SHARD-10] first a range, then a peer, each under its own number; Back takes it back', () => {
-    const { keys, act } = students(),
-      first = keys(B)
+    const { keys, act } = students()
+    const first = keys(B)
     expect(first).toEqual(['1 Give 1', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
     act(B, { kind: 'pick', range: '3' })
     expect(keys(B)).toEqual(['3 Back', '4 to A', '5 to C', '6 to D', '7 to E'])
@@ -41,8 +41,8 @@ describe('two presses make a sentence', () => {
 
 describe('the key of a range', () => {
   test('[SHARD-17] stays while customers come and go, and when another range has gone', () => {
-    const { keys, give, wait, answer } = students(),
-      first = keys(B)
+    const { keys, give, wait, answer } = students()
+    const first = keys(B)
     for (let looks = 0; looks < 10; looks++) {
       wait(3_000)
       expect(keys(B)).toEqual(first)
@@ -124,8 +124,8 @@ describe('a desk', () => {
     })
     return leastMs
   }
-  const atOnce = { ...sharding.rules['serve']!, when: (self: unknown) => lineOf(self as Self).length > 0 },
-    hasty = { ...sharding, rules: { ...sharding.rules, serve: atOnce } }
+  const atOnce = { ...sharding.rules['serve']!, when: (self: unknown) => lineOf(self as Self).length > 0 }
+  const hasty = { ...sharding, rules: { ...sharding.rules, serve: atOnce } }
 
   test('[SHARD-15] serves one customer in 3 s, whatever a rule wants', () => {
     expect([quickestMs(sharding), quickestMs(hasty)]).toEqual([3_000, 3_000])

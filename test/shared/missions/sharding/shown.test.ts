@@ -13,8 +13,8 @@ const RANGE_0_HOT_SEED = 21
 
 /** What the student at a seat reads. */
 function screenOf({ self }: Cluster, seat: number): { now: string | null; drawn: string; hints: string[] } {
-  const node = self(seat),
-    desk = deskOf(sharding, node, 'L2', NOTHING_PICKED, null)
+  const node = self(seat)
+  const desk = deskOf(sharding, node, 'L2', NOTHING_PICKED, null)
   return {
     now: desk.view.now,
     drawn: sharding.drawing!(node, CANVASES[0], null).summary,
@@ -28,8 +28,8 @@ function waitUntil({ wait }: Cluster, holds: () => boolean): void {
 }
 
 test('[SHARD-30] of an only range that is hot, screen, hint and end say that no move helps', () => {
-  const cluster = students(5, RANGE_0_HOT_SEED, 'bot'),
-    { sim, self, act } = cluster
+  const cluster = students(5, RANGE_0_HOT_SEED, 'bot')
+  const { sim, self, act } = cluster
   waitUntil(cluster, () => [1, 2, 3, 4].every(seat => lineOf(self(A)).length > Math.max(2, lineOf(self(seat)).length)))
   expect(screenOf(cluster, A)).toEqual({
     now: expect.stringContaining('only moves the line'),
@@ -51,8 +51,8 @@ test('[SHARD-30] of an only range that is hot, screen, hint and end say that no 
 })
 
 test('[SHARD-31] an offer of help is confirmed, and so is what comes of it; who waits for that range is counted', () => {
-  const cluster = students(),
-    { self, act, wait, give } = cluster
+  const cluster = students()
+  const { self, act, wait, give } = cluster
   act(E, { kind: 'volunteer' })
   act(E, { kind: 'offer', to: 'B' })
   expect(screenOf(cluster, E).now).toBe('You offered help to B. It may send a range.')
@@ -67,27 +67,27 @@ test('[SHARD-31] an offer of help is confirmed, and so is what comes of it; who 
 })
 
 test('[SHARD-32] a line that has shrunk is not called long', () => {
-  const cluster = students(),
-    { self } = cluster
+  const cluster = students()
+  const { self } = cluster
   waitUntil(cluster, () => self(B).memory.crowdedAtMs !== null && lineOf(self(B)).length === 1)
   expect(screenOf(cluster, B).now).toBe('Your line was long a moment ago.')
 })
 
 test('[SHARD-33] where the own map was behind, the end gives both counts', () => {
-  const { sim, self, give } = students(),
-    offer = { kind: 'offer', to: 'B' }
+  const { sim, self, give } = students()
+  const offer = { kind: 'offer', to: 'B' }
   give(3)
   expect(sharding.hindsight!.review(self(A), offer, truthOf(sim))?.was).toContain('B owned 4 ranges (your map said 5)')
 })
 
 test('[SHARD-35] before and after a move it is said what it does for the line, and why no second one can be made', () => {
-  const cluster = students(),
-    { sim, self, act } = cluster,
-    ranges = [1, 2, 3, 4, 5],
-    toE = { kind: 'give', to: 'E' }
+  const cluster = students()
+  const { sim, self, act } = cluster
+  const ranges = [1, 2, 3, 4, 5]
+  const toE = { kind: 'give', to: 'E' }
   waitUntil(cluster, () => lineOf(self(B)).length === 4)
-  const idle = ranges.find(range => waitingFor(self(B), range) === 0)!,
-    wanted = ranges.find(range => waitingFor(self(B), range) === 1)!
+  const idle = ranges.find(range => waitingFor(self(B), range) === 0)!
+  const wanted = ranges.find(range => waitingFor(self(B), range) === 1)!
   act(B, { kind: 'pick', range: String(wanted) })
   expect(screenOf(cluster, B).now).toBe(`Give range ${wanted} to whom? Line drops to 3.`)
   const relief = sharding.hindsight!.review(self(B), toE, truthOf(sim))!
@@ -109,16 +109,16 @@ test('[SHARD-35] before and after a move it is said what it does for the line, a
 test('[SHARD-34] who practises alone has most ranges, in a cluster of any size', () => {
   for (let nodes = sharding.nodes.min; nodes <= sharding.nodes.max; nodes++) {
     const { settings } = undealtOf({
-        mission: sharding,
-        level: 'L2',
-        nodes,
-        minutes: 2,
-        seed: 1,
-        chaos: false,
-        hidden: false,
-      }),
-      { self } = students(nodes),
-      counts = settings.playedBy.map((_, seat) => self(seat).disk.held.length)
+      mission: sharding,
+      level: 'L2',
+      nodes,
+      minutes: 2,
+      seed: 1,
+      chaos: false,
+      hidden: false,
+    })
+    const { self } = students(nodes)
+    const counts = settings.playedBy.map((_, seat) => self(seat).disk.held.length)
     expect(counts[settings.playedBy.indexOf('student')]).toBe(Math.max(...counts))
   }
 })

@@ -9,24 +9,24 @@ import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Level, PlayedBy } from '#shared/sim/model/types.ts'
 import { start } from '#shared/sim/simulation.ts'
 
-export const sharding = scenarios['sharding']!,
-  NOTHING_PICKED = { letter: null, request: null, taken: null, last: null },
-  A = 0,
-  B = 1,
-  E = 4
+export const sharding = scenarios['sharding']!
+export const NOTHING_PICKED = { letter: null, request: null, taken: null, last: null }
+export const A = 0
+export const B = 1
+export const E = 4
 
 /** A cluster of students, twenty seconds into a round in which none has pressed a key. `others`: all but A. */
 export function students(nodes = 5, seed = 3, others: PlayedBy = 'student', level: Level = 'L2') {
-  const facts: Fact[] = [],
-    playedBy = nodeIds(nodes).map((_, seat) => (seat === A ? 'student' : others)),
-    sim = start(
-      { scenario: sharding, faults, sink: fact => facts.push(fact) },
-      seed,
-      settingsFor(sharding, seed, nodes, 300_000, level, playedBy),
-    )
-  const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms),
-    act = (seat: number, action: RecordedAction): void =>
-      sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action })
+  const facts: Fact[] = []
+  const playedBy = nodeIds(nodes).map((_, seat) => (seat === A ? 'student' : others))
+  const sim = start(
+    { scenario: sharding, faults, sink: fact => facts.push(fact) },
+    seed,
+    settingsFor(sharding, seed, nodes, 300_000, level, playedBy),
+  )
+  const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
+  const act = (seat: number, action: RecordedAction): void =>
+    sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action })
   wait(20_000)
   return {
     sim,

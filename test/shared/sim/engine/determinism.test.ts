@@ -105,8 +105,8 @@ function difference(scenario: Scenario, seed: number): string | null {
   // Who looks at a node winds its clock, so the round that was watched while it was played is no measure for the world.
   let world: string | null = null
   for (const [name, play] of Object.entries({ leap, steps, clones, recorded })) {
-    const run = play(scenario, seed, settings, inputs),
-      found = JSON.stringify(run.facts)
+    const run = play(scenario, seed, settings, inputs)
+    const found = JSON.stringify(run.facts)
     world ??= run.world
     if (found !== expected) {
       const at = run.facts.findIndex((fact, n) => JSON.stringify(fact) !== JSON.stringify(facts[n]))

@@ -42,8 +42,8 @@ describe('the digest', () => {
 test('who looks at a node changes nothing of the world', () => {
   const make = () =>
     start({ scenario: election, faults }, 3, settingsFor(election, 3, 3, 60_000, 'L2', ['bot', 'bot', 'bot']))
-  const looked = make(),
-    left = make()
+  const looked = make()
+  const left = make()
   for (let atMs = 0; atMs <= 30_000; atMs += 137) {
     looked.runUntil(atMs)
     for (const seat of [0, 1, 2])

@@ -47,18 +47,18 @@ test('[DISK-2] what is appended to a log of a thousand is told by itself, wherev
 test('[DISK-3] a copy is the same as JSON would make, whatever it shares; and it shares what did not change', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
-      const kept = cloneJson(before),
-        was = cloneJson(now),
-        copy = copyDisk(now, kept)
+      const kept = cloneJson(before)
+      const was = cloneJson(now)
+      const copy = copyDisk(now, kept)
       expect(copy).toEqual(was)
       expect(kept).toEqual(before)
       expect(JSON.stringify(copy)).toBe(JSON.stringify(was))
     }),
     { seed: 2, numRuns: 2_000 },
   )
-  const earlier = { log: [{ n: 1 }, { n: 2 }] },
-    now = { log: [{ n: 1 }, { n: 5 }, { n: 2 }] },
-    copy = copyDisk(now, earlier)
+  const earlier = { log: [{ n: 1 }, { n: 2 }] }
+  const now = { log: [{ n: 1 }, { n: 5 }, { n: 2 }] }
+  const copy = copyDisk(now, earlier)
   expect(
     (copy['log'] as object[]).map((entry, at) => entry === [earlier.log[0], undefined, earlier.log[1]][at]),
   ).toEqual([true, false, true])
@@ -73,9 +73,9 @@ test('[DISK-5] of a settled list the copy holds the very entries, and is the lis
     }),
     { seed: 4, numRuns: 2_000 },
   )
-  const log = [{ n: 1 }, { n: 2 }],
-    first = copyDisk({ log }, {}, ['log']),
-    second = copyDisk({ log }, first, ['log'])
+  const log = [{ n: 1 }, { n: 2 }]
+  const first = copyDisk({ log }, {}, ['log'])
+  const second = copyDisk({ log }, first, ['log'])
   expect([first['log'] === log, second['log'] === first['log']]).toEqual([false, true])
   log.push({ n: 3 })
   expect(first['log']).toEqual([{ n: 1 }, { n: 2 }])

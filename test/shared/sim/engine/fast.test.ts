@@ -131,8 +131,8 @@ describe('attempts', () => {
     const hash = fc.integer({ min: -40, max: 40 }).map(n => Math.imul(n, 0x9e3779b1))
     fc.assert(
       fc.property(fc.array(hash, { maxLength: 300 }), said => {
-        const attempts = noAttempts(),
-          counts = new Map<number, number>()
+        const attempts = noAttempts()
+        const counts = new Map<number, number>()
         for (const what of said) {
           counts.set(what, (counts.get(what) ?? 0) + 1)
           expect(countAttempt(attempts, what)).toBe(counts.get(what))

@@ -19,20 +19,20 @@ describe('a cluster', () => {
   test('[CAST-1] has its roles from the seed; each node knows its own, and claims know all', () => {
     let told: ClusterInfo | null = null
     const claim = {
-        words: '',
-        severity: 'minor',
-        concept: '',
-        prevention: '',
-        sentence: () => '',
-        init: (cluster: ClusterInfo) => {
-          told = cluster
-          return {}
-        },
-        folds: {},
-        trials: { init: () => ({ tried: 0 }), folds: {} },
-      } as unknown as Claim,
-      dealt = (seed: number) =>
-        bench({ seed, mission: { cast, claims: { claim } } }).sim.world.nodes.map(({ self }) => self.role ?? '')
+      words: '',
+      severity: 'minor',
+      concept: '',
+      prevention: '',
+      sentence: () => '',
+      init: (cluster: ClusterInfo) => {
+        told = cluster
+        return {}
+      },
+      folds: {},
+      trials: { init: () => ({ tried: 0 }), folds: {} },
+    } as unknown as Claim
+    const dealt = (seed: number) =>
+      bench({ seed, mission: { cast, claims: { claim } } }).sim.world.nodes.map(({ self }) => self.role ?? '')
     expect(dealt(1).toSorted()).toEqual(['lock', 'worker', 'worker'])
     expect(told).toMatchObject({ roles: Object.fromEntries(dealt(1).map((role, at) => ['ABC'[at], role])) })
     expect(dealt(1)).toEqual(dealt(1))
@@ -44,8 +44,8 @@ describe('a cluster', () => {
 
   test('[CAST-2] is asked at the nodes that the mission names, and at all of them where it names none', () => {
     const asked = (seats?: Scenario['workload']['seats']) => {
-      const workload = { ...probe.workload, stickyPercent: 0, ...(seats === undefined ? {} : { seats }) },
-        plain = bench({ customers: true, mission: { cast, workload } as unknown as Partial<Scenario> })
+      const workload = { ...probe.workload, stickyPercent: 0, ...(seats === undefined ? {} : { seats }) }
+      const plain = bench({ customers: true, mission: { cast, workload } as unknown as Partial<Scenario> })
       plain.sim.runUntil(60_000)
       return new Set(plain.of('requested').map(({ node }) => node))
     }
@@ -55,9 +55,9 @@ describe('a cluster', () => {
 
   test('[POSITION-1] may begin in the midst of things: disks hold what was written before, and the first facts say so', () => {
     const positions = {
-        seven: madeUp({ state: (id, { memory }) => ({ disk: { value: id === 'A' ? 8 : 7 }, memory }) }),
-      },
-      { sim, facts } = bench({ position: 'seven', mission: { positions } })
+      seven: madeUp({ state: (id, { memory }) => ({ disk: { value: id === 'A' ? 8 : 7 }, memory }) }),
+    }
+    const { sim, facts } = bench({ position: 'seven', mission: { positions } })
     sim.runUntil(1_000)
     expect(facts.slice(0, 3).map(fact => [fact.kind, fact.node, 'disk' in fact ? fact.disk : null])).toEqual([
       ['stored', 'A', { value: 8 }],
@@ -70,18 +70,18 @@ describe('a cluster', () => {
   })
 
   test('[CHOOSE-1] has numbers that all share: chosen before the round, and set for all by one', () => {
-    const choices = { size: { label: 'Size', least: 1, most: () => 9, usual: () => 3 } },
-      actions = {
-        grow: {
-          fields: {},
-          label: () => '',
-          offered: () => true,
-          perform: (_self: unknown, _action: unknown, out: { choose(values: object): void }) => out.choose({ size: 5 }),
-        },
+    const choices = { size: { label: 'Size', least: 1, most: () => 9, usual: () => 3 } }
+    const actions = {
+      grow: {
+        fields: {},
+        label: () => '',
+        offered: () => true,
+        perform: (_self: unknown, _action: unknown, out: { choose(values: object): void }) => out.choose({ size: 5 }),
       },
-      mission = { choices, actions } as unknown as Partial<Scenario>,
-      { sim, act, of } = bench({ mission }),
-      sizes = () => sim.world.nodes.map(({ self }) => self.timings['size'])
+    }
+    const mission = { choices, actions } as unknown as Partial<Scenario>
+    const { sim, act, of } = bench({ mission })
+    const sizes = () => sim.world.nodes.map(({ self }) => self.timings['size'])
     expect([sizes(), bench({ mission, chosen: { size: 4 } }).sim.world.nodes[2]?.self.timings['size']]).toEqual([
       [3, 3, 3],
       4,
@@ -100,29 +100,33 @@ describe('a cluster', () => {
 const heartbeat = scenarios['heartbeat'] as Scenario
 
 test('[CAST-3] figures know the roles and the chosen numbers that the nodes have', () => {
-  const mission = { ...(scenarios['quorum-store'] as Scenario), cast },
-    [name = ''] = Object.keys(mission.choices ?? {}),
-    world = createWorld(mission, 5, settingsFor(mission, 5, 3, 60_000, 'L2', ['bot', 'bot', 'bot'], {}, { [name]: 1 }))
+  const mission = { ...(scenarios['quorum-store'] as Scenario), cast }
+  const [name = ''] = Object.keys(mission.choices ?? {})
+  const world = createWorld(
+    mission,
+    5,
+    settingsFor(mission, 5, 3, 60_000, 'L2', ['bot', 'bot', 'bot'], {}, { [name]: 1 }),
+  )
   expect(figureFolds(mission, world)[0]?.state).toMatchObject({
     cluster: { timings: { [name]: 1 }, roles: Object.fromEntries(world.nodes.map(({ self }) => [self.id, self.role])) },
   })
 })
 
 test('[POSITION-2] a start position brings its own faults, and stands in the recording', () => {
-  const chaos = heartbeat.chaos.slice(0, 1),
-    mission = {
-      ...heartbeat,
-      positions: { late: madeUp({ chaos }) },
-    },
-    plan = { seed: 1, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'default', position: 'late' } as const
+  const chaos = heartbeat.chaos.slice(0, 1)
+  const mission = {
+    ...heartbeat,
+    positions: { late: madeUp({ chaos }) },
+  }
+  const plan = { seed: 1, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'default', position: 'late' } as const
   expect(stepsOf(mission, plan)).toEqual(chaos)
   expect(recordRound(mission, plan).header.settings.position).toBe('late')
 })
 
 test('[CLOCK-BOUND-1] no clock begins further off than its mission says, and a recording in which one does is refused', () => {
-  const mission: Scenario = { ...heartbeat, timings: level => ({ ...heartbeat.timings(level), clockErrorMs: 200 }) },
-    settingsAt = (seed: number) => settingsFor(mission, seed, 3, 60_000, 'L2', ['bot', 'bot', 'bot']),
-    furthestMs = Math.max(...seedsTo(50).flatMap(seed => settingsAt(seed).clockOffsetsMs.map(Math.abs)))
+  const mission: Scenario = { ...heartbeat, timings: level => ({ ...heartbeat.timings(level), clockErrorMs: 200 }) }
+  const settingsAt = (seed: number) => settingsFor(mission, seed, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
+  const furthestMs = Math.max(...seedsTo(50).flatMap(seed => settingsAt(seed).clockOffsetsMs.map(Math.abs)))
   expect(furthestMs).toBeGreaterThan(150)
   expect(furthestMs).toBeLessThanOrEqual(200)
   expect(wrongSettings(mission, 1, { ...settingsAt(1), clockOffsetsMs: [0, -201, 0] })).toMatch(/at most 200 ms/)

@@ -14,8 +14,8 @@ test("[JSON-1] a copy is what JSON's own text gives back, and shares nothing", (
     }),
     { seed: 1, numRuns: 5_000 },
   )
-  const nested = { log: [{ stamp: [1, 2] }] },
-    copy = cloneJson(nested)
+  const nested = { log: [{ stamp: [1, 2] }] }
+  const copy = cloneJson(nested)
   copy.log[0]?.stamp.push(3)
   expect(nested).toEqual({ log: [{ stamp: [1, 2] }] })
 })
@@ -28,8 +28,8 @@ test('[JSON-2] what JSON drops or changes is dropped or changed', () => {
 })
 
 test('[JSON-3] an operation may be called __proto__', () => {
-  const named = JSON.parse('{"__proto__":{"polluted":true},"constructor":1}') as object,
-    copy = cloneJson(named)
+  const named = JSON.parse('{"__proto__":{"polluted":true},"constructor":1}') as object
+  const copy = cloneJson(named)
   expect([text(copy), Object.getPrototypeOf(copy) === Object.prototype, 'polluted' in copy]).toEqual([
     text(named),
     true,

@@ -12,8 +12,8 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { scenarioOf } from '../../missions/contract/rounds.ts'
 import { madeUp } from './made-up-position.ts'
 
-const election = scenarioOf('election'),
-  termOf = (disk: object): number => (disk as { term: number }).term
+const election = scenarioOf('election')
+const termOf = (disk: object): number => (disk as { term: number }).term
 const chaos: PlanStep[] = [
   { do: 'fault', atMs: 0, type: 'partition', params: { side: ['C'] }, durationMs: null },
   { do: 'halt', atMs: 0, when: { kind: 'reached', milestone: 'next-term' } },
@@ -38,13 +38,13 @@ function factsOf(played: RoundPlan): Fact[] {
 
 describe('a start position', () => {
   test('[POSITION-4] has milestones, for which a halt waits; without the position it waits in vain', () => {
-    const facts = factsOf(plan),
-      reachedMs = facts.find(fact => fact.kind === 'stored' && termOf(fact.disk as object) > 7)?.atMs ?? NaN,
-      healedMs = facts.find(({ kind }) => kind === 'fault-ended')?.atMs ?? NaN
+    const facts = factsOf(plan)
+    const reachedMs = facts.find(fact => fact.kind === 'stored' && termOf(fact.disk as object) > 7)?.atMs ?? NaN
+    const healedMs = facts.find(({ kind }) => kind === 'fault-ended')?.atMs ?? NaN
     expect(reachedMs).toBeGreaterThan(5_000)
     expect(Math.abs(healedMs - reachedMs)).toBeLessThanOrEqual(500)
-    const { position: _none, ...plain } = plan,
-      file = { format: PLAN_FORMAT, title: 'Late', scenario: null, seed: null, steps: chaos } as const
+    const { position: _none, ...plain } = plan
+    const file = { format: PLAN_FORMAT, title: 'Late', scenario: null, seed: null, steps: chaos } as const
     expect(factsOf({ ...plain, chaos: file }).filter(({ kind }) => kind === 'fault-ended')).toEqual([])
   })
 
@@ -68,9 +68,9 @@ describe('a start position', () => {
   })
 
   test('is where a misconception is played that shows nowhere else', () => {
-    const eager = { ...election.misconceptions['eager']!, position: 'late' },
-      held = { ...mission, misconceptions: { eager } },
-      { position: _none, ...plain } = { ...plan, nodes: 7 }
+    const eager = { ...election.misconceptions['eager']!, position: 'late' }
+    const held = { ...mission, misconceptions: { eager } }
+    const { position: _none, ...plain } = { ...plan, nodes: 7 }
     expect(whereItShows(held, { ...plain, rules: 'eager' })).toMatchObject({ position: 'late', nodes: 3 })
     expect(whereItShows(held, plain)).toEqual(plain)
   })

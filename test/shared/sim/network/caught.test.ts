@@ -16,13 +16,13 @@ const heartbeat = scenarios['heartbeat']!
 
 /** A round in which bots play, stopped a second after a message left that has more than two to go. */
 function inFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; dueMs: number } {
-  const facts: Fact[] = [],
-    bots = ['bot', 'bot', 'bot'] as const,
-    sim = start(
-      { scenario: heartbeat, faults, sink: fact => facts.push(fact) },
-      5,
-      settingsFor(heartbeat, 5, 3, 300_000, 'L2', bots),
-    )
+  const facts: Fact[] = []
+  const bots = ['bot', 'bot', 'bot'] as const
+  const sim = start(
+    { scenario: heartbeat, faults, sink: fact => facts.push(fact) },
+    5,
+    settingsFor(heartbeat, 5, 3, 300_000, 'L2', bots),
+  )
   const isSlow = (fact: Fact): fact is FactOf<'sent'> => fact.kind === 'sent' && (fact.arrivals[0] ?? 0) > 3_000
   for (let atMs = 10_000; ; atMs += 100) {
     sim.runUntil(atMs)
@@ -32,9 +32,9 @@ function inFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; due
   }
 }
 const caught = (how: CaughtHow) => {
-  const round = inFlight(),
-    { sim, facts, sent } = round,
-    atMs = sim.world.nowMs
+  const round = inFlight()
+  const { sim, facts, sent } = round
+  const atMs = sim.world.nowMs
   sim.submit({ kind: 'catch', atMs, message: sent.message, copy: 0, how })
   sim.runUntil(atMs + 60_000)
   const arrivedMs = facts.flatMap(fact =>
@@ -60,23 +60,23 @@ describe('a message that is caught by hand', () => {
   })
 
   test('[CATCH-2] one that is gone is not caught, nor a second one doubled again', () => {
-    const { sim, facts, sent, arrivedMs } = caught('double'),
-      before = facts.length
+    const { sim, facts, sent, arrivedMs } = caught('double')
+    const before = facts.length
     expect(inTheAir(sim.world, sent.message, 0)).toBeUndefined()
     for (const how of CAUGHT_HOW)
       sim.submit({ kind: 'catch', atMs: sim.world.nowMs, message: sent.message, copy: 0, how })
     expect(facts.slice(before).filter(({ kind }) => kind === 'caught')).toEqual([])
     expect(arrivedMs).toHaveLength(2)
 
-    const again = inFlight(),
-      catchIt = (copy: number): void =>
-        again.sim.submit({
-          kind: 'catch',
-          atMs: again.sim.world.nowMs,
-          message: again.sent.message,
-          copy,
-          how: 'double',
-        })
+    const again = inFlight()
+    const catchIt = (copy: number): void =>
+      again.sim.submit({
+        kind: 'catch',
+        atMs: again.sim.world.nowMs,
+        message: again.sent.message,
+        copy,
+        how: 'double',
+      })
     catchIt(0)
     const copies = again.sim.world.queue.flatMap(({ event }) =>
       event.kind === 'deliver' && event.flight.message === again.sent.message ? [event] : [],

@@ -31,8 +31,8 @@ function fatesOf(
   const deliveries = new Map<string, SimMs>()
   const active = new Map<string, Set<string>>()
   /** Faults whose effect depends on the second in which a message leaves, or on what else leaves on its link. */
-  const weather = new Set<string>(),
-    crowd = new Set<string>()
+  const weather = new Set<string>()
+  const crowd = new Set<string>()
   const sink = (fact: Fact): void => {
     if (fact.kind === 'fault-started' && (fact.type === 'burst-loss' || fact.type === 'latency'))
       weather.add(fact.fault)
@@ -58,8 +58,8 @@ function fatesOf(
   return { fates, deliveries }
 }
 
-const SEEDS = draws({ test: 8, soak: 40 }),
-  COMPARED_LEAST = 125 * SEEDS
+const SEEDS = draws({ test: 8, soak: 40 })
+const COMPARED_LEAST = 125 * SEEDS
 
 /** Takes one fault out of many rounds. `changed`: messages that it did not touch, and whose fate is another now. */
 function withoutOne(
@@ -67,9 +67,9 @@ function withoutOne(
   registry: () => FaultRegistry = () => faults,
 ): { changed: string[]; compared: number; keptShare: number } {
   const changed: string[] = []
-  let compared = 0,
-    kept = 0,
-    all = 0
+  let compared = 0
+  let kept = 0
+  let all = 0
   // A mission that sends little takes more rounds for as many messages.
   for (let seed = 1; seed <= (compared > COMPARED_LEAST ? SEEDS : 4 * SEEDS); seed++) {
     const plan: RoundPlan = { seed, nodes: scenario.nodes.usual, durationMs: 240_000, rules: 'good', chaos: 'monkey' }

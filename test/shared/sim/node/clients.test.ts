@@ -45,8 +45,8 @@ test('whose turn it is does not depend on what was answered: in another history 
     one.sim.runUntil(300_000)
     return one.of('requested').map(({ node }) => node)
   }
-  const [answered, ignored] = [asked('bot'), asked('student')],
-    both = Math.min(answered.length, ignored.length)
+  const [answered, ignored] = [asked('bot'), asked('student')]
+  const both = Math.min(answered.length, ignored.length)
   expect(both).toBeGreaterThan(40)
   const moved = Array.from({ length: both }, (_, n) => n).filter(n => answered[n] !== answered[n - 1])
   expect(moved.map(n => answered[n])).toEqual(moved.map(n => ignored[n]))

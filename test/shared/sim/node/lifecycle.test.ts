@@ -277,8 +277,8 @@ test('a node that restarts slowly has no alarm before it has started, in a clone
     ...(probe as unknown as Scenario),
     state: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: 1, started: 0 } }),
   }
-  const facts: Fact[] = [],
-    cloned: Fact[] = []
+  const facts: Fact[] = []
+  const cloned: Fact[] = []
   const sim = start({ scenario, faults, sink: fact => facts.push(fact) }, 1, bench().sim.world.settings)
   sim.submit({
     kind: 'fault',

@@ -8,10 +8,10 @@ const TICKS = 5
 
 /** What a node heard and believed of a peer along one line of time, and below it what was true. */
 export function BeliefLines({ given, words }: { given: Given; words: DetectorWords }) {
-  const { node, peer, fromMs, toMs, beatsAtMs } = given,
-    own = useOwnNode(),
-    percent = (ms: number): string => `${Math.max(0, Math.min(100, (100 * ms) / Math.max(1, toMs - fromMs)))}%`,
-    doubtMs = given.belief.find(({ state }) => state === 'suspected')?.atMs ?? fromMs
+  const { node, peer, fromMs, toMs, beatsAtMs } = given
+  const own = useOwnNode()
+  const percent = (ms: number): string => `${Math.max(0, Math.min(100, (100 * ms) / Math.max(1, toMs - fromMs)))}%`
+  const doubtMs = given.belief.find(({ state }) => state === 'suspected')?.atMs ?? fromMs
   const spans = (line: Line<keyof DetectorWords['lineStates']>) => (
     <dd>
       {line.map(({ atMs, state }, at) => (

@@ -46,12 +46,12 @@ const linesOf = (words: string): string[] =>
 
 /** Gives each arrow of one side the innermost lane that is free all its way. Short arrows choose first. */
 function chooseLanes(arrows: readonly PlacedArrow[]): void {
-  const lanes: PlacedArrow[][] = [],
-    ends = ({ fromY, toY }: PlacedArrow) => ({ top: Math.min(fromY, toY), bottom: Math.max(fromY, toY) }),
-    lengthOf = ({ fromY, toY }: PlacedArrow): number => Math.abs(toY - fromY)
+  const lanes: PlacedArrow[][] = []
+  const ends = ({ fromY, toY }: PlacedArrow) => ({ top: Math.min(fromY, toY), bottom: Math.max(fromY, toY) })
+  const lengthOf = ({ fromY, toY }: PlacedArrow): number => Math.abs(toY - fromY)
   for (const arrow of arrows.toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
-    const { top, bottom } = ends(arrow),
-      free = lanes.find(lane => lane.map(ends).every(other => other.bottom < top || other.top > bottom))
+    const { top, bottom } = ends(arrow)
+    const free = lanes.find(lane => lane.map(ends).every(other => other.bottom < top || other.top > bottom))
     if (free === undefined) lanes.push([arrow])
     else free.push(arrow)
   }
@@ -69,34 +69,34 @@ const heightOf = (arrows: readonly PlacedArrow[]): number =>
  * its words need.
  */
 export function layOut(machine: Answers): Layout {
-  const named = namedIn(machine),
-    bands = Array.from({ length: Math.max(0, 2 * named.length - 1) }, (): PlacedArrow[] => []),
-    onSide = (band: number, side: number): PlacedArrow[] => bands[band]?.filter(one => one.side === side) ?? [],
-    bandOf = (state: number): number => 2 * named.indexOf(state),
-    lengthOf = ({ from, to }: WholeArrow): number => Math.abs(bandOf(from) - bandOf(to))
+  const named = namedIn(machine)
+  const bands = Array.from({ length: Math.max(0, 2 * named.length - 1) }, (): PlacedArrow[] => [])
+  const onSide = (band: number, side: number): PlacedArrow[] => bands[band]?.filter(one => one.side === side) ?? []
+  const bandOf = (state: number): number => 2 * named.indexOf(state)
+  const lengthOf = ({ from, to }: WholeArrow): number => Math.abs(bandOf(from) - bandOf(to))
   for (const arrow of wholeArrows(machine).toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
-    const side = arrow.to < arrow.from ? -1 : 1,
-      top = Math.min(bandOf(arrow.from), bandOf(arrow.to)),
-      middle = top + lengthOf(arrow) / 2,
-      [band = top] = Array.from({ length: lengthOf(arrow) / 2 }, (_, gap) => top + 1 + 2 * gap).toSorted(
-        (a, b) => onSide(a, side).length - onSide(b, side).length || Math.abs(a - middle) - Math.abs(b - middle),
-      )
+    const side = arrow.to < arrow.from ? -1 : 1
+    const top = Math.min(bandOf(arrow.from), bandOf(arrow.to))
+    const middle = top + lengthOf(arrow) / 2
+    const [band = top] = Array.from({ length: lengthOf(arrow) / 2 }, (_, gap) => top + 1 + 2 * gap).toSorted(
+      (a, b) => onSide(a, side).length - onSide(b, side).length || Math.abs(a - middle) - Math.abs(b - middle),
+    )
     bands[band]?.push({ ...arrow, side, lines: linesOf(arrow.when), fromY: 0, toY: 0, laneX: 0, wordsY: 0 })
   }
   const middles: number[] = []
   let height = 0
   for (const band of bands.keys()) {
-    const sides = [onSide(band, -1), onSide(band, 1)],
-      bandHeight = Math.max(band % 2 === 0 ? STATE_HEIGHT : GAP_LEAST, ...sides.map(heightOf)),
-      middle = height + bandHeight / 2
+    const sides = [onSide(band, -1), onSide(band, 1)]
+    const bandHeight = Math.max(band % 2 === 0 ? STATE_HEIGHT : GAP_LEAST, ...sides.map(heightOf))
+    const middle = height + bandHeight / 2
     for (const pile of sides)
       for (const [place, arrow] of pile.entries())
         arrow.wordsY = middle - heightOf(pile) / 2 + heightOf(pile.slice(0, place)) + heightOf([arrow]) / 2
     middles.push(middle)
     height += bandHeight
   }
-  const yOf = (state: number): number => middles[bandOf(state)] ?? 0,
-    arrows = bands.flat()
+  const yOf = (state: number): number => middles[bandOf(state)] ?? 0
+  const arrows = bands.flat()
   for (const arrow of arrows) {
     // An arrow leaves and ends on the halves of its states that face each other, so that tails and tips never meet.
     arrow.fromY = yOf(arrow.from) + (arrow.side * STATE_HEIGHT) / 4

@@ -10,10 +10,10 @@ const CORNER = 8
 const NAME_CHARS_WIDE = 17
 
 function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, wordsY } }: { arrow: PlacedArrow }) {
-  const [edgeX, tipX, x, cornerX] = [EDGE_X, EDGE_X + TIP_LENGTH, laneX, laneX - CORNER].map(far => side * far),
-    cornerY = Math.sign(toY - fromY) * CORNER,
-    // The words of several loops at one state reach beyond them.
-    knotY = Math.max(Math.min(fromY, toY) + CORNER, Math.min(Math.max(fromY, toY) - CORNER, wordsY))
+  const [edgeX, tipX, x, cornerX] = [EDGE_X, EDGE_X + TIP_LENGTH, laneX, laneX - CORNER].map(far => side * far)
+  const cornerY = Math.sign(toY - fromY) * CORNER
+  // The words of several loops at one state reach beyond them.
+  const knotY = Math.max(Math.min(fromY, toY) + CORNER, Math.min(Math.max(fromY, toY) - CORNER, wordsY))
   return (
     <g>
       <path
@@ -43,12 +43,12 @@ function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, wordsY } }: { arr
 
 /** The student's states and arrows. While there is no state, an empty field with `hint` in it. */
 export function MachineDrawing({ machine, words, hint }: { machine: Answers; words: DetectorWords; hint: string }) {
-  const { height, states, arrows } = layOut(machine),
-    nameOf = (state: number): string => machine.states[state]?.trim() ?? '',
-    told = [
-      states.map(({ state }) => nameOf(state)).join(', '),
-      ...arrows.map(({ from, to, when }) => words.arrow(nameOf(from), nameOf(to), when)),
-    ]
+  const { height, states, arrows } = layOut(machine)
+  const nameOf = (state: number): string => machine.states[state]?.trim() ?? ''
+  const told = [
+    states.map(({ state }) => nameOf(state)).join(', '),
+    ...arrows.map(({ from, to, when }) => words.arrow(nameOf(from), nameOf(to), when)),
+  ]
   if (states.length === 0) return <p class="detector-empty quiet">{hint}</p>
   return (
     <svg

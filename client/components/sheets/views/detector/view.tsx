@@ -14,8 +14,8 @@ import { BeliefLines } from './belief-lines.tsx'
 import { MachineDrawing } from './machine-drawing.tsx'
 
 function Form({ given, answers, words, onChange }: FormProps<Given, Answers, DetectorWords>) {
-  const { states, arrows } = answers,
-    options = namedIn(answers).map(state => [state, states[state] ?? ''] as const)
+  const { states, arrows } = answers
+  const options = namedIn(answers).map(state => [state, states[state] ?? ''] as const)
   const arrowFields = (arrow: Arrow, place: number) => {
     const change = (part: Partial<Arrow>) => onChange({ states, arrows: arrows.with(place, { ...arrow, ...part }) })
     return (

@@ -31,8 +31,8 @@ interface Spot {
 function spotsOf(given: Given): Spot[] {
   let right = LANES_LEFT
   return given.events.map(({ lane, request }, place) => {
-    const isStamp = stampedAt(given, request) === place,
-      width = isStamp ? STAMP_WIDTH : APPLY_WIDTH
+    const isStamp = stampedAt(given, request) === place
+    const width = isStamp ? STAMP_WIDTH : APPLY_WIDTH
     right += width
     return { lane, request, isStamp, x: right - width / 2, y: LANES_TOP + lane * LANE_HEIGHT, right }
   })
@@ -40,11 +40,11 @@ function spotsOf(given: Given): Spot[] {
 
 /** The way of a message. One that crosses the middle lane does so between two columns, where no event can be. */
 function wayOf(from: Spot, to: Spot, spots: readonly Spot[]): string {
-  const middleX = (from.x + to.x) / 2,
-    [gapX = middleX] = spots
-      .map(({ right }) => right)
-      .toSorted((a, b) => Math.abs(a - middleX) - Math.abs(b - middleX)),
-    bendX = Math.abs(from.lane - to.lane) < 2 ? middleX : 2 * gapX - middleX
+  const middleX = (from.x + to.x) / 2
+  const [gapX = middleX] = spots
+    .map(({ right }) => right)
+    .toSorted((a, b) => Math.abs(a - middleX) - Math.abs(b - middleX))
+  const bendX = Math.abs(from.lane - to.lane) < 2 ? middleX : 2 * gapX - middleX
   return `M${from.x} ${from.y}Q${bendX} ${(from.y + to.y) / 2} ${to.x} ${to.y}`
 }
 
@@ -52,15 +52,15 @@ const Stamped = () => <PacketGlyph family="order" letter="P" sizePx={20} />
 
 /** The four requests as a space-time diagram without numbers, and how to read it. */
 export function Diagram({ given, words }: { given: Given; words: StampsWords }) {
-  const own = useOwnNode(),
-    tip = useId(),
-    names = namesOf(given, words),
-    spots = spotsOf(given),
-    stamps = spots.filter(({ isStamp }) => isStamp),
-    width = (spots.at(-1)?.right ?? 0) + 12,
-    told = spots.map(({ lane, request, isStamp }) =>
-      words[isStamp ? 'stamped' : 'applied'](given.nodes[lane] ?? '', names[request] ?? ''),
-    )
+  const own = useOwnNode()
+  const tip = useId()
+  const names = namesOf(given, words)
+  const spots = spotsOf(given)
+  const stamps = spots.filter(({ isStamp }) => isStamp)
+  const width = (spots.at(-1)?.right ?? 0) + 12
+  const told = spots.map(({ lane, request, isStamp }) =>
+    words[isStamp ? 'stamped' : 'applied'](given.nodes[lane] ?? '', names[request] ?? ''),
+  )
   return (
     <>
       <p>

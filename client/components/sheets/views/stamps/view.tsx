@@ -129,11 +129,11 @@ function Correction({ hasPoint, right, words }: { hasPoint: boolean; right: stri
 }
 
 function Paper(props: Props & { isMarking: boolean }) {
-  const { given, answers, words, isMarking } = props,
-    right = stampsOf(given),
-    truly = concurrencyOf(right),
-    judged = judge(given, answers.stamps, answers.concurrent),
-    { earned, of } = pointsOf(judged)
+  const { given, answers, words, isMarking } = props
+  const right = stampsOf(given)
+  const truly = concurrencyOf(right)
+  const judged = judge(given, answers.stamps, answers.concurrent)
+  const { earned, of } = pointsOf(judged)
   const cell = (written: number | null, expected: number | undefined, hasPoint: boolean | undefined) => (
     <td>
       <span class="mono">{written}</span>

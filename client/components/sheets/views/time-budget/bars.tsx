@@ -9,9 +9,9 @@ const percent = (part: number, all: number): string => `${(100 * part) / Math.ma
 
 /** A request as a trace shows it: one bar of all its time, and below it each step where it lay. */
 export function RequestBar({ given: { node, atMs, steps }, words }: { given: Given; words: TimeBudgetWords }) {
-  const own = useOwnNode(),
-    times = steps.map(({ ms }) => ms),
-    allMs = sum(times)
+  const own = useOwnNode()
+  const times = steps.map(({ ms }) => ms)
+  const allMs = sum(times)
   const piece = ({ kind, ms, node: at, packet }: Given['steps'][number], place: number) => (
     <i
       key={place}
@@ -48,9 +48,9 @@ export function RequestBar({ given: { node, atMs, steps }, words }: { given: Giv
 
 /** The student's limits end to end, against the objective. What sticks out beyond it is hatched. */
 export function BudgetBar({ answers: { objectiveMs, steps }, words }: { answers: Answers; words: TimeBudgetWords }) {
-  const limits = steps.map(step => (isBegun(step) ? (step.limitMs ?? 0) : 0)),
-    sumMs = sum(limits),
-    allMs = Math.max(sumMs, objectiveMs ?? 0)
+  const limits = steps.map(step => (isBegun(step) ? (step.limitMs ?? 0) : 0))
+  const sumMs = sum(limits)
+  const allMs = Math.max(sumMs, objectiveMs ?? 0)
   return (
     <div class="budget-own">
       <div class="budget-track" aria-hidden="true">

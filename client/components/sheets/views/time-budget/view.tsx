@@ -43,13 +43,13 @@ function Steps({ words: { columns }, children }: { words: TimeBudgetWords; child
 }
 
 function Form({ given, answers, words, onChange }: FormProps<Given, Answers, TimeBudgetWords>) {
-  const group = useId(),
-    { steps } = answers,
-    oneIn = oneInThatFits(steps)
+  const group = useId()
+  const { steps } = answers
+  const oneIn = oneInThatFits(steps)
   const row = (step: BudgetStep, place: number) => {
     const change = (part: Partial<BudgetStep>) =>
-        onChange({ ...answers, steps: steps.with(place, { ...step, ...part }) }),
-      labelOf = (column: keyof typeof words.columns) => words.ofStep(words.columns[column], place + 1)
+      onChange({ ...answers, steps: steps.with(place, { ...step, ...part }) })
+    const labelOf = (column: keyof typeof words.columns) => words.ofStep(words.columns[column], place + 1)
     return (
       <tr key={place}>
         <th scope="row">{place + 1}</th>

@@ -16,9 +16,9 @@ const texts = all.figures
  */
 export function Charts({ session, cluster }: { session: Session; cluster: ClusterSeen }) {
   followTime(session)
-  const figures = cluster.metrics(),
-    nowMs = cluster.clock.at(performance.now()),
-    { nodes } = cluster
+  const figures = cluster.metrics()
+  const nowMs = cluster.clock.at(performance.now())
+  const { nodes } = cluster
   const marks = cluster.above.faults.map(({ startedMs }) => startedMs).filter(at => at >= (figures.timesMs[0] ?? 0))
   return (
     <>

@@ -11,8 +11,8 @@ const texts = all.figures
 const dashes = { '50': undefined, '95': [2, 2], '99': undefined, '99.9': [5, 3] } as const
 export const percents = ['99.9', '99', '95', '50'] as const
 /** Of a column's height, in the picture's own units. */
-const barsHeight = 40,
-  barsWidth = 120
+const barsHeight = 40
+const barsWidth = 120
 
 const seconds = (ms: number | null | undefined): string =>
   ms === null || ms === undefined ? all.none : inSeconds(ms, 'tenths')
@@ -33,8 +33,8 @@ export function Line({ percent }: { percent: keyof typeof dashes }) {
 
 /** How soon clients were answered. */
 export function Latency({ figures: { latencyMs, timesMs }, marks }: { figures: Metrics; marks: readonly number[] }) {
-  const last = (percent: string): number | null => latencyMs[percent]?.findLast(ms => ms !== null) ?? null,
-    answered = last('99') !== null
+  const last = (percent: string): number | null => latencyMs[percent]?.findLast(ms => ms !== null) ?? null
+  const answered = last('99') !== null
   return (
     <div class="chart-cell chart-wide">
       <h3>
@@ -77,10 +77,10 @@ export function Errors({ figures: { errors, timesMs } }: { figures: Metrics }) {
   ) as { [C in ErrorCause]: number }
   const total = ERROR_CAUSES.reduce((sum, cause) => sum + totals[cause], 0)
   const most = Math.max(
-      3,
-      ...timesMs.map((_, at) => ERROR_CAUSES.reduce((sum, cause) => sum + (errors[cause][at] ?? 0), 0)),
-    ),
-    width = barsWidth / Math.max(1, timesMs.length)
+    3,
+    ...timesMs.map((_, at) => ERROR_CAUSES.reduce((sum, cause) => sum + (errors[cause][at] ?? 0), 0)),
+  )
+  const width = barsWidth / Math.max(1, timesMs.length)
   return (
     <div class="chart-cell chart-errors">
       <h3>

@@ -15,12 +15,12 @@ const SHOWN_MAX = 3
 
 /** The clusters that need their instructor now, the most urgent first. */
 export function needsNow({ session, lobby }: InRound): Need[] {
-  const scenario = session.scenario(),
-    clusters = session.cockpit.value?.clusters ?? [],
-    away = lobby.clusters.map(
-      ({ seats }) => seats.filter(seat => seat.student !== '' && !seat.here && seat.playedBy === 'bot').length,
-    ),
-    wallMs = performance.now()
+  const scenario = session.scenario()
+  const clusters = session.cockpit.value?.clusters ?? []
+  const away = lobby.clusters.map(
+    ({ seats }) => seats.filter(seat => seat.student !== '' && !seat.here && seat.playedBy === 'bot').length,
+  )
+  const wallMs = performance.now()
   return scenario === null
     ? []
     : needsOf(
@@ -41,9 +41,9 @@ export const idleWords = ({ forMs, letters, requests }: IdleSeat): string =>
 /** Which cluster needs the instructor now, why, and what to say. Silent while all is well. */
 export function Attention({ session, lobby, onSelect }: InRound & { onSelect: (index: number) => void }) {
   followTime(session)
-  const seen = session.cockpit.value?.clusters ?? [],
-    scenario = session.scenario(),
-    needs = needsNow({ session, lobby })
+  const seen = session.cockpit.value?.clusters ?? []
+  const scenario = session.scenario()
+  const needs = needsNow({ session, lobby })
   return (
     <section class={needs.length === 0 ? 'attention is-calm' : 'attention'} aria-label={texts.label} aria-live="polite">
       {needs.length === 0 && <p>{texts.nobody}</p>}
@@ -83,16 +83,16 @@ function reasonOf(need: Need): string {
 
 /** What to say aloud, or to do. */
 function adviceOf(need: Need, scenario: Scenario, { level, clusters }: InRound['lobby']): string {
-  const { name, idle } = need,
-    sum = (of: 'letters' | 'requests'): number => idle.reduce((total, one) => total + one[of], 0),
-    // An instructor looks for people, not for letters; but more than two names have no room.
-    who = and(
-      idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
-    )
+  const { name, idle } = need
+  const sum = (of: 'letters' | 'requests'): number => idle.reduce((total, one) => total + one[of], 0)
+  // An instructor looks for people, not for letters; but more than two names have no room.
+  const who = and(
+    idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
+  )
   if (need.kind === 'awaits' || need.kind === 'held-up') {
-    const until = texts.milestones[need.milestone] ?? texts.until(need.milestone),
-      seats = idle.flatMap(({ cluster, seat }) => clusters[cluster]?.seats[seat] ?? []),
-      named = seats.map(one => (seats.length > 2 ? one.node : `${one.name} (${one.node})`))
+    const until = texts.milestones[need.milestone] ?? texts.until(need.milestone)
+    const seats = idle.flatMap(({ cluster, seat }) => clusters[cluster]?.seats[seat] ?? [])
+    const named = seats.map(one => (seats.length > 2 ? one.node : `${one.name} (${one.node})`))
     return named.length === 0 ? until : `${texts.heldUp(and(named))} ${until}`
   }
   if (need.kind === 'idle') return texts.idleWho(who, Math.round(Math.max(...idle.map(({ forMs }) => forMs)) / 1_000))
@@ -100,8 +100,8 @@ function adviceOf(need: Need, scenario: Scenario, { level, clusters }: InRound['
   if (need.kind === 'stood-in') return texts.stoodIn(who)
   if (need.kind === 'leaders') return texts.leadersAdvice(and(need.leaders))
   if (need.kind === 'breach') return scenario.claims[need.breach.claim]?.sentence(need.breach.values) ?? ''
-  const rule = scenario.rules[idle.find(one => one.rule !== null)?.rule ?? ''],
-    sentence = rule === undefined ? null : saidAt(rule.sentence, scenario, level)
+  const rule = scenario.rules[idle.find(one => one.rule !== null)?.rule ?? '']
+  const sentence = rule === undefined ? null : saidAt(rule.sentence, scenario, level)
   if (sum('letters') > 0) return texts.say(texts.lookLeft(name, sum('letters')))
   if (sum('requests') > 0) return texts.say(texts.lookRight(name, sum('requests')))
   // Its first sentence is enough to say aloud.

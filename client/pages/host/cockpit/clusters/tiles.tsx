@@ -23,10 +23,10 @@ export function Tiles({
 }) {
   const seen = session.cockpit.value
   followTime(session)
-  const nowMs = performance.now(),
-    clusters = seen?.clusters ?? [],
-    idleSeats = new Set(session.idle.value.map(({ cluster, seat }) => `${cluster} ${seat}`)),
-    needs = new Set(needsNow({ session, lobby }).map(({ cluster }) => cluster))
+  const nowMs = performance.now()
+  const clusters = seen?.clusters ?? []
+  const idleSeats = new Set(session.idle.value.map(({ cluster, seat }) => `${cluster} ${seat}`))
+  const needs = new Set(needsNow({ session, lobby }).map(({ cluster }) => cluster))
   return (
     <div
       class={clusters.length > rowMost ? 'tiles tiles-two' : 'tiles'}
@@ -35,14 +35,14 @@ export function Tiles({
       style={{ '--tiles': Math.max(4, clusters.length > rowMost ? Math.ceil(clusters.length / 2) : clusters.length) }}
     >
       {clusters.map((cluster, index) => {
-        const seats = lobby.clusters[cluster.cluster]?.seats ?? [],
-          atMs = cluster.clock.at(nowMs)
+        const seats = lobby.clusters[cluster.cluster]?.seats ?? []
+        const atMs = cluster.clock.at(nowMs)
         const nodes = cluster.above.nodesAt(atMs, cluster.badges, {
           students: seat => seats[seat]?.playedBy === 'student',
           idle: seat => (idleSeats.has(`${cluster.cluster} ${seat}`) ? '' : null),
         })
-        const idle = session.idle.value.filter(one => one.cluster === cluster.cluster),
-          state = stateOf(cluster, atMs, idle.length)
+        const idle = session.idle.value.filter(one => one.cluster === cluster.cluster)
+        const state = stateOf(cluster, atMs, idle.length)
         return (
           <button
             type="button"

@@ -17,20 +17,20 @@ const unmarked: Marked = { option: null, why: '' }
 
 /** One of the mission's questions, or the instructor's own. `ready`: the text of the one to begin with. */
 export function AskForm({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
-  const mission = session.scenario(),
-    atHand = mission === null ? [] : questionsOf(mission, missionAnswers)
+  const mission = session.scenario()
+  const atHand = mission === null ? [] : questionsOf(mission, missionAnswers)
   const named = (asked: string): ReadyQuestion | undefined => atHand.find(one => one.text === asked)
-  const [text, setText] = useState(ready === '' ? (atHand[0]?.text ?? '') : ready),
-    [sort, setSort] = useState<Sort>('free'),
-    [free, setFree] = useState(named(text)?.options ?? ['', '']),
-    [marked, setMarked] = useState<Marked>(named(text)?.right ?? unmarked)
+  const [text, setText] = useState(ready === '' ? (atHand[0]?.text ?? '') : ready)
+  const [sort, setSort] = useState<Sort>('free')
+  const [free, setFree] = useState(named(text)?.options ?? ['', ''])
+  const [marked, setMarked] = useState<Marked>(named(text)?.right ?? unmarked)
   const nodes = selectedCluster(session)?.nodes ?? []
   const typed = (sort === 'nodes' ? nodes : sort === 'yes-no' ? [words.yes, words.no, words.cannotKnow] : free).map(
-      one => one.trim(),
-    ),
-    options = typed.filter(one => one !== ''),
-    // Empty answers are left out, so the right one may move up.
-    option = options.indexOf(typed[marked.option ?? -1] ?? '')
+    one => one.trim(),
+  )
+  const options = typed.filter(one => one !== '')
+  // Empty answers are left out, so the right one may move up.
+  const option = options.indexOf(typed[marked.option ?? -1] ?? '')
   const refusal =
     text.trim() === '' || options.length < 2 || new Set(options).size < options.length ? words.needs : null
   return (

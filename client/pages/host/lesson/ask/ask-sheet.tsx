@@ -8,18 +8,18 @@ import { AskForm } from './ask-form.tsx'
 import { VotePanel } from './vote-panel.tsx'
 import './ask.css'
 
-const words = texts.ask,
-  { kinds } = voteTexts
+const words = texts.ask
+const { kinds } = voteTexts
 
 /**
  * Asking the class: first the form, then the vote. `ready`: the text of the question that the form begins with.
  * Outside of a round nothing is there to freeze, and the questions before and after the course are offered too.
  */
 export function AskSheet({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
-  const question = session.question.value,
-    [kind, setKind] = useState<'one' | 'survey'>('one'),
-    isSurvey = kind === 'survey' && !inRound,
-    survey = useLoaded(() => (isSurvey ? import('./survey-panel.tsx') : undefined), [isSurvey])
+  const question = session.question.value
+  const [kind, setKind] = useState<'one' | 'survey'>('one')
+  const isSurvey = kind === 'survey' && !inRound
+  const survey = useLoaded(() => (isSurvey ? import('./survey-panel.tsx') : undefined), [isSurvey])
   return (
     <div class="ask">
       <Sheet

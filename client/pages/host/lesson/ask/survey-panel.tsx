@@ -30,16 +30,16 @@ export function SurveyPanel({ session }: { session: Session }) {
 }
 
 function Sitting({ session, time }: { session: Session; time: SurveyTime }) {
-  const { before, after } = session.sittings.value,
-    sitting = session.sittings.value[time],
-    [isClosing, setIsClosing] = useState(false)
+  const { before, after } = session.sittings.value
+  const sitting = session.sittings.value[time]
+  const [isClosing, setIsClosing] = useState(false)
   const setOpen = (open: boolean): void => {
     setIsClosing(false)
     void session.command({ kind: 'survey', time, open })
   }
-  const isOpen = sitting?.open === true,
-    asksFirst = isOpen && isClosing,
-    mayOpen = after === null && before?.open !== true && (sitting?.sums ?? null) === null
+  const isOpen = sitting?.open === true
+  const asksFirst = isOpen && isClosing
+  const mayOpen = after === null && before?.open !== true && (sitting?.sums ?? null) === null
   return (
     <section class="ask-sitting" aria-label={all.times[time]}>
       <div>

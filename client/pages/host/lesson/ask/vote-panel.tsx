@@ -19,9 +19,9 @@ interface VotePanelProps {
 
 /** A question that is asked: the votes as they come in, what to do next, and the keys that do it. */
 export function VotePanel({ session, question, inRound }: VotePanelProps) {
-  const { open, shows, right, first } = question,
-    advice = adviceNow(question),
-    isOver = shows === (right === null ? 'votes' : 'answer')
+  const { open, shows, right, first } = question
+  const advice = adviceNow(question)
+  const isOver = shows === (right === null ? 'votes' : 'answer')
   const send = (command: HostCommand) => (): void => void session.command(command)
   const leave = (command: HostCommand) => (): void => {
     session.sheet.value = null
@@ -73,8 +73,8 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
 
 /** The right answer as the server has it, but for what is being typed. */
 function MarkedOnServer({ session, question: { options, right } }: Omit<VotePanelProps, 'inRound'>) {
-  const kept: Marked = right ?? { option: null, why: '' },
-    [marked, setMarked] = useState(kept)
+  const kept: Marked = right ?? { option: null, why: '' }
+  const [marked, setMarked] = useState(kept)
   useEffect(() => setMarked(before => ({ ...before, option: kept.option })), [kept.option])
   useEffect(() => setMarked(before => ({ ...before, why: kept.why })), [kept.why])
   return (

@@ -34,17 +34,17 @@ let unfinished: { first: string; plan: SessionPlan } | null = null
 /** Changes a plan. What is saved, shared or started has passed the same reader as a file from outside. */
 export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
   const [plan, setPlan] = useState(() =>
-      unfinished?.first === JSON.stringify(first) ? unfinished.plan : { ...first, title: planName(first) },
-    ),
-    [index, setIndex] = useState(0),
-    [told, setTold] = useState<{ text: string } | { link: string } | null>(null),
-    /** The plan before the latest change, where that removed something. */
-    [removedFrom, setRemovedFrom] = useState<{ plan: SessionPlan; index: number } | null>(null),
-    toldBox = useRef<HTMLDivElement>(null),
-    { steps } = plan,
-    step = steps[index],
-    read = readSession(JSON.stringify(plan)),
-    refusal = read.ok ? null : sessionErrorWords(read.error)
+    unfinished?.first === JSON.stringify(first) ? unfinished.plan : { ...first, title: planName(first) },
+  )
+  const [index, setIndex] = useState(0)
+  const [told, setTold] = useState<{ text: string } | { link: string } | null>(null)
+  /** The plan before the latest change, where that removed something. */
+  const [removedFrom, setRemovedFrom] = useState<{ plan: SessionPlan; index: number } | null>(null)
+  const toldBox = useRef<HTMLDivElement>(null)
+  const { steps } = plan
+  const step = steps[index]
+  const read = readSession(JSON.stringify(plan))
+  const refusal = read.ok ? null : sessionErrorWords(read.error)
   useLayoutEffect(() => {
     if (told !== null) toldBox.current?.scrollIntoView({ block: 'nearest' })
   }, [told])

@@ -21,11 +21,11 @@ const words = texts.choose
 
 /** Which session plan to follow, and the way to change one. Any card or sheet can be shown from here too. */
 export function PlansSheet({ session, lobby }: InRound) {
-  const [edited, setEdited] = useState<SessionPlan | null>(null),
-    [brought, setBrought] = useState<SessionPlan | null>(null),
-    [error, setError] = useState<string | null>(null),
-    [own, setOwn] = useState(keptPlans),
-    running = session.running.value
+  const [edited, setEdited] = useState<SessionPlan | null>(null)
+  const [brought, setBrought] = useState<SessionPlan | null>(null)
+  const [error, setError] = useState<string | null>(null)
+  const [own, setOwn] = useState(keptPlans)
+  const running = session.running.value
   const close = (): void => {
     session.sheet.value = null
   }
@@ -115,8 +115,8 @@ interface PlanRowProps {
 }
 
 function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
-  const name = planNameAndLength(plan),
-    shown = plan.steps.flatMap(({ cues }) => cues).filter(({ kind }) => ['round', 'card', 'sheet'].includes(kind))
+  const name = planNameAndLength(plan)
+  const shown = plan.steps.flatMap(({ cues }) => cues).filter(({ kind }) => ['round', 'card', 'sheet'].includes(kind))
   return (
     <li>
       <div>
@@ -140,8 +140,8 @@ function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
 
 /** A key shows what was chosen: the arrow keys of a list would else put every entry on the wall. */
 function AnySlide({ onShow }: { onShow(slide: Slide): void }) {
-  const [card, setCard] = useState<string>(CARD_IDS[0]),
-    [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')
+  const [card, setCard] = useState<string>(CARD_IDS[0])
+  const [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')
   return (
     <div class="session-any">
       <select

@@ -31,9 +31,9 @@ interface StepProps {
 
 /** One step of a plan: its name, its minutes, its words, and what it shows. */
 export function StepFields({ plan, step, onChange }: StepProps) {
-  const { cues } = step,
-    said = wordsOfStep(step),
-    change = (part: Partial<SessionStep>): void => onChange({ ...step, ...part })
+  const { cues } = step
+  const said = wordsOfStep(step)
+  const change = (part: Partial<SessionStep>): void => onChange({ ...step, ...part })
   return (
     <div class="plan-step">
       <div class="plan-row">

@@ -8,8 +8,8 @@ import type { Geometry } from '../geometry.ts'
 import { paintWay } from './paint-way.ts'
 import type { Picture } from '../picture.ts'
 
-const markPx = 17,
-  ringPx = 9
+const markPx = 17
+const ringPx = 9
 
 /**
  * What moves with the cursor: its line, the fact it is on, which step of the witness that is, and the way by which its
@@ -57,8 +57,8 @@ export function paintCursor(
     }
   }
   const marks = (walk?.steps ?? []).flatMap(({ fact }, step) => {
-    const at = x(chart.axis.of(fact.n)),
-      lane = fact.node === null ? -1 : chart.nodes.indexOf(fact.node)
+    const at = x(chart.axis.of(fact.n))
+    const lane = fact.node === null ? -1 : chart.nodes.indexOf(fact.node)
     return lane === -1 || at < left - 1 || at > right + 1
       ? []
       : [{ step: step + 1, at, lane, current: fact.n === index }]

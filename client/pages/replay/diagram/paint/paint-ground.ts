@@ -11,16 +11,16 @@ import { clockText } from '#shared/i18n/format.ts'
 /** Px from one time to the next on the axis, at least. */
 const tickPxMin = 92
 /** The torn edges repeat after so many zigzags, so a tear may begin that much later and look the same. */
-const tearStepPx = 17,
-  tearSteps = 26
+const tearStepPx = 17
+const tearSteps = 26
 /** Height of a tear as it is painted, in px. */
 const tearPx = 46
 /** How far it is open, as on the stage. */
 const tearOpen = 0.5
 /** A cut narrower than this is hatched, not torn: there may be a hundred of them. */
 const tornPxMin = 40
-const downPx = 16,
-  hatchedPx = 7
+const downPx = 16
+const hatchedPx = 7
 
 /** The times above, and the lines below them. */
 export function paintTicks(
@@ -57,16 +57,16 @@ export function paintFogBeyond(
   geometry: Geometry,
   palette: Palette,
 ): void {
-  const { left, right, lanePx, x, y } = geometry,
-    { horizon } = picture
+  const { left, right, lanePx, x, y } = geometry
+  const { horizon } = picture
   if (horizon === null) return
-  const steps = [0.3, 0.5, 0.7, 0.85, 1],
-    stepPx = 11
+  const steps = [0.3, 0.5, 0.7, 0.85, 1]
+  const stepPx = 11
   for (const [seat, end] of horizon.ends.entries()) {
     const from = x(horizonAt(picture, end))
     for (const [step, size] of steps.entries()) {
-      const begin = Math.max(left, from + step * stepPx),
-        until = step === steps.length - 1 ? right : Math.min(right, from + (step + 1) * stepPx)
+      const begin = Math.max(left, from + step * stepPx)
+      const until = step === steps.length - 1 ? right : Math.min(right, from + (step + 1) * stepPx)
       if (until <= begin) continue
       context.fillStyle = dots(context, palette.fog, size)
       context.fillRect(begin, y(seat) - lanePx / 2, until - begin, lanePx)
@@ -81,16 +81,16 @@ export function paintHorizon(
   geometry: Geometry,
   palette: Palette,
 ): void {
-  const { left, right, lanePx, x, y } = geometry,
-    { horizon } = picture
+  const { left, right, lanePx, x, y } = geometry
+  const { horizon } = picture
   if (horizon === null) return
   context.strokeStyle = palette['lamp-ink']
   context.lineWidth = 2
   context.setLineDash([8, 5])
   context.beginPath()
   for (const [seat, end] of horizon.ends.entries()) {
-    const at = Math.max(left - 2, Math.min(right + 2, x(horizonAt(picture, end)))),
-      upper = y(seat) - lanePx / 2
+    const at = Math.max(left - 2, Math.min(right + 2, x(horizonAt(picture, end))))
+    const upper = y(seat) - lanePx / 2
     if (seat === 0) context.moveTo(at, upper)
     else context.lineTo(at, upper)
     context.lineTo(at, upper + lanePx)
@@ -106,8 +106,8 @@ export function paintLanes(
   geometry: Geometry,
   palette: Palette,
 ): void {
-  const { left, right, x, y } = geometry,
-    { chart, filter, lit, horizon } = picture
+  const { left, right, x, y } = geometry
+  const { chart, filter, lit, horizon } = picture
   const stretch = (seat: number, from: number, to: number, colour: string, width: number): void => {
     if (to <= from) return
     context.strokeStyle = colour
@@ -118,13 +118,13 @@ export function paintLanes(
     context.stroke()
   }
   for (const [seat, node] of chart.nodes.entries()) {
-    const end = Math.min(right, x(chart.axis.end)),
-      aside = filter.nodes.size > 0 && !filter.nodes.has(node)
+    const end = Math.min(right, x(chart.axis.end))
+    const aside = filter.nodes.size > 0 && !filter.nodes.has(node)
     stretch(seat, Math.max(left, x(0)), end, aside ? palette.line : palette['ink-3'], 1.5)
     if (aside) continue
     if (lit !== null) {
-      const past = lit.pastUntil[seat] ?? -1,
-        future = lit.futureFrom[seat] ?? Infinity
+      const past = lit.pastUntil[seat] ?? -1
+      const future = lit.futureFrom[seat] ?? Infinity
       if (past >= 0) stretch(seat, Math.max(left, x(0)), Math.min(end, x(chart.axis.of(past))), palette.ink, 3)
       if (future !== Infinity) stretch(seat, Math.max(left, x(chart.axis.of(future))), end, palette.ink, 3)
     } else if (horizon !== null) {
@@ -144,8 +144,8 @@ export function paintBroken(
 ): void {
   const { left, right, top, bottom, lanePx, x, y } = geometry
   for (const tear of chart.tears) {
-    const from = x(tear.fromMs),
-      to = x(tear.toMs)
+    const from = x(tear.fromMs)
+    const to = x(tear.toMs)
     if (to < left || from > right) continue
     if (to - from < tornPxMin) {
       context.fillStyle = hatch(context, palette.fault)
@@ -156,8 +156,8 @@ export function paintBroken(
     context.beginPath()
     context.rect(Math.max(left, from), top - 20, Math.min(right, to) - Math.max(left, from), bottom - top + 40)
     context.clip()
-    const period = tearStepPx * tearSteps,
-      begin = from + Math.max(0, Math.floor((left - from) / period)) * period
+    const period = tearStepPx * tearSteps
+    const begin = from + Math.max(0, Math.floor((left - from) / period)) * period
     context.translate(begin, y(tear.lane) + lanePx / 2)
     context.scale(1, Math.min(1, (lanePx * 0.6) / tearPx))
     const length = Math.max(tearStepPx, Math.ceil((Math.min(right, to) - begin) / tearStepPx) * tearStepPx)
@@ -165,11 +165,11 @@ export function paintBroken(
     context.restore()
   }
   for (const down of chart.downs) {
-    const from = Math.max(left, x(down.at)),
-      to = Math.min(right, x(down.until))
+    const from = Math.max(left, x(down.at))
+    const to = Math.min(right, x(down.until))
     if (to < left || from > right) continue
-    const width = Math.max(2, to - from),
-      upper = y(down.seat) - downPx / 2
+    const width = Math.max(2, to - from)
+    const upper = y(down.seat) - downPx / 2
     context.fillStyle = palette.stage
     context.fillRect(from, upper, width, downPx)
     context.fillStyle = hatch(context, palette.fault)
@@ -179,8 +179,8 @@ export function paintBroken(
     context.strokeRect(from, upper, width, downPx)
     context.font = `640 12px ${palette.font}`
     context.textAlign = 'left'
-    const word = words[down.kind],
-      wide = context.measureText(word).width + 12
+    const word = words[down.kind]
+    const wide = context.measureText(word).width + 12
     if (wide + 12 > width) continue
     context.fillStyle = palette.ground
     context.fillRect(from + 1, upper + 1, wide, downPx - 2)
@@ -196,8 +196,8 @@ export function paintLetters(
   geometry: Geometry,
   palette: Palette,
 ): void {
-  const { left, top, height, lanePx, y } = geometry,
-    r = Math.min(17, lanePx * 0.4)
+  const { left, top, height, lanePx, y } = geometry
+  const r = Math.min(17, lanePx * 0.4)
   context.fillStyle = palette.stage
   context.fillRect(0, top - 22, left - 8, height)
   for (const [seat, id] of chart.nodes.entries()) {

@@ -7,14 +7,14 @@ import { isClear, isLineClear } from '../picture.ts'
 import type { Picture } from '../picture.ts'
 
 /** With more lines than this they are thin, without arrow heads and letters. */
-const lettersMax = 110,
-  headsMax = 400
+const lettersMax = 110
+const headsMax = 400
 /** Letters are smaller where many stand together. */
-const glyphPx = 15,
-  smallGlyphPx = 12,
-  roomyMax = 60
-const glyphLinePxMin = 54,
-  waitPx = 6
+const glyphPx = 15
+const smallGlyphPx = 12
+const roomyMax = 60
+const glyphLinePxMin = 54
+const waitPx = 6
 /** Beside the end of a second copy, as in the legend. */
 const twice = '×2'
 
@@ -31,13 +31,13 @@ export function endsOf(
   { x, y }: Geometry,
   logical: boolean,
 ): Ends {
-  const x1 = x(from),
-    y1 = y(fromSeat),
-    x2 = x(to),
-    y2 = y(toSeat)
+  const x1 = x(from)
+  const y1 = y(fromSeat)
+  const x2 = x(to)
+  const y2 = y(toSeat)
   if (packet.waits !== undefined && !logical) {
-    const seat = packet.waits === 'near' ? fromSeat : toSeat,
-      beside = (packet.waits === 'near' ? Math.sign(y2 - y1) : Math.sign(y1 - y2)) * waitPx
+    const seat = packet.waits === 'near' ? fromSeat : toSeat
+    const beside = (packet.waits === 'near' ? Math.sign(y2 - y1) : Math.sign(y1 - y2)) * waitPx
     return { x1, y1: y(seat) + beside, x2, y2: y(seat) + beside }
   }
   const share = fate === 'lost' ? (packet.endShare ?? fadeShare) : 1
@@ -51,25 +51,25 @@ export function paintMessages(
   geometry: Geometry,
   palette: Palette,
 ): void {
-  const lines = picture.lines ?? [],
-    logical = picture.chart.axis.kind === 'logical',
-    many = lines.length > headsMax
-  const strokes = new Map<string, { colour: string; width: number; dash: number[]; path: Path2D }>(),
-    fills = new Map<string, Path2D>(),
-    crosses = new Path2D()
+  const lines = picture.lines ?? []
+  const logical = picture.chart.axis.kind === 'logical'
+  const many = lines.length > headsMax
+  const strokes = new Map<string, { colour: string; width: number; dash: number[]; path: Path2D }>()
+  const fills = new Map<string, Path2D>()
+  const crosses = new Path2D()
   const letters: { one: PlacedLine; ends: Ends; clear: boolean }[] = []
   for (const one of lines) {
-    const { line } = one,
-      ends = endsOf(one, geometry, logical),
-      clear = isLineClear(picture, one),
-      witness = picture.witness.has(line.message)
+    const { line } = one
+    const ends = endsOf(one, geometry, logical)
+    const clear = isLineClear(picture, one)
+    const witness = picture.witness.has(line.message)
     const colour = !clear
       ? palette['ink-3']
       : line.packet.family === 'ask'
         ? palette['ask-line']
         : palette[line.packet.family]
-    const dash = line.again || line.packet.waits !== undefined ? [2, 4] : line.fate === 'late' ? [8, 5] : [],
-      width = many ? 1 : witness ? 3.5 : clear ? 2 : 1.2
+    const dash = line.again || line.packet.waits !== undefined ? [2, 4] : line.fate === 'late' ? [8, 5] : []
+    const width = many ? 1 : witness ? 3.5 : clear ? 2 : 1.2
     const key = `${colour} ${dash.length === 0 ? '' : dash[0]} ${width}`
     const stroke = strokes.get(key) ?? { colour, width, dash, path: new Path2D() }
     strokes.set(key, stroke)
@@ -106,9 +106,9 @@ function paintLetter(
   { lines }: Picture,
   palette: Palette,
 ): void {
-  const dx = ends.x2 - ends.x1,
-    dy = ends.y2 - ends.y1,
-    long = Math.hypot(dx, dy)
+  const dx = ends.x2 - ends.x1
+  const dy = ends.y2 - ends.y1
+  const long = Math.hypot(dx, dy)
   const put = (share: number, paint: () => void): void => {
     context.save()
     context.translate(ends.x1 + dx * share, ends.y1 + dy * share)
@@ -155,10 +155,10 @@ function cross(path: Path2D, x: number, y: number, r: number): void {
 function head(path: Path2D, { x1, y1, x2, y2 }: Ends): void {
   const long = Math.hypot(x2 - x1, y2 - y1)
   if (long < 12) return
-  const ux = (x2 - x1) / long,
-    uy = (y2 - y1) / long,
-    tip = long - 3,
-    neck = long - 11
+  const ux = (x2 - x1) / long
+  const uy = (y2 - y1) / long
+  const tip = long - 3
+  const neck = long - 11
   path.moveTo(x1 + ux * tip, y1 + uy * tip)
   path.lineTo(x1 + ux * neck - uy * 3.6, y1 + uy * neck + ux * 3.6)
   path.lineTo(x1 + ux * neck + uy * 3.6, y1 + uy * neck - ux * 3.6)
@@ -172,15 +172,15 @@ export function paintEvents(
   { x, y }: Geometry,
   palette: Palette,
 ): void {
-  const { facts } = picture.round.replayed,
-    events = picture.events ?? [],
-    many = events.length > headsMax
-  const clear = new Path2D(),
-    quiet = new Path2D()
+  const { facts } = picture.round.replayed
+  const events = picture.events ?? []
+  const many = events.length > headsMax
+  const clear = new Path2D()
+  const quiet = new Path2D()
   for (const { fact, at, seat } of events) {
-    const kind = facts[fact]?.kind,
-      r = many ? 1.8 : kind === 'sent' || kind === 'delivered' ? 4 : 2.6,
-      path = isClear(picture, seat, fact) ? clear : quiet
+    const kind = facts[fact]?.kind
+    const r = many ? 1.8 : kind === 'sent' || kind === 'delivered' ? 4 : 2.6
+    const path = isClear(picture, seat, fact) ? clear : quiet
     path.moveTo(x(at) + r, y(seat))
     path.arc(x(at), y(seat), r, 0, Math.PI * 2)
   }

@@ -4,8 +4,8 @@ import type { Geometry } from '../geometry.ts'
 import { endsOf } from './paint-messages.ts'
 import type { Picture } from '../picture.ts'
 
-const bandPx = 11,
-  edgePx = 2
+const bandPx = 11
+const edgePx = 2
 /** What lies below it is still to be read. */
 const lightAlpha = 0.4
 
@@ -21,8 +21,8 @@ export function paintWay(
   palette: Palette,
 ): void {
   if (hops.length === 0) return
-  const { left, right, top, bottom, x, y } = geometry,
-    path = new Path2D()
+  const { left, right, top, bottom, x, y } = geometry
+  const path = new Path2D()
   for (const { from, to } of hops) {
     // A message that was kept back on its way lies there in legs.
     const legs =

@@ -7,11 +7,11 @@ import { paintEvents, paintMessages } from './paint-messages.ts'
 import { horizonAt } from '../picture.ts'
 import type { Picture } from '../picture.ts'
 
-const binPx = 5,
-  flagsMax = 60,
-  flagPx = 18,
-  flagCharsMax = 20,
-  matchesDrawnMax = 400
+const binPx = 5
+const flagsMax = 60
+const flagPx = 18
+const flagCharsMax = 20
+const matchesDrawnMax = 400
 
 /** The lower layer: all that does not move with the cursor. */
 export function paintDiagram(
@@ -49,11 +49,11 @@ function paintDensity(
   { left, right, lanePx, x, y }: Geometry,
   palette: Palette,
 ): void {
-  const { chart, view, lit, horizon } = picture,
-    bins = Math.max(1, Math.floor((right - left) / binPx)),
-    counts = chart.density(view, bins)
-  const most = Math.max(1, ...counts.map(lane => Math.max(...lane))),
-    wide = (right - left) / bins
+  const { chart, view, lit, horizon } = picture
+  const bins = Math.max(1, Math.floor((right - left) / binPx))
+  const counts = chart.density(view, bins)
+  const most = Math.max(1, ...counts.map(lane => Math.max(...lane)))
+  const wide = (right - left) / bins
   for (const [seat, lane] of counts.entries()) {
     const past = lit === null ? horizon?.ends[seat] : undefined
     const clearUntil =
@@ -68,8 +68,8 @@ function paintDensity(
         : Infinity
     for (const [bin, count] of lane.entries()) {
       if (count === 0) continue
-      const tall = Math.max(1.5, (count / most) * lanePx * 0.62),
-        at = left + bin * wide
+      const tall = Math.max(1.5, (count / most) * lanePx * 0.62)
+      const at = left + bin * wide
       context.fillStyle = at <= clearUntil || at >= clearFrom ? palette['ink-2'] : palette.edge
       context.fillRect(at, y(seat) - tall, wide - 1, tall)
     }
@@ -87,8 +87,8 @@ function paintFlags(
     .flags(view)
     .filter(({ seat }) => filter.nodes.size === 0 || filter.nodes.has(chart.nodes[seat] ?? ''))
   if (flags.length > flagsMax || lanePx < 28) return
-  const { facts } = round.replayed,
-    wrong = new Set(round.breaches.flatMap(({ steps }) => steps.at(-1)?.fact.n ?? []))
+  const { facts } = round.replayed
+  const wrong = new Set(round.breaches.flatMap(({ steps }) => steps.at(-1)?.fact.n ?? []))
   const taken = chart.nodes.map(() => -Infinity)
   context.font = `640 12px ${palette.mono}`
   context.textAlign = 'left'
@@ -100,14 +100,14 @@ function paintFlags(
         ? round.scenario.tellReply(fact.reply as never)
         : (round.scenario.tellOperation?.(fact.operation as never) ?? fact.operation.kind.replaceAll('-', ' '))
     if (said === '') continue
-    const text = said.length > flagCharsMax ? `${said.slice(0, flagCharsMax - 1)}…` : said,
-      wide = context.measureText(text).width + 10
-    const from = x(at) - Math.min(10, wide / 2),
-      upper = y(seat) - flagPx - 8
+    const text = said.length > flagCharsMax ? `${said.slice(0, flagCharsMax - 1)}…` : said
+    const wide = context.measureText(text).width + 10
+    const from = x(at) - Math.min(10, wide / 2)
+    const upper = y(seat) - flagPx - 8
     if (from < (taken[seat] ?? -Infinity)) continue
     taken[seat] = from + wide + 2
-    const broken = wrong.has(n) && fact.kind === 'replied',
-      asks = fact.kind === 'requested'
+    const broken = wrong.has(n) && fact.kind === 'replied'
+    const asks = fact.kind === 'requested'
     context.globalAlpha = lit !== null && !isLit(lit, seat, n) ? 0.45 : 1
     context.strokeStyle = broken ? palette.fault : palette.ink
     context.lineWidth = 1.5
@@ -134,9 +134,9 @@ function paintMatches(
 ): void {
   const { facts } = round.replayed
   const shown = matches.flatMap(n => {
-    const fact = facts[n],
-      at = chart.axis.of(n),
-      node = fact === undefined ? null : (fact.node ?? ('from' in fact ? fact.from : 'to' in fact ? fact.to : null))
+    const fact = facts[n]
+    const at = chart.axis.of(n)
+    const node = fact === undefined ? null : (fact.node ?? ('from' in fact ? fact.from : 'to' in fact ? fact.to : null))
     return node !== null && at >= view.from && at <= view.to ? [{ at: x(at), y: y(chart.nodes.indexOf(node)) }] : []
   })
   context.strokeStyle = palette['lamp-ink']

@@ -14,9 +14,9 @@ function tile(
   const before = own.get(key)
   if (before !== undefined) return before
   // Painted finer than it is shown, for screens with more px than CSS knows.
-  const canvas = document.createElement('canvas'),
-    fine = 2,
-    inside = canvas.getContext('2d')
+  const canvas = document.createElement('canvas')
+  const fine = 2
+  const inside = canvas.getContext('2d')
   canvas.width = width * fine
   canvas.height = height * fine
   if (inside !== null) {

@@ -7,10 +7,10 @@ import type { english } from './en.ts'
 export const pictures: Pictures<typeof english> = {
   definition(say) {
     const at = { A: [320, 170], B: [520, 72], C: [810, 78], D: [800, 262], E: [540, 246] } as const satisfies Record<
-        string,
-        Point
-      >,
-      radius = 34
+      string,
+      Point
+    >
+    const radius = 34
     return [
       fog(
         [236, 8],

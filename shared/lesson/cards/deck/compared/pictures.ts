@@ -16,8 +16,8 @@ const head = (column: number, name: string, known: string): CardMark[] => [
 
 /** An arrow from one head to another that runs along `y`. It begins and ends `inset` nearer than their middles. */
 function hop(from: number, to: number, words: string, y = 42, inset = 24): CardMark[] {
-  const side = Math.sign(to - from),
-    [fromX, toX] = [columnX(from) + side * inset, columnX(to) - side * inset]
+  const side = Math.sign(to - from)
+  const [fromX, toX] = [columnX(from) + side * inset, columnX(to) - side * inset]
   return [
     line(
       [

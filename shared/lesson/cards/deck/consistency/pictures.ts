@@ -6,8 +6,8 @@ import type { english } from './en.ts'
 
 /** A node on one side of the cut, with what a customer asks and what it answers. */
 function desk(letter: 'A' | 'B', y: number, asked: string, answer: string, look: { hollow?: true } = {}): CardMark[] {
-  const side = letter === 'A' ? -1 : 1,
-    x = 550 + side * 286
+  const side = letter === 'A' ? -1 : 1
+  const x = 550 + side * 286
   return [
     node([550 + side * 130, y], letter, { radius: 38 }),
     slip([x, y - 25], 176, 'customer', asked),

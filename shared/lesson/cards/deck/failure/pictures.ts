@@ -41,9 +41,9 @@ export const pictures: Pictures<typeof english> = {
   ],
 
   'slow-or-dead'(say) {
-    const y = 180,
-      xAt = (seconds: number): number => 140 + seconds * 15,
-      beats = [0, 6, 20, 26]
+    const y = 180
+    const xAt = (seconds: number): number => 140 + seconds * 15
+    const beats = [0, 6, 20, 26]
     const timeout = (seconds: number, name: string): CardMark[] => [
       line(
         [
@@ -73,13 +73,13 @@ export const pictures: Pictures<typeof english> = {
   },
 
   failures(say) {
-    const [crash, omission, timing, byzantine] = [76, 144, 212, 286],
-      rows = [
-        [crash, say.crash],
-        [omission, say.omission],
-        [timing, say.timing],
-        [byzantine, say.byzantine],
-      ] as const
+    const [crash, omission, timing, byzantine] = [76, 144, 212, 286]
+    const rows = [
+      [crash, say.crash],
+      [omission, say.omission],
+      [timing, say.timing],
+      [byzantine, say.byzantine],
+    ] as const
     return [
       note([256, 22], say.should, { anchor: 'start' }),
       label([650, 22], say.deadline),

@@ -27,8 +27,8 @@ const TEN = Array.from({ length: 10 }, (_, index) => index)
 function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): CardMark {
   const ramp = (x: number): number => Math.max(0, Math.min(1, x / 48))
   const points = Array.from({ length: 70 }, (_, index): Point => {
-    const x = 94 + index * 12,
-      noise = ((index * index * 7 + index * row * 5 + row * 3) % 11) / 3
+    const x = 94 + index * 12
+    const noise = ((index * index * 7 + index * row * 5 + row * 3) % 11) / 3
     return [x, y - noise - 25 * (ramp(x - upX) - ramp(x - downX))]
   })
   return line(points, style)
@@ -53,8 +53,8 @@ export const pictures: Pictures<typeof english> = {
   },
 
   'measure-first'(say) {
-    const [beginX, endX, never] = [380, 700, [RIGHT, RIGHT]] as const,
-      risen: readonly Point[] = [[530, 740], never, [beginX, endX], [600, 800], never, [480, 720]]
+    const [beginX, endX, never] = [380, 700, [RIGHT, RIGHT]] as const
+    const risen: readonly Point[] = [[530, 740], never, [beginX, endX], [600, 800], never, [480, 720]]
     return [
       ...[beginX, endX].map(x =>
         line(
@@ -80,8 +80,8 @@ export const pictures: Pictures<typeof english> = {
   },
 
   loop(say) {
-    const [a, b, c] = [40, 130, 220],
-      edges = [200, 375, 550, 725, 900] as const
+    const [a, b, c] = [40, 130, 220]
+    const edges = [200, 375, 550, 725, 900] as const
     const message = (from: Point, to: Point, family: 'ask' | 'answer' | 'beat', letter: string): CardMark[] => [
       ...arrow(from, to, 2),
       packet(between(from, to), family, letter, 27),

@@ -7,9 +7,9 @@ import { hunt, huntAll } from './hunt.ts'
 import { draws, seedsTo } from '../../../../draws.ts'
 import { searchedMissions } from '../../../../missions.ts'
 
-const ROUNDS = draws({ test: 10, soak: 10_000 }),
-  /** The first ones break rules that are slightly wrong, which few rounds do. */
-  SEEDS = seedsTo(ROUNDS, [62, 74, 27, 34])
+const ROUNDS = draws({ test: 10, soak: 10_000 })
+/** The first ones break rules that are slightly wrong, which few rounds do. */
+const SEEDS = seedsTo(ROUNDS, [62, 74, 27, 34])
 
 test.each(Object.keys(searchedMissions))(
   `%s: bots that play well breach nothing in ${ROUNDS} rounds against an adversary who sees everything`,
