@@ -14,7 +14,7 @@ beforeAll(async () => {
 })
 afterAll(() => arena.close())
 
-describe('[ATTACK-1] no way in', () => {
+describe('no way in', () => {
   for (const [name, attack] of Object.entries(attacks)) {
     if (attack.long !== true)
       test.skipIf(attack.browser === true && needs('chromium'))(`${name}: ${attack.tried}`, async () => {
@@ -24,7 +24,7 @@ describe('[ATTACK-1] no way in', () => {
   }
 })
 
-test('[ATTACK-2] an attack that gets through is told from one that does not', async () => {
+test('an attack that gets through is told from one that does not', async () => {
   const planted = (run: Attack['run']): Attack => ({ tried: 'planted', run })
   const open = planted(async ({ victim: { url } }) => {
     foiled((await fetch(`${url}/healthz`)).status === 404, 'the door is open')

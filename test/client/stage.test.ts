@@ -66,7 +66,7 @@ const small = [
 ] as const
 
 test.each([3, 4, 5, 6, 7])(
-  '[STAGE-1] on a small stage %i nodes, their rings, their words and the clock all keep clear of each other',
+  'on a small stage %i nodes, their rings, their words and the clock all keep clear of each other',
   count => {
     for (const [width, height] of small) {
       const spots = layoutNodes(

@@ -194,7 +194,7 @@ describe.each([
 ])('the Spanish catalogue %s', (_, english, spanish) => {
   const there = new Map(wordsOf(spanish))
 
-  test('[TEXTS-1] has every word of the English one, in Spanish', () => {
+  test('has every word of the English one, in Spanish', () => {
     const words = wordsOf(english)
     expect(words.length).toBeGreaterThan(15)
     expect(
@@ -207,7 +207,7 @@ describe.each([
     ).toEqual([])
   })
 
-  test('[TEXTS-2] names the same numbers and names that were put in', () => {
+  test('names the same numbers and names that were put in', () => {
     const forgotten = wordsOf(english).filter(([path, word]) =>
       ['L1', '2', '3'].some(
         given => path.includes('.made') && word.includes(given) && there.get(path)?.includes(given) !== true,
@@ -238,7 +238,7 @@ describe('which language a page speaks', () => {
 })
 
 describe('what the server says, in Spanish', () => {
-  test('[TEXTS-3] every sentence of the room stands in the catalogue', () => {
+  test('every sentence of the room stands in the catalogue', () => {
     const said = speakers.flatMap(sentencesIn)
     expect(said.length).toBeGreaterThan(50)
     // A name and a title are refused by the same sentence.
@@ -250,7 +250,7 @@ describe('what the server says, in Spanish', () => {
     expect(whole.filter(one => !Object.hasOwn(sentences, one))).toEqual([])
   })
 
-  test('[TEXTS-4] a sentence keeps what was put in, and one that is not known stays as it is', () => {
+  test('a sentence keeps what was put in, and one that is not known stays as it is', () => {
     const own = inWordsOf(sentences)
     expect(own('Cluster Heron has ended.')).toBe('El grupo Heron ha acabado.')
     expect(own('A cluster of this mission has 3 to 7 nodes.')).toBe('Un grupo de esta misión tiene de 3 a 7 nodos.')

@@ -10,7 +10,7 @@ describe.skipIf(needs('chromium'))('no page and no state has a barrier that axe-
   // The rest of the walk is in `axe.soak.ts`. Its pages are looked at by the tests of those pages.
   noBarriers(at, ['others'], 12)
 
-  test('[A11Y-2] a planted one is found', async () => {
+  test('a planted one is found', async () => {
     const page = await at.visit('/')
     await page.getByRole('heading', { name: 'You are one machine' }).waitFor()
     expect(await barriers(page)).toEqual([])

@@ -8,7 +8,7 @@ import type { Site } from './browser.ts'
  * The test that no page on these parts of the walk has a barrier that axe-core knows. `stopsMin`: how many there are.
  */
 export function noBarriers(at: Site, parts: readonly Part[], stopsMin: number): void {
-  test(`[A11Y-1] no barrier on the walk: ${parts.join(', ')}`, { timeout: 600_000 }, async () => {
+  test(`no barrier on the walk: ${parts.join(', ')}`, { timeout: 600_000 }, async () => {
     const found: string[] = []
     let stops = 0
     await tour(

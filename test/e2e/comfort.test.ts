@@ -51,7 +51,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
   const at = site('comfort')
 
   test(
-    '[COMFORT-1] magnified to 200%, every control of a student, an instructor and a replay can be reached, and no page scrolls sideways; without motion nothing moves for ever',
+    'magnified to 200%, every control of a student, an instructor and a replay can be reached, and no page scrolls sideways; without motion nothing moves for ever',
     { timeout: 180_000 },
     async () => {
       const { code, secret } = await openAt(at.served.url)
@@ -109,7 +109,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     },
   )
 
-  test('[COMFORT-2] a motion that does not end is found', async () => {
+  test('a motion that does not end is found', async () => {
     const page = await at.visit('/')
     await page.getByRole('heading', { name: 'You are one machine' }).waitFor()
     await page.evaluate(() => {
@@ -123,7 +123,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     expect((await unreachable(page)).length).toBeGreaterThan(3)
   })
 
-  test('[COMFORT-3] where the system chooses the colours, the focus and what is chosen can still be seen', async () => {
+  test('where the system chooses the colours, the focus and what is chosen can still be seen', async () => {
     const page = await at.visit('/styleguide.html?still')
     await page.emulateMedia({ forcedColors: 'active' })
     await page.getByRole('heading', { name: 'Style guide' }).waitFor()
@@ -149,7 +149,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     expect(seen.filter(({ differs, focus }) => !differs || focus === 'none')).toEqual([])
   })
 
-  test('[COMFORT-4] a browser whose scripts never come to run is told so after a while, in two languages; one that runs is not', async () => {
+  test('a browser whose scripts never come to run is told so after a while, in two languages; one that runs is not', async () => {
     const context = await at.browser.newContext()
     try {
       const page = await context.newPage()
@@ -187,7 +187,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     }
   })
 
-  test('[COMFORT-5] a letter that stands in no code is explained', async () => {
+  test('a letter that stands in no code is explained', async () => {
     const page = await at.visit('/')
     await page.locator('.code-field').pressSequentially('AO')
     await page.getByText('No code has O.').waitFor()
@@ -196,7 +196,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     await page.getByText('Six letters and figures').waitFor()
   })
 
-  test('[COMFORT-6] a term explains itself to a mouse, to a finger, and to the keyboard, which needs one stop for the whole plate', async () => {
+  test('a term explains itself to a mouse, to a finger, and to the keyboard, which needs one stop for the whole plate', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret, device: 'terms' })
     const page = await at.visit(`/${code}`)

@@ -57,7 +57,7 @@ describe.skipIf(needs('chromium'))('by keyboard alone', () => {
   const at = site('keyboard')
 
   test(
-    '[KEYS-1] a student joins, votes, answers a customer, reads the rules, crashes and comes back, and opens the replay',
+    'a student joins, votes, answers a customer, reads the rules, crashes and comes back, and opens the replay',
     { timeout: 240_000 },
     async () => {
       const { code, secret } = await openAt(at.served.url)
@@ -137,7 +137,7 @@ describe.skipIf(needs('chromium'))('by keyboard alone', () => {
   )
 
   test(
-    '[KEYS-2] an instructor opens a class, starts a round, breaks the network and heals it, pauses, steps, halts, ends, and briefs again',
+    'an instructor opens a class, starts a round, breaks the network and heals it, pauses, steps, halts, ends, and briefs again',
     { timeout: 240_000 },
     async () => {
       const page = await withoutMouse(at, '/host')

@@ -6,7 +6,7 @@ import { site } from './browser.ts'
 describe.skipIf(needs('chromium'))('the lab', () => {
   const at = site('lab')
 
-  test("[LAB-1] starts with the lesson's numbers; a dial moved by keyboard changes both figures, both charts and the strip; no barrier", async () => {
+  test("starts with the lesson's numbers; a dial moved by keyboard changes both figures, both charts and the strip; no barrier", async () => {
     const page = await at.visit('/lab')
     const figure = (n: number): Promise<string> => page.locator('.lab-figures dd').nth(n).innerText()
     await page.getByRole('heading', { name: 'Lab: heartbeats and timeouts' }).waitFor()
@@ -34,7 +34,7 @@ describe.skipIf(needs('chromium'))('the lab', () => {
     expect(await barriers(page)).toEqual([])
   })
 
-  test('[LAB-2] the least delay never passes the most, whichever is moved', async () => {
+  test('the least delay never passes the most, whichever is moved', async () => {
     const page = await at.visit('/lab')
     const [least, most] = [
       page.getByRole('slider', { name: 'Late by at least' }),

@@ -23,7 +23,7 @@ async function pressByKey(page: Page, name: string): Promise<void> {
 describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => {
   const at = site('privacy', () => ({ keepDays: 12 }))
 
-  test("[PRIVACY-1] the start page leads to a page that says so, with this server's own days, in two languages and without a barrier", async () => {
+  test("the start page leads to a page that says so, with this server's own days, in two languages and without a barrier", async () => {
     const page = await at.visit('/')
     await page.getByRole('link', { name: 'Privacy' }).click()
     await page.getByRole('heading', { name: english.pageTitle }).waitFor()
@@ -38,7 +38,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     )
   })
 
-  test('[PRIVACY-2] a browser has no cookies and keeps only what the page names, for students and instructors', async () => {
+  test('a browser has no cookies and keeps only what the page names, for students and instructors', async () => {
     const { code, secret } = await openAt(at.served.url)
     const page = await at.visit(`/?code=${code}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
@@ -59,7 +59,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     ).toEqual([0, 0])
   })
 
-  test('[PRIVACY-3] an instructor deletes a class by keyboard, from the cockpit, after being told what will be gone', async () => {
+  test('an instructor deletes a class by keyboard, from the cockpit, after being told what will be gone', async () => {
     const { code, secret } = await openAt(at.served.url, 'Monday')
     const page = await at.visit(`/host#${code}.${secret}`)
     const student = await joinAt(at.served.url, code, { role: 'student', name: 'Ada' })
@@ -83,7 +83,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     expect(await page.evaluate(() => localStorage.getItem('netsplit-host-classes'))).toBe('[]')
   })
 
-  test('[PRIVACY-4] a report leads its instructor to the class, whose names are removed there; its rounds stay', async () => {
+  test('a report leads its instructor to the class, whose names are removed there; its rounds stay', async () => {
     const played = await playedClass(at.served.url, 2)
     const { code, secret } = played.opened
     const [id = ''] = played.recordings
@@ -105,7 +105,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     expect([await exists(at.served.url, code), (await about(at.served.url, id, secret)).status]).toEqual([404, 404])
   })
 
-  test('[PRIVACY-5] a co-instructor is told that it is not theirs to decide', async () => {
+  test('a co-instructor is told that it is not theirs to decide', async () => {
     const played = await playedClass(at.served.url, 1)
     const page = await at.visit(`/host#${played.opened.code}.${played.co}`)
     await page.getByRole('button', { name: 'Replays' }).click()
@@ -113,7 +113,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     expect(await page.getByRole('button', { name: 'Delete the class' }).count()).toBe(0)
   })
 
-  test('[PRIVACY-6] a class that is deleted elsewhere: every page that was open says so, and none that its rounds are kept', async () => {
+  test('a class that is deleted elsewhere: every page that was open says so, and none that its rounds are kept', async () => {
     const {
       opened: { code, secret },
       tokens: [token = ''],
@@ -137,7 +137,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     await host.getByText('This class and its rounds were deleted.').waitFor()
   })
 
-  test('[PRIVACY-7] a class that is only over is not called deleted, until it is', async () => {
+  test('a class that is only over is not called deleted, until it is', async () => {
     const {
       opened: { code, secret },
       host,
@@ -157,7 +157,7 @@ describe.skipIf(needs('chromium'))('what was deleted by date', () => {
   let aheadMs = 0
   const at = site('bin', () => ({ store, wallMs: () => Date.now() + aheadMs }))
 
-  test('[PRIVACY-8] is brought back where its instructor comes back to it; and the page says when the date is doubted', async () => {
+  test('is brought back where its instructor comes back to it; and the page says when the date is doubted', async () => {
     const {
       opened: { code, secret },
       host,

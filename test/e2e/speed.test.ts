@@ -45,7 +45,7 @@ describe.skipIf(needs('chromium'))('how soon', () => {
   const all = site('speed', () => ({ dropMs: 1_000 }), { asForPeople: true })
   const playing = annAt(all)
 
-  test('[BACK-10] a laptop that slept for ten minutes is in its seat within five seconds', async () => {
+  test('a laptop that slept for ten minutes is in its seat within five seconds', async () => {
     const { page, air, host } = await playing()
     await page.clock.install()
     await page.reload()
@@ -64,7 +64,7 @@ describe.skipIf(needs('chromium'))('how soon', () => {
     expect(await page.getByText('another tab').count()).toBe(0)
   })
 
-  test('[BACK-12] after a reload the student plays within five seconds, and the instructor sees the round within three', async () => {
+  test('after a reload the student plays within five seconds, and the instructor sees the round within three', async () => {
     const { page, host, code, secret } = await playing()
     let beganMs = performance.now()
     await page.reload()

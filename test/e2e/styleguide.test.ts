@@ -59,7 +59,7 @@ async function guide(visit: (path: string) => Promise<Page>): Promise<Page> {
 describe.skipIf(needs('chromium'))('the style guide looks as it did', () => {
   const at = site('styleguide')
 
-  test('[VISUAL-1] every part in both themes', async () => {
+  test('every part in both themes', async () => {
     const page = await guide(at.visit)
     const wrong: string[] = []
     expect(await barriers(page)).toEqual([])
@@ -86,7 +86,7 @@ describe.skipIf(needs('chromium'))('the style guide looks as it did', () => {
     expect(wrong).toEqual([])
   })
 
-  test('[VISUAL-2] each of five small changes is found', async () => {
+  test('each of five small changes is found', async () => {
     const page = await guide(at.visit)
     const changes: [what: string, part: string, selector: string, style: string][] = [
       ['a packet of another colour', 'packets', '.packet-glyph path', 'fill: red !important'],

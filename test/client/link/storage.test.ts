@@ -60,7 +60,7 @@ const text = encodeRecording(
 const told = { viewer: 'anyone', clusters: [], seats: [] }
 
 describe('the keys of this browser', () => {
-  test("[SHARE-20] go with their class's code, an instructor's first, as the server reads them, and a seat without a token is none", () => {
+  test("go with their class's code, an instructor's first, as the server reads them, and a seat without a token is none", () => {
     keepSeat('XYZ789', { name: 'Ann', token: 'abcdef123456.token' })
     keepSeat('XYZ788', { name: 'Ann', token: null })
     holdClass({ code: 'ABC234', secret: 'secret', title: 'A class' })
@@ -73,7 +73,7 @@ describe('the keys of this browser', () => {
     ])
   })
 
-  test('[SHARE-21] are at most as many as a server looks at, and none where a browser forbids storage', () => {
+  test('are at most as many as a server looks at, and none where a browser forbids storage', () => {
     for (let n = 0; n < KEYS_SHOWN_MAX * 2; n++)
       keepSeat(
         `AB${String(n).padStart(2, '2').replaceAll(/[01]/g, 'X')}${'CDEFGHJK'[n % 8]}${'CDEFGHJK'[Math.floor(n / 8)]}`,
@@ -95,7 +95,7 @@ describe('the keys of this browser', () => {
 })
 
 describe('what the server tells of a recording', () => {
-  test('[SHARE-22] is asked for with the keys that are held, and without any where none is', async () => {
+  test('is asked for with the keys that are held, and without any where none is', async () => {
     const asked = server({ status: 200, body: told }, { status: 200, body: told })
     expect(await askAbout('a/b')).toEqual(told)
     keepSeat('XYZ789', { name: 'Ann', token: 't' })
@@ -106,7 +106,7 @@ describe('what the server tells of a recording', () => {
     ])
   })
 
-  test("[SHARE-23] is what anybody is told where keys are refused for somebody else's guesses, and nothing where nothing is told", async () => {
+  test("is what anybody is told where keys are refused for somebody else's guesses, and nothing where nothing is told", async () => {
     keepSeat('XYZ789', { name: 'Ann', token: 't' })
     const asked = server({ status: 429, body: {} }, { status: 200, body: told })
     expect(await askAbout('id')).toEqual(told)
@@ -121,7 +121,7 @@ describe('what the server tells of a recording', () => {
     expect(await askAbout('id')).toBeNull()
   })
 
-  test('[KEY-3] the first of forty classes keeps its key, which still opens its rounds and their links', async () => {
+  test('the first of forty classes keeps its key, which still opens its rounds and their links', async () => {
     for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
     const own = { ...told, viewer: 'instructor', classCode: 'CODE0' }
     const asked = server({ status: 200, body: told }, { status: 200, body: own })
@@ -130,7 +130,7 @@ describe('what the server tells of a recording', () => {
     expect(asked.map(({ authorization }) => authorization?.includes('CODE0.secret0'))).toEqual([false, true, true])
   })
 
-  test('[KEY-4] its replay is asked for with that key too, while the page asks what else is told of it', async () => {
+  test('its replay is asked for with that key too, while the page asks what else is told of it', async () => {
     for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
     const own = { ...told, viewer: 'instructor', classCode: 'CODE0' }
     const textsWithKey: boolean[] = []
@@ -146,7 +146,7 @@ describe('what the server tells of a recording', () => {
     expect([about, textsWithKey]).toEqual([own, [true]])
   })
 
-  test('[SHARE-24] links are listed, made and revoked, and a refusal is said', async () => {
+  test('links are listed, made and revoked, and a refusal is said', async () => {
     const link = { id: 's', names: true, untilMs: 5 }
     const asked = server(
       { status: 200, body: { shares: [link] } },
@@ -192,7 +192,7 @@ describe('a recording as one file', () => {
     return last
   }
 
-  test('[SHARE-25] comes back as it was, smaller, and other programs read it too', async () => {
+  test('comes back as it was, smaller, and other programs read it too', async () => {
     const file = await gzipped(text)
     expect(file.size).toBeLessThan(text.length * 0.8)
     expect([await isGzip(file), await isGzip(new Blob([text])), await isGzip(new Blob([]))]).toEqual([
@@ -214,7 +214,7 @@ describe('a recording as one file', () => {
     expect(await loaded(new File([file], 'round'))).toMatchObject({ state: 'ready', text })
   })
 
-  test('[SHARE-26] a decompression bomb is cut off at the limit, before its end', async () => {
+  test('a decompression bomb is cut off at the limit, before its end', async () => {
     const packed = gzipSync(Buffer.alloc(200_000_000))
     let pulled = 0
     let cancelled = false
@@ -248,7 +248,7 @@ describe('a recording as one file', () => {
     })
   })
 
-  test('[SHARE-27] one that is cut off or damaged is refused in a sentence', async () => {
+  test('one that is cut off or damaged is refused in a sentence', async () => {
     const whole = gzipSync(text)
     const bent = Uint8Array.from(whole)
     bent[Math.floor(bent.length / 2)]! ^= 0xff
@@ -263,7 +263,7 @@ describe('a recording as one file', () => {
 })
 
 describe('a link that has expired', () => {
-  test('[SHARE-28] says so on the replay page, and offers no second try', async () => {
+  test('says so on the replay page, and offers no second try', async () => {
     server({ status: 410, body: { code: 410, error: 'Other words.' } })
     let last: Loading = { state: 'idle' }
     await loadId(
@@ -301,7 +301,7 @@ describe('the sheet with which a round is shared', () => {
       }),
     )
 
-  test('[SHARE-29] offers links to an instructor alone, of a recording that the server has, and the file to everybody', () => {
+  test('offers links to an instructor alone, of a recording that the server has, and the file to everybody', () => {
     expect(sheet('instructor')).toContain('Links')
     for (const viewer of ['student', 'link with names', 'anyone', null] as const) {
       expect(sheet(viewer)).not.toContain('Links')

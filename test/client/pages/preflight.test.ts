@@ -108,7 +108,7 @@ describe('what the test of a laptop makes of what it saw', () => {
     })
   })
 
-  test('[PREFLIGHT-5] a second line is watched for longer than the first one lasted', () => {
+  test('a second line is watched for longer than the first one lasted', () => {
     expect(lineNeedsMs(line)).toBe(0)
     expect(lineNeedsMs({ ...line, cutAfterMs: 30_000, openMs: 29_000 })).toBeGreaterThan(1_000)
     expect(lineNeedsMs({ ...line, cutAfterMs: 30_000, openMs: 40_000 })).toBeLessThanOrEqual(0)

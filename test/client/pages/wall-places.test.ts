@@ -26,7 +26,7 @@ const touchesName = (one: Circle, name: Spot, highPx: number): boolean =>
     Math.max(0, Math.abs(one.y - name.y) - highPx / 3) ** 2 <
   one.radiusPx ** 2
 
-describe.each(['lobby', 'round'] as const)('[WALL-7] the wall in the %s', phase => {
+describe.each(['lobby', 'round'] as const)('the wall in the %s', phase => {
   test.each(seas[phase])('at $width px: no node is cut off, covers another or its name', sea => {
     const wrong: string[] = []
     for (let clusters = 1; clusters <= CLUSTERS_MAX; clusters++)
@@ -63,7 +63,7 @@ describe.each(['lobby', 'round'] as const)('[WALL-7] the wall in the %s', phase 
   })
 })
 
-test('[WALL-8] one cluster alone has room for seven promises that broke; one of twelve tells the worst, and how many more', () => {
+test('one cluster alone has room for seven promises that broke; one of twelve tells the worst, and how many more', () => {
   const sentences = Array.from({ length: 7 }, () => 'B voted for A in term 1, and then for C in the same term.')
   const told = (clusters: number): number =>
     howManyFit(sentences, islandPlaces(clusters, { width: 1366, height: 580 })[0] ?? { width: 0, height: 0 })

@@ -23,7 +23,7 @@ test('a cluster that nothing tried is told so, on the wall and on its own pages'
   expect(JSON.stringify(Scores({ score: told(false, null), asked: true }))).toContain('not tried')
 })
 
-test('[WALL-4] 99 of 100 is said of a hundred answers; of fewer, how long the slowest took', () => {
+test('99 of 100 is said of a hundred answers; of fewer, how long the slowest took', () => {
   expect(said({ score: told(false) })).toContain('99 of 100 answers came within 2.5 s')
   expect(said({ score: told(true) })).toContain('The slowest answer took 2.5 s')
   expect(said({ score: told(true) })).not.toContain('99 of 100')
@@ -36,11 +36,11 @@ test('[WALL-4] 99 of 100 is said of a hundred answers; of fewer, how long the sl
   ])
 })
 
-test('[WALL-5] who asked in vain where nobody could answer has asked all the same', () => {
+test('who asked in vain where nobody could answer has asked all the same', () => {
   expect(said({ play: { inTime: null, last: ['ran-out'] } })).toContain('No customer has been answered.')
 })
 
-test('[WALL-9] what is told of a round names each claim before one that broke again, and the objectives that were missed', () => {
+test('what is told of a round names each claim before one that broke again, and the objectives that were missed', () => {
   const broke = (claim: string, atMs: number) => ({ claim, atMs, values: { node: 'B', term: 1, nodes: ['A', 'C'] } })
   const said = wrongIn(
     {
@@ -53,7 +53,7 @@ test('[WALL-9] what is told of a round names each claim before one that broke ag
   expect(said[2]?.text).toBe('Without a leader: 85%, at most 80%')
 })
 
-test('[REPORT-38] "Your report" opens at the own seat; any other link, and one of somebody without a seat, at the cluster', () => {
+test('"Your report" opens at the own seat; any other link, and one of somebody without a seat, at the cluster', () => {
   const seats = ['A', 'B'].map(node => ({ seat: { node }, name: null, own: node === 'B' })) as unknown as NamedSeat[]
   expect(firstView('#own', seats)).toEqual({ node: 'B' })
   expect([firstView('', seats), firstView('#own', seats.slice(0, 1))]).toEqual(['cluster', 'cluster'])

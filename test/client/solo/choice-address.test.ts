@@ -4,7 +4,7 @@ import type { SoloChoice } from '#client/solo/solo-game.ts'
 import { scenarios } from '#shared/missions/index.ts'
 
 test.each(Object.values(scenarios).map(mission => [mission.id, mission] as const))(
-  '[SOLO-4] %s: the address of a practice round brings the same round back',
+  '%s: the address of a practice round brings the same round back',
   (_, mission) => {
     const choice: SoloChoice = {
       mission,
@@ -19,7 +19,7 @@ test.each(Object.values(scenarios).map(mission => [mission.id, mission] as const
   },
 )
 
-test('[SOLO-5] what an address does not say, or says wrongly, is left to the page', () => {
+test('what an address does not say, or says wrongly, is left to the page', () => {
   expect(choiceIn('?mission=heartbeat&seed=7', scenarios)).toEqual({ mission: scenarios['heartbeat'], seed: 7 })
   expect(choiceIn('?mission=none&level=L9&nodes=5&minutes=999&seed=0', scenarios)).toEqual({})
   expect(choiceIn('?mission=heartbeat&nodes=99', scenarios)).toEqual({ mission: scenarios['heartbeat'] })

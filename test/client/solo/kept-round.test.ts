@@ -53,7 +53,7 @@ function press({ game: { student, hands }, choice }: Solo): void {
   if (key !== undefined) hands.press({ ...key, warning: null })
 }
 
-test.each(Object.keys(engineMissions))('[KEPT-1] %s: a round with reloads is the round without them', async id => {
+test.each(Object.keys(engineMissions))('%s: a round with reloads is the round without them', async id => {
   const play = async (between: (solo: Solo) => Promise<Solo>) => {
     let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDING.includes(id) })
     for (let turn = 0; turn < 10; turn++) {
@@ -68,7 +68,7 @@ test.each(Object.keys(engineMissions))('[KEPT-1] %s: a round with reloads is the
   expect(await play(reloaded)).toEqual(await play(async solo => solo))
 })
 
-test('[KEPT-2] a reload during a pause keeps its seconds and the key that is down', async () => {
+test('a reload during a pause keeps its seconds and the key that is down', async () => {
   for (let seed = 1; seed < 40; seed++) {
     let solo = startSolo(choiceOf('heartbeat', seed))
     while (!solo.over.value && (solo.game.student.asleepMs() ?? 0) < 5_000) await vi.advanceTimersByTimeAsync(1_000)
@@ -86,7 +86,7 @@ test('[KEPT-2] a reload during a pause keeps its seconds and the key that is dow
   expect.fail('no plan paused A')
 })
 
-test('[KEPT-3] nothing is taken up at another address, of another version, or from a damaged text', () => {
+test('nothing is taken up at another address, of another version, or from a damaged text', () => {
   const choice = choiceOf('election', 1)
   const solo = startSolo(choice)
   solo.game.close()

@@ -122,9 +122,9 @@ function lab(hex: string, sight: readonly number[]): [number, number, number] {
 describe.each(['dark', 'light'] as const)('the %s theme', name => {
   const theme = themeOf(name)
 
-  test('[CONTRAST-1] text reads on every surface it stands on', () => expect(tooLow(theme, TEXT, 4.5)).toEqual([]))
-  test('[CONTRAST-2] what must be seen is seen', () => expect(tooLow(theme, SEEN, 3)).toEqual([]))
-  test('[CONTRAST-3] no colour is left out', () => {
+  test('text reads on every surface it stands on', () => expect(tooLow(theme, TEXT, 4.5)).toEqual([]))
+  test('what must be seen is seen', () => expect(tooLow(theme, SEEN, 3)).toEqual([]))
+  test('no colour is left out', () => {
     const met = new Set([...TEXT, ...SEEN].flatMap(([front, backs]) => [front, ...backs]))
     expect(
       Object.entries(theme)
@@ -133,7 +133,7 @@ describe.each(['dark', 'light'] as const)('the %s theme', name => {
     ).toEqual([])
   })
   test.each(Object.entries(SIGHTS))(
-    '[CONTRAST-4] to %s eyes no two kinds of message, nor a fault, look alike, though shape and letter tell them apart as well',
+    'to %s eyes no two kinds of message, nor a fault, look alike, though shape and letter tell them apart as well',
     (_, sight) => {
       const kinds = ['beat', 'ask', 'answer', 'order', 'fault']
       const near: string[] = []
@@ -150,7 +150,7 @@ describe.each(['dark', 'light'] as const)('the %s theme', name => {
   )
 })
 
-test('[CONTRAST-5] a colour that is too near is found', () => {
+test('a colour that is too near is found', () => {
   expect(tooLow({ ...themeOf('dark'), 'ink-3': '#55666f' }, TEXT, 4.5).length).toBeGreaterThan(0)
   expect(contrast('#000000', '#ffffff')).toBe(21)
 })

@@ -50,7 +50,7 @@ const findings = (path: string, text: string): string[] =>
 
 describe('tokens', () => {
   test('there are files to look at', () => expect(files.length).toBeGreaterThan(60))
-  test('[TOKENS-1] no colour, size of type or duration stands outside their one home', () =>
+  test('no colour, size of type or duration stands outside their one home', () =>
     expect(files.flatMap(path => findings(path, readFileSync(join(client, path), 'utf8')))).toEqual([]))
 
   test.each([
@@ -63,17 +63,17 @@ describe('tokens', () => {
     'a { font: 700 13px/1 var(--font) }',
     'a { transition: opacity 200ms; }',
     'a { animation: spin 1s infinite }',
-  ])('[TOKENS-2] is found: %s', text => expect(findings('a.css', text)).toHaveLength(1))
+  ])('is found: %s', text => expect(findings('a.css', text)).toHaveLength(1))
   test.each([
     'a { color: var(--ink); width: 14px; }',
     'a { font: var(--w-text) var(--t-15)/1.3 var(--font); }',
     'a { font-size: clamp(64px, 8vw, 150px) }',
     'a { transition: width var(--m-move) var(--ease); }',
     '/* #fff */ #app { white-space: nowrap; }',
-  ])('[TOKENS-3] is none: %s', text => expect(findings('a.css', text)).toEqual([]))
-  test('[TOKENS-4] in a page too', () => expect(findings('a.tsx', '<path fill="#12ab34" />')).toHaveLength(1))
+  ])('is none: %s', text => expect(findings('a.css', text)).toEqual([]))
+  test('in a page too', () => expect(findings('a.tsx', '<path fill="#12ab34" />')).toHaveLength(1))
 
-  test('[TOKENS-5] who wants no motion has durations of none', () => {
+  test('who wants no motion has durations of none', () => {
     const tokens = readFileSync(join(client, home), 'utf8')
     const [, reduced = ''] = /@media \(prefers-reduced-motion: reduce\) \{([\s\S]*?)\n\}/.exec(tokens) ?? []
     const durations = [...new Set(tokens.match(/--m-\w+(?=:)/g) ?? [])]

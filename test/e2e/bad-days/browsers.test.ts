@@ -25,7 +25,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
   const at = site('browsers')
   const ann = annAt(at)
 
-  test('[OLD-1] a whole round with only what the oldest browsers have, without storage, below the path of a proxy', async () => {
+  test('a whole round with only what the oldest browsers have, without storage, below the path of a proxy', async () => {
     const page = await ownLaptop(at.browser, blockStorage)
     const proxy = await BlockingProxy.before(at.served.url, 'open')
     onTestFinished(() => proxy.stop())
@@ -44,7 +44,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     expect([...proxy.astray, ...withAuthorization]).toEqual([])
   })
 
-  test('[OLD-2] the first page names what the browser lacks, and /preflight does not call it ready', async () => {
+  test('the first page names what the browser lacks, and /preflight does not call it ready', async () => {
     const page = await ownLaptop(at.browser, () => void Reflect.deleteProperty(window, 'Worker'))
     await page.goto(`${at.served.url}/?lang=es`)
     expect(await page.locator('.trouble').innerText()).toMatch(/necesita: Worker\..*Firefox 115/)
@@ -52,7 +52,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     await page.getByRole('heading', { name: 'The game does not work here yet.' }).waitFor()
   })
 
-  test('[OLD-3] what no list foresaw is told by the page that fails, and found by /preflight', async () => {
+  test('what no list foresaw is told by the page that fails, and found by /preflight', async () => {
     const { code } = await openAt(at.served.url)
     const page = await ownLaptop(at.browser)
     const spoil = (): void => void Reflect.deleteProperty(String.prototype, 'normalize')
@@ -69,7 +69,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     expect(await page.locator('.trouble').innerText()).toContain('did not arrive')
   })
 
-  test('[OLD-4] in a browser without :has(), the twin of each rule finds the same elements', async () => {
+  test('in a browser without :has(), the twin of each rule finds the same elements', async () => {
     const { opened, host } = await classOf(at.served.url, 1)
     const page = await ownLaptop(at.browser, () => {
       CSS.supports = (asked: string) => !asked.includes(':has(')
@@ -99,7 +99,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[TRANSLATED-1] a translated round says what a fresh page says, and its rules are translated', async () => {
+  test('a translated round says what a fresh page says, and its rules are translated', async () => {
     // Slowly, so that she stands before any bot does.
     const { page, host } = await ann('election', 0.25)
     const shown = (): Promise<string[]> => page.locator('.plate, .dock .key, .side h2').allTextContents()
@@ -124,7 +124,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[TRANSLATED-2] a paragraph is translated, and so is each sentence that takes its place', async () => {
+  test('a paragraph is translated, and so is each sentence that takes its place', async () => {
     const page = await at.visit('/')
     const error = page.locator('.join-error')
     await page.getByRole('button', { name: 'Join the class' }).click()
@@ -136,7 +136,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     await expect.poll(() => error.locator('font').allTextContents()).toEqual([sentence])
   })
 
-  test('[CODE-1] a code is put together by a Japanese keyboard; of a Russian one the page says so', async () => {
+  test('a code is put together by a Japanese keyboard; of a Russian one the page says so', async () => {
     const { code } = await openAt(at.served.url)
     const page = await at.visit('/')
     const field = page.getByLabel('Code on the wall')

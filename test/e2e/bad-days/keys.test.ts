@@ -16,7 +16,7 @@ describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them'
     return page
   }
 
-  test('[SEAT-1] a pasted address asks first, puts nobody out, and leaves a browser its own seat', async () => {
+  test('a pasted address asks first, puts nobody out, and leaves a browser its own seat', async () => {
     const { code } = await openAt(at.served.url)
     const ana = await sits(await at.laptop(), code, 'Ana')
     const ben = await at.laptop()
@@ -35,7 +35,7 @@ describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them'
     await ana.getByText('opened in another tab').waitFor()
   })
 
-  test('[KEY-1] where storage is blocked the instructor is warned, and class and seat outlive a reload', async () => {
+  test('where storage is blocked the instructor is warned, and class and seat outlive a reload', async () => {
     const page = await ownLaptop(at.browser, blockStorage)
     await page.goto(`${at.served.url}/host`)
     await page.getByText('This browser keeps nothing').waitFor()
@@ -51,7 +51,7 @@ describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them'
     await inCockpit(page)
   })
 
-  test("[KEY-2] a link with a wrong key, or the co-instructor's, does not replace the host's", async () => {
+  test("a link with a wrong key, or the co-instructor's, does not replace the host's", async () => {
     const {
       opened: { code, secret },
       host,

@@ -23,13 +23,13 @@ describe('real old browsers', () => {
       .toContain('puede entrar en una clase')
   }
 
-  test.skipIf(firefox === '')('[OLD-5] Firefox joins, plays and replays a round', async () => {
+  test.skipIf(firefox === '')('Firefox joins, plays and replays a round', async () => {
     const browser = await byMarionette(firefox)
     onTestFinished(() => browser.close())
     await tryOut(browser, 'firefox')
   })
 
-  test.skipIf(chromium === '')('[OLD-6] Chromium joins, plays and replays a round', async () => {
+  test.skipIf(chromium === '')('Chromium joins, plays and replays a round', async () => {
     const browser = await launch(chromium)
     onTestFinished(() => browser.close())
     await tryOut(byPlaywright(await newLaptop(browser)), 'chromium')

@@ -23,7 +23,7 @@ function updated(dist: string): string {
 describe.skipIf(needs('chromium'))('servers that change, and proxies that are set up badly', () => {
   const at = site('servers')
 
-  test('[UPDATE-1] tabs that were open during an update load themselves anew, and keep seat and keys', async () => {
+  test('tabs that were open during an update load themselves anew, and keep seat and keys', async () => {
     const {
       opened: { code, secret },
       host,
@@ -43,7 +43,7 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     await student.locator('.briefing-text').waitFor()
   })
 
-  test('[UPDATE-2] a page that misses a file loads itself anew, once', async () => {
+  test('a page that misses a file loads itself anew, once', async () => {
     const page = await ownLaptop(at.browser)
     let loads = 0
     page.on('request', request => void (loads += Number(request.isNavigationRequest())))
@@ -55,7 +55,7 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     expect(loads).toBe(2)
   })
 
-  test('[UPDATE-3] the reveal is loaded ahead: if it is lost on its way, the round goes on undisturbed', async () => {
+  test('the reveal is loaded ahead: if it is lost on its way, the round goes on undisturbed', async () => {
     const { opened, host } = await classOf(at.served.url, 0)
     const page = await ownLaptop(at.browser, () => {
       Math.random = () => 0.001234
@@ -74,7 +74,7 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ADDRESS-1] a cockpit follows its laptop into another network, also after a reload in a round', async () => {
+  test('a cockpit follows its laptop into another network, also after a reload in a round', async () => {
     const { opened, host } = await classOf(at.served.url, 1)
     const page = await at.laptop()
     const addresses = ['10.20.3.4']
@@ -89,7 +89,7 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     await done(host.command({ kind: 'end' }))
   })
 
-  test("[PROXY-1] a proxy's fault is named as such, and costs no seat", async () => {
+  test("a proxy's fault is named as such, and costs no seat", async () => {
     const { code } = await openAt(at.served.url)
     const page = await ownLaptop(at.browser)
     const proxy = await BlockingProxy.before(at.served.url, 'open')

@@ -10,7 +10,7 @@ import { beginAndSuspect, classWithHomework, endAndWrite, paste, press } from '.
 describe.skipIf(needs('chromium'))('homework', () => {
   const at = site('homework-soak')
 
-  test('[HOMEWORK-5] round and worksheet outlive reloads; a later code replaces what came online only when asked', async () => {
+  test('round and worksheet outlive reloads; a later code replaces what came online only when asked', async () => {
     const { path, tab } = await classWithHomework(at.served.url)
     const [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)])
     await beginAndSuspect(ana, 'Ana')
@@ -43,7 +43,7 @@ describe.skipIf(needs('chromium'))('homework', () => {
     await lecturer.getByText('You have this already.').waitFor()
   })
 
-  test('[HOMEWORK-6] of forty codes pasted at once a copy is shown, and a second Ana takes nothing from the first', async () => {
+  test('of forty codes pasted at once a copy is shown, and a second Ana takes nothing from the first', async () => {
     const { exercise, tab } = await classWithHomework(at.served.url)
     const task = taskOf('heartbeat', exercise)
     const lecturer = await at.visit(tab)
@@ -68,7 +68,7 @@ describe.skipIf(needs('chromium'))('homework', () => {
 
   // One loads another design for its reveal; the other is played at L3.
   test.each(['sharding', 'latency-budget'])(
-    '[HOMEWORK-7] %s needs no file either, in Spanish, with its worksheets',
+    '%s needs no file either, in Spanish, with its worksheets',
     async mission => {
       const sheets = sheetsAfter(mission).slice(0, 3)
       const { exercise, path } = await classWithHomework(at.served.url, {

@@ -9,7 +9,7 @@ import { site } from '../browser.ts'
 describe.skipIf(needs('chromium'))('who needs the instructor', () => {
   const own = site('attention')
 
-  test('[ATTENTION-1] of eight clusters the line names the one where nobody leads, the one with idle students, and the one with two leaders, in this order; mended, it is silent', async () => {
+  test('of eight clusters the line names the one where nobody leads, the one with idle students, and the one with two leaders, in this order; mended, it is silent', async () => {
     // In the third cluster nobody touches a key, in the sixth two do not.
     const { code, secret, host, students, bots } = await fortyAt(own.served.url, [
       [],
@@ -48,7 +48,7 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
     await expect.poll(() => line.textContent()).toBe('Nobody needs you.')
   })
 
-  test('[IDLEPAGE-1] a student reads that a bot plays, and takes the node back with one key; par is there after the round', async () => {
+  test('a student reads that a bot plays, and takes the node back with one key; par is there after the round', async () => {
     const { opened, host } = await classOf(own.served.url, 0)
     const page = await own.visit(`/?code=${opened.code}`)
     const told = page.getByText('Your node plays by its rules.')
@@ -70,7 +70,7 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
     await page.getByText('earned, par 0').waitFor()
   })
 
-  test('[CATCHPAGE-1] M catches a message, Space then pauses and loses nothing, and what is done to it is said', async () => {
+  test('M catches a message, Space then pauses and loses nothing, and what is done to it is said', async () => {
     const { opened, host } = await classOf(own.served.url, 1)
     await startRound(host, 7, false, { scenario: 'heartbeat', level: 'L2' })
     await done(host.command({ kind: 'speed', speed: 1 }))

@@ -39,7 +39,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
   const focused = (page: Page): Promise<string> => page.evaluate(() => document.activeElement?.textContent ?? '')
   const node = (page: Page, letter: string) => page.locator(`.stage-twin [data-node="${letter}"]`)
 
-  test("[COCKPIT-1] a cut by letters, a node's menu and a node's eyes need no mouse", async () => {
+  test("a cut by letters, a node's menu and a node's eyes need no mouse", async () => {
     const { page } = await inRound()
     await page.keyboard.press('c')
     await page.getByText('Or choose one side').waitFor()
@@ -85,7 +85,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     await page.getByText('Heron, as it really is').first().waitFor()
   })
 
-  test('[COCKPIT-2] a broken claim opens its witness beside the stage, walked by arrows, with its rule, and gives the keyboard back', async () => {
+  test('a broken claim opens its witness beside the stage, walked by arrows, with its rule, and gives the keyboard back', async () => {
     const { page, students } = await inRound()
     // Both stand before either hears of the other, so both lead the same term.
     await Promise.all(students.map(student => done(student.act({ kind: 'stand' }))))
@@ -115,7 +115,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     await page.getByText('Every node votes for at most one candidate').waitFor()
   })
 
-  test('[COCKPIT-3] figures and curves fit at every size, in both languages', async () => {
+  test('figures and curves fit at every size, in both languages', async () => {
     const { page } = await inRound()
     for (const language of ['en', 'es']) {
       const url = new URL(page.url())
@@ -133,7 +133,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     }
   })
 
-  test("[COCKPIT-4] the longest name of a mission, a plan and the session's steps leave every key on the page, to be hit as if it were 44 px high", async () => {
+  test("the longest name of a mission, a plan and the session's steps leave every key on the page, to be hit as if it were 44 px high", async () => {
     const { page } = await inRound({ scenario: 'quorum-store', chaos: true })
     await page.getByRole('button', { name: 'Session', exact: true }).click()
     await page.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
@@ -167,7 +167,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     ).toHaveLength(6)
   })
 
-  test('[COCKPIT-5] N and P go through the clusters, round and round', async () => {
+  test('N and P go through the clusters, round and round', async () => {
     const { page } = await inRound({ students: 6 })
     const chosen = (): Promise<string | null> =>
       page.locator('.tile[aria-pressed="true"] .tile-head b').first().textContent()
@@ -183,7 +183,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     }
   })
 
-  test("[COCKPIT-6] the wall opens from the lobby; the session's timer starts there and goes on in every phase; the runbook is read before the round and knows the plan", async () => {
+  test("the wall opens from the lobby; the session's timer starts there and goes on in every phase; the runbook is read before the round and knows the plan", async () => {
     const { code, secret } = await openAt(own.served.url)
     const host = await joinAt(own.served.url, code, { role: 'host', secret, device: 'lesson' })
     const student = await own.visit(`/?code=${code}`)

@@ -12,7 +12,7 @@ const STUDENTS = 40
 describe.skipIf(needs('chromium'))('marking a whole class', () => {
   const at = site('marks-class')
 
-  test('[MARKS-2] forty sheets take forty keys, and each mark is on the sheet that was shown', async () => {
+  test('forty sheets take forty keys, and each mark is on the sheet that was shown', async () => {
     pagesAsk(() => at.served.url)
     const { host, students } = await classAtWork(at.served.url, STUDENTS)
     for (const [n, student] of students.entries())
@@ -33,7 +33,7 @@ describe.skipIf(needs('chromium'))('marking a whole class', () => {
     )
   })
 
-  test('[MARKS-3] after the end of a class a seat is given back, and its new laptop finds the sheet and its mark', async () => {
+  test('after the end of a class a seat is given back, and its new laptop finds the sheet and its mark', async () => {
     pagesAsk(() => at.served.url)
     const { host, students } = await classAtWork(at.served.url, 1)
     const { code } = host
@@ -55,7 +55,7 @@ describe.skipIf(needs('chromium'))('marking a whole class', () => {
     await laptop.getByText('Well put').waitFor()
   })
 
-  test('[MARKS-4] a list that invented names have filled is cleared from the first of them on', async () => {
+  test('a list that invented names have filled is cleared from the first of them on', async () => {
     pagesAsk(() => at.served.url)
     const { host } = await classAtWork(at.served.url, STUDENTS_MAX)
     const page = await at.visit(`/marks?class=${host.code}&tab=students#${host.key}`)

@@ -7,7 +7,7 @@ import { barriers } from '../../shots/axe.ts'
 describe.skipIf(needs('chromium'))('the wall', () => {
   const at = site('wall')
 
-  test('[WALL-6] while the server is away, the bar that says so covers nothing of an open question', async () => {
+  test('while the server is away, the bar that says so covers nothing of an open question', async () => {
     const { opened, host } = await classOf(at.served.url, 2)
     const { links } = await host.first('hostWelcome')
     await startRound(host, 3)

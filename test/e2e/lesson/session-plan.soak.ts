@@ -6,7 +6,7 @@ import { site } from '../browser.ts'
 describe.skipIf(needs('chromium'))('a session plan', () => {
   const at = site('session-plan')
 
-  test('[SESSION-15] is changed, goes to a colleague as a link, and is led by keys on one screen; a bad file is told why', async () => {
+  test('is changed, goes to a colleague as a link, and is led by keys on one screen; a bad file is told why', async () => {
     const [mine, theirs] = [await openAt(at.served.url), await openAt(at.served.url)]
     const page = await at.visit(`/host#${mine.code}.${mine.secret}`)
     await page.getByRole('button', { name: 'Session', exact: true }).click()

@@ -11,7 +11,7 @@ import { cutClass, holdSeat } from './cut-class.ts'
 describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class', () => {
   const at = site('sheet-days')
 
-  test('[SHEET-PAGE-2] the debrief leads to a sheet; what is typed without a line outlives a reload, and is handed in when it is back', async () => {
+  test('the debrief leads to a sheet; what is typed without a line outlives a reload, and is handed in when it is back', async () => {
     const played = await cutClass(at.served.url)
     const play = await at.visit('/sheet')
     await holdSeat(play, played)
@@ -38,7 +38,7 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await page.close()
   })
 
-  test('[SHEET-PAGE-3] a round of practice fills a sheet, and a second tab follows what is typed in the first', async () => {
+  test('a round of practice fills a sheet, and a second tab follows what is typed in the first', async () => {
     const mission = missionOf({ scenario: 'quorum-store' })
     const solo = await at.visit('/solo')
     await takeUp(solo, mission, sit(mission, { seed: 1, seats: [0], durationMs: 120_000 }).recording, 120_000)
@@ -55,7 +55,7 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await page.close()
   })
 
-  test('[SHEET-PAGE-6] the debrief stays with the mission that was played when the next is chosen, and asks once for the work', async () => {
+  test('the debrief stays with the mission that was played when the next is chosen, and asks once for the work', async () => {
     const { url } = at.served
     const played = await cutClass(url)
     const host = await joinAt(url, played.code, { role: 'host', secret: played.secret })
@@ -70,7 +70,7 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await host.leave()
   })
 
-  test('[SHEET-PAGE-5] a reload in the middle of a sentence comes back to its end, and one after Enter to the next row', async () => {
+  test('a reload in the middle of a sentence comes back to its end, and one after Enter to the next row', async () => {
     const page = await at.visit('/sheet?sheet=partition-table')
     const reload = async (row: number): Promise<void> => {
       await page.getByText('Saved in this browser only.').waitFor()
@@ -85,13 +85,10 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await page.locator('.is-done').getByText('Every read meets it.').waitFor()
   })
 
-  test.each(['en', 'es'])(
-    '[SHEET-PAGE-4] the list prints every sheet blank, on one page of A4 each: %s',
-    async language => {
-      const page = await at.visit(`/sheet?lang=${language}`)
-      await page.getByRole('listitem').first().waitFor()
-      const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
-      expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(SHEET_IDS.length)
-    },
-  )
+  test.each(['en', 'es'])('the list prints every sheet blank, on one page of A4 each: %s', async language => {
+    const page = await at.visit(`/sheet?lang=${language}`)
+    await page.getByRole('listitem').first().waitFor()
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
+    expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(SHEET_IDS.length)
+  })
 })

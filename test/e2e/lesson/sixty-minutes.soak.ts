@@ -46,7 +46,7 @@ const WRITE: { readonly [Id in (typeof DELIVERABLES)[number]]: (page: Page) => P
 describe.skipIf(needs('chromium'))('the lesson', () => {
   const at = site('sixty-minutes')
 
-  test('[LESSON-60] is walked with the space bar; each deliverable of two students is handed in, marked, and in the table of the term', async () => {
+  test('is walked with the space bar; each deliverable of two students is handed in, marked, and in the table of the term', async () => {
     const { url } = at.served
     const { code, secret } = await openAt(url)
     const cockpit = await at.visit(`/host?renderer=canvas#${code}.${secret}`)

@@ -9,7 +9,7 @@ const PARS_TIMED = 8
 describe.skipIf(needs('chromium'))('a term of 40 students and 30 rounds of 8 clusters, five minutes each', () => {
   const at = site('long-term')
 
-  test('[TERM-23] is worked out once, can be used meanwhile, and prints with all its columns', async () => {
+  test('is worked out once, can be used meanwhile, and prints with all its columns', async () => {
     const page = await at.laptop()
     const lastCell = page.locator('.term tr:last-child td:last-child')
     const timesMs: { [what: string]: number } = {}

@@ -6,7 +6,7 @@ import { takeUp } from '../student/played-so-far.ts'
 
 const here = site('position-alone')
 
-test('[POSITION-12] alone, a position is chosen, stands in the address, seats the student, and outlives a reload', async () => {
+test('alone, a position is chosen, stands in the address, seats the student, and outlives a reload', async () => {
   const page = await here.visit('/solo?mission=replicated-log')
   await page.getByLabel('Start from').selectOption('figure-7')
   await page.getByText('You are F, one of 7 nodes.').waitFor()
@@ -19,7 +19,7 @@ test('[POSITION-12] alone, a position is chosen, stands in the address, seats th
   await page.getByRole('heading', { name: /Who can be elected/ }).waitFor()
 })
 
-test('[POSITION-13] who committed the old entry of Figure 8 cuts it from the own log, and the end says so', async () => {
+test('who committed the old entry of Figure 8 cuts it from the own log, and the end says so', async () => {
   const { recording, cutAtMs } = countedInFigure8()
   const page = await here.visit('/solo')
   const cut = page.getByRole('button', { name: /Cut/ })

@@ -7,7 +7,7 @@ import { fitsAt, low, site } from '../browser.ts'
 describe.skipIf(needs('chromium'))('a class plays a start position', () => {
   const at = site('position', () => ({ newSeed: () => 1 }))
 
-  test('[POSITION-11] the cockpit chooses Figure 8, A commits by counting, and laptop and cockpit answer its question with that', async () => {
+  test('the cockpit chooses Figure 8, A commits by counting, and laptop and cockpit answer its question with that', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     await done(host.command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3 }))

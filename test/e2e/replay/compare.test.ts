@@ -15,7 +15,7 @@ describe.skipIf(needs('chromium'))('clusters are compared', () => {
   const small = { width: 1024, height: 600 }
   const wide = { width: 1920, height: 1080 }
 
-  test('[COMPAREPAGE-1] by keyboard alone: two recordings side by side, where they part, and back; what cannot be compared is said', async () => {
+  test('by keyboard alone: two recordings side by side, where they part, and back; what cannot be compared is said', async () => {
     const page = await at.visit('/replay')
     const { keyboard } = page
     const election = scenarios['election']!
@@ -64,7 +64,7 @@ describe.skipIf(needs('chromium'))('clusters are compared', () => {
     await page.locator('.replay-branch').waitFor({ state: 'detached' })
   })
 
-  test('[COMPAREPAGE-2] a class with the same luck: its clusters have one seed, and the instructor lays one beside the other', async () => {
+  test('a class with the same luck: its clusters have one seed, and the instructor lays one beside the other', async () => {
     const { opened, host } = await classOf(at.served.url, 6)
     await startRound(host, 3, false, { sameLuck: true })
     await done(host.command({ kind: 'end' }))

@@ -53,7 +53,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   const said = ({ from, to }: { from: number; to: number }): string => `${Math.round(from)} ${Math.round(to)}`
   const fact = (page: Page): Promise<string | null> => page.locator('.scrub-fact').textContent()
 
-  test('[DIAGRAMPAGE-1] by keyboard alone it zooms, moves, shows the whole round and comes back to the breach; what is drawn is what the facts have there', async () => {
+  test('by keyboard alone it zooms, moves, shows the whole round and comes back to the breach; what is drawn is what the facts have there', async () => {
     const page = await opened()
     const view = fitted(chart.axis, walk, walk.atMs)
     await page.keyboard.press('b')
@@ -87,7 +87,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await expect.poll(() => stretch(page)).toBe(said(following(chart.axis, view, 0)))
   })
 
-  test('[DIAGRAMPAGE-2] the axis turns to logical time, and what the fact at the cursor depends on and leads to is lit up', async () => {
+  test('the axis turns to logical time, and what the fact at the cursor depends on and leads to is lit up', async () => {
     const page = await opened()
     await page.keyboard.press('b')
     await page.locator('.diagram-plot').focus()
@@ -108,7 +108,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     expect(await barriers(page)).toEqual([])
   })
 
-  test('[DIAGRAMPAGE-3] by keyboard alone it is filtered by node and by message, and searched', async () => {
+  test('by keyboard alone it is filtered by node and by message, and searched', async () => {
     const page = await opened()
     const view = fitted(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(said(view))
@@ -145,7 +145,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await expect.poll(() => stretch(page)).toBe(said(whole(chart.axis)))
   })
 
-  test('[DIAGRAMPAGE-4] with the mouse: the wheel zooms at the pointer, a drag moves, and a dot tells its fact and is chosen by a press', async () => {
+  test('with the mouse: the wheel zooms at the pointer, a drag moves, and a dot tells its fact and is chosen by a press', async () => {
     const page = await opened()
     const view = fitted(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(said(view))
@@ -179,7 +179,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     expect(await page.locator('.scrub-clock time').innerText()).toBe(at)
   })
 
-  test('[DIAGRAMPAGE-5] it fits at every size; on a small page its bar is behind one button', async () => {
+  test('it fits at every size; on a small page its bar is behind one button', async () => {
     const page = await opened(
       recordRound(scenarios['election']!, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
     )
@@ -207,7 +207,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     expect(await barriers(page)).toEqual([])
   })
 
-  test('[DIAGRAMPAGE-6] who cannot see it is told what the stretch holds', async () => {
+  test('who cannot see it is told what the stretch holds', async () => {
     const page = await opened()
     const view = fitted(chart.axis, worst, 0)
     const lines = chart.lines(view, NO_FILTER, Infinity) ?? []

@@ -46,7 +46,7 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
       .join(' ')
   }
 
-  test('[EYESPAGE-1] is the one that the student had when the world stood still, to the word; nothing on it takes the keyboard', async () => {
+  test('is the one that the student had when the world stood still, to the word; nothing on it takes the keyboard', async () => {
     const {
       host,
       pages: [ada],

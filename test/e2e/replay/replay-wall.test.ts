@@ -37,7 +37,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     await page.setViewportSize(laptop)
   }
 
-  test('[REPLAYWALL-1] by keyboard alone: to the breach, through its facts, a node, another view, what if, and back; all fits and is large', async () => {
+  test('by keyboard alone: to the breach, through its facts, a node, another view, what if, and back; all fits and is large', async () => {
     const page = await opened()
     const { keyboard } = page
     expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('light')
@@ -74,7 +74,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     await expect.poll(() => new URL(page.url()).searchParams.has('wall')).toBe(true)
   })
 
-  test('[REPLAYWALL-2] by keyboard alone through the facts of a breach, at another speed, and to a word that is searched for; what is typed there is no key of the page', async () => {
+  test('by keyboard alone through the facts of a breach, at another speed, and to a word that is searched for; what is typed there is no key of the page', async () => {
     const page = await opened()
     const { keyboard } = page
     const fact = page.locator('.wall-caption p')
@@ -112,7 +112,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     expect(await page.locator('.replay.is-wall .diagram').count()).toBe(1)
   })
 
-  test("[REPLAYWALL-3] by keyboard alone from a node's screen to what if, to another history, to where it parts, and back; the keys that work are told", async () => {
+  test("by keyboard alone from a node's screen to what if, to another history, to where it parts, and back; the keys that work are told", async () => {
     const page = await opened()
     const { keyboard } = page
     const keys = page.getByRole('list', { name: 'Keys' })

@@ -235,7 +235,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await page.getByRole('button', { name: 'Play, Space' }).waitFor()
   })
 
-  test('[REPLAYKEYS-1] a key a step: B goes to a breach, the full stop from there through each fact that shows it and round again, the comma back; < and > set the speed', async () => {
+  test('a key a step: B goes to a breach, the full stop from there through each fact that shows it and round again, the comma back; < and > set the speed', async () => {
     const page = await own.visit('/replay/recording-0')
     const { keyboard } = page
     const [breach] = replay(eager).breaches

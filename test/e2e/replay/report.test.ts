@@ -54,7 +54,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     (await page.pdf({ preferCSSPageSize: true })).toString('latin1').split(/\/Type\s*\/Page\b(?!s)/).length - 1
   const names = (page: Page): Promise<string[]> => page.locator('.report-name').allInnerTexts()
 
-  test("[REPORT-30] shows the instructor the figures, the breach with the way into its replay, every name, and each node's report by keyboard; no barrier", async () => {
+  test("shows the instructor the figures, the breach with the way into its replay, every name, and each node's report by keyboard; no barrier", async () => {
     const page = await opened('instructor')
     const line = (label: string): Promise<string> =>
       page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
@@ -95,7 +95,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(await page.locator('.decisions').innerText()).toContain('no student played here')
   })
 
-  test('[REPORT-31] saves a table in which names are text, and JSON that is the report', async () => {
+  test('saves a table in which names are text, and JSON that is the report', async () => {
     const page = await opened('instructor')
     const rows = readCsv(await savedSeats(page))
     expect(rows.find(row => row[0] === 'Heron' && row[1] === 'A')?.[2]).toBe(`'${ada}`)
@@ -109,7 +109,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     )
   })
 
-  test('[REPORT-32] a student reads of their own seat alone, with their name; others read no name; neither looks at the class', async () => {
+  test('a student reads of their own seat alone, with their name; others read no name; neither looks at the class', async () => {
     const student = await opened('student')
     expect(await names(student)).toEqual([ada])
     expect(await student.locator('.report-seats tbody tr').allInnerTexts()).toEqual([expect.stringContaining('you')])
@@ -134,7 +134,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     }
   })
 
-  test('[REPORT-33] the whole class: a row for each cluster, percentiles over all answers, every student; what cannot be loaded is named', async () => {
+  test('the whole class: a row for each cluster, percentiles over all answers, every student; what cannot be loaded is named', async () => {
     const page = await opened('instructor')
     const together = classOf(['heron', 'osprey', 'plover'].map(reportOn))
     await page.getByRole('radio', { name: 'The cluster' }).focus()
@@ -157,7 +157,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await expect.poll(() => part.locator('.report-class tbody th').allInnerTexts()).toEqual(['Heron', 'Plover'])
   })
 
-  test('[REPORT-34] prints on white without bars, and each student on a page of their own when asked', async () => {
+  test('prints on white without bars, and each student on a page of their own when asked', async () => {
     const page = await opened('instructor')
     const plain = await printed(page)
     expect(plain).toBe(2)
@@ -194,7 +194,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     ).toEqual([])
   })
 
-  test('[REPORT-35] reports on a file of this computer, which belongs to no class; what is no recording is refused in a sentence', async () => {
+  test('reports on a file of this computer, which belongs to no class; what is no recording is refused in a sentence', async () => {
     const page = await at.visit('/report')
     const file = join(at.folder, 'osprey.jsonl')
     const none = join(at.folder, 'none.jsonl')
@@ -209,7 +209,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await gone.getByText('no recording under this address').waitFor()
   })
 
-  test("[REPORT-36] [REPORT-37] both debriefs lead to it; a marked moment is on the cockpit's line and in the replay; what was played is found again in the lobby, in the next debrief, and when the class is over", async () => {
+  test("both debriefs lead to it; a marked moment is on the cockpit's line and in the replay; what was played is found again in the lobby, in the next debrief, and when the class is over", async () => {
     const {
       opened: { code, secret },
       pages: [student],

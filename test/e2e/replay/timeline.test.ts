@@ -66,7 +66,7 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
     await expect.poll(() => clock(page)).toBe('01:00.0')
   })
 
-  test('[TIMELINE-1] by keyboard alone: a moment is marked, found again, named, and still there when the page is opened anew', async () => {
+  test('by keyboard alone: a moment is marked, found again, named, and still there when the page is opened anew', async () => {
     const page = await opened('short.jsonl', short)
     const { keyboard } = page
     await page.getByRole('button', { name: 'Asked at 00:20.0: Who leads in ten seconds?' }).waitFor()
@@ -97,7 +97,7 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
     await expect.poll(() => page.getByRole('button', { name: /^Bookmark at 01:00/ }).count()).toBe(0)
   })
 
-  test('[TIMELINE-2] a long round shows a part of it, and all of it below; a press there goes there, keys go on into the next part', async () => {
+  test('a long round shows a part of it, and all of it below; a press there goes there, keys go on into the next part', async () => {
     const page = await opened('long.jsonl', long)
     const slider = page.getByRole('slider', { name: 'Time of the round' })
     await expect.poll(() => slider.getAttribute('aria-valuemax')).toBe('300')
@@ -116,7 +116,7 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
     expect(await barriers(page)).toEqual([])
   })
 
-  test('[TIMELINE-3] a link may name a moment', async () => {
+  test('a link may name a moment', async () => {
     const page = await at.visit('/replay#t=41500')
     writeFileSync(join(at.folder, 'linked.jsonl'), encodeRecording(short))
     await page.locator('input[type="file"]').first().setInputFiles(join(at.folder, 'linked.jsonl'))

@@ -37,7 +37,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
   }
   const chosen = (page: Page) => page.locator('.what-if label', { has: page.locator('input:checked') })
 
-  test('[FORKPAGE-1] by keyboard alone: to the breach, what if, another choice, its history beside the round, and back', async () => {
+  test('by keyboard alone: to the breach, what if, another choice, its history beside the round, and back', async () => {
     const page = await opened()
     await page.keyboard.press('b')
     await page.keyboard.press('ArrowLeft')
@@ -69,7 +69,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await page.locator('.fact-list').waitFor()
   })
 
-  test('[FORKPAGE-7] by keyboard alone a fault and a wrong idea are put together, weighed, shown, and saved as a recording that replays', async () => {
+  test('by keyboard alone a fault and a wrong idea are put together, weighed, shown, and saved as a recording that replays', async () => {
     // All faults are still to come at 00:30.
     const page = await opened(voted(3.5))
     const { keyboard } = page
@@ -135,7 +135,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await expect.poll(() => other.locator('.replay-name').textContent()).toContain('What if, from 00:30.0: Also: Pause')
   })
 
-  test('[FORKPAGE-8] by keyboard alone: the curve is stopped and goes on, and the claim that is asked about is chosen, each with its share', async () => {
+  test('by keyboard alone: the curve is stopped and goes on, and the claim that is asked about is chosen, each with its share', async () => {
     const page = await opened()
     const { keyboard } = page
     const button = page.locator('.what-if-stop')
@@ -171,13 +171,13 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     ).toBe(drawn?.split('L').length)
     await button.focus()
     await keyboard.press('Enter')
-    // [FORKPAGE-2] has it to its end.
+    // The test of the hundred futures lets it finish.
     await expect
       .poll(async () => (await page.locator('.future-path').getAttribute('d'))!.split('L').length, { timeout: 60_000 })
       .toBeGreaterThan(drawn!.split('L').length)
   })
 
-  test("[FORKPAGE-9] by keyboard alone: a student's quorum is set to other values, refused in words where it cannot be, and the claim that then breaks is a way to its moment", async () => {
+  test("by keyboard alone: a student's quorum is set to other values, refused in words where it cannot be, and the claim that then breaks is a way to its moment", async () => {
     const sets = { kind: 'act' as const, atMs: 20_000, seat: 0, action: { kind: 'set-quorum', read: 3, write: 3 } }
     const page = await own.visit('/replay')
     const { keyboard } = page
@@ -229,7 +229,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clock)
   })
 
-  test('[FORKPAGE-2] the hundred futures of the page are those of the simulation, and the curve fills in and names the point of no return', async () => {
+  test('the hundred futures of the page are those of the simulation, and the curve fills in and names the point of no return', async () => {
     const page = await opened()
     const atMs = breach.atMs - 15_000
     await page.keyboard.press('b')
@@ -269,7 +269,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     expect(await page.locator('.future-grid .is-broken').count()).toBe(broken)
   })
 
-  test('[FORKPAGE-3] could this node have known: of the fact at the cursor, as the causes have it', async () => {
+  test('could this node have known: of the fact at the cursor, as the causes have it', async () => {
     const page = await opened()
     const knowledge = new Knowledge(played.facts, played.recording.header.nodes)
     const fact = played.facts[breach.because.at(-1)!]!
@@ -293,7 +293,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     }
   })
 
-  test('[FORKPAGE-10] of a breach it is asked whether a node could have known every fact that shows it; the whole way of the last is listed, and lit in the diagram', async () => {
+  test('of a breach it is asked whether a node could have known every fact that shows it; the whole way of the last is listed, and lit in the diagram', async () => {
     const page = await opened()
     const { facts } = played
     const knowledge = new Knowledge(facts, played.recording.header.nodes)
@@ -316,7 +316,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await expect.poll(() => page.locator('.diagram-upper').getAttribute('data-way')).toBe('0')
   })
 
-  test('[FORKPAGE-4] what if, its history and the horizon fit at every size', async () => {
+  test('what if, its history and the horizon fit at every size', async () => {
     const page = await opened()
     await page.keyboard.press('b')
     await page.getByRole('radio', { name: 'C', exact: true }).click()
@@ -333,7 +333,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     }
   })
 
-  test('[FORKPAGE-6] the rule that would have prevented it is tried: from before its first fact, with all who play by the rules, it holds', async () => {
+  test('the rule that would have prevented it is tried: from before its first fact, with all who play by the rules, it holds', async () => {
     const page = await opened()
     const first = played.facts[breach.because[0]!]!
     await page.keyboard.press('b')
@@ -345,7 +345,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
       .toContain('0 break, 100 hold')
   })
 
-  test('[FORKPAGE-5] a fork that was saved replays: what a fork puts in is a recording like any other', async () => {
+  test('a fork that was saved replays: what a fork puts in is a recording like any other', async () => {
     const origin = originOf(election, played, 20_000)
     const changes = [{ kind: 'play' as const, seat: 1, belief: 'double-voter' }]
     const path = join(own.folder, 'fork.jsonl')

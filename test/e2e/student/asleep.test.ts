@@ -13,7 +13,7 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
   const at = site('asleep', () => ({ newSeed: () => 1, dropMs: 1_000 }))
   const ann = annAt(at)
 
-  test('[ASLEEP-1] a key stays down through a lost network and a reload, and acts once on waking', async () => {
+  test('a key stays down through a lost network and a reload, and acts once on waking', async () => {
     const { page, host } = await ann()
     const words = page.locator('.asleep')
     const screen = (): Promise<string[]> => page.locator('.own-clock time, .now').allTextContents()
@@ -49,7 +49,7 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
     ])
   })
 
-  test('[ASLEEP-2] a practice round is there after a reload, and waits', async () => {
+  test('a practice round is there after a reload, and waits', async () => {
     const page = await at.visit('/solo?mission=election&seed=1')
     const role = page.locator('.plate').getByText('Candidate')
     await page.locator('button[type=submit]').click()
@@ -61,7 +61,7 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
     await role.waitFor()
   })
 
-  test('[ASLEEP-3] a key stays down while the laptop sleeps and a bot has the seat, and acts once', async () => {
+  test('a key stays down while the laptop sleeps and a bot has the seat, and acts once', async () => {
     const { page, air, host } = await ann()
     const facts = () => host.all('facts').flatMap(told => told.facts)
     await page.clock.install()
@@ -88,7 +88,7 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
     ])
   })
 
-  test('[ASLEEP-4] a practice round waits while the laptop sleeps, and the key acts once', async () => {
+  test('a practice round waits while the laptop sleeps, and the key acts once', async () => {
     // A faked clock stays with its laptop, so this one is not used again.
     const page = await visit(at.browser, 'about:blank')
     const words = page.locator('.asleep')

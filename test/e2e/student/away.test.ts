@@ -18,7 +18,7 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
   const playing = annAt(all)
   const isGone = (page: Page): Promise<void> => page.getByText('Your network is gone', { exact: true }).waitFor()
 
-  test('[BACK-11] a page in the background keeps its seat even when none of its timers runs', async () => {
+  test('a page in the background keeps its seat even when none of its timers runs', async () => {
     const { page, host } = await playing()
     // So little happens in its node's world meanwhile that she can still stand for election.
     await done(host.command({ kind: 'speed', speed: 0.25 }))
@@ -42,7 +42,7 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
   })
 
   test.each(firstOf(['crash', 'pause', null], 2))(
-    '[BACK-13] a lost line is no fault of the game, whatever the node does meanwhile: %s',
+    'a lost line is no fault of the game, whatever the node does meanwhile: %s',
     async type => {
       const { page, air, host } = await playing()
       if (type !== null)

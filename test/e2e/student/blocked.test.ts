@@ -20,7 +20,7 @@ describe.skipIf(needs('chromium'))('a network that blocks the line', () => {
   })
 
   test.each(['refused', 'swallowed'] as const)(
-    '[BLOCK-1] %s at first: the student reads what to ask for, and comes in when it ends',
+    '%s at first: the student reads what to ask for, and comes in when it ends',
     async lines => {
       const { code, secret } = await openAt(at.served.url)
       const host = await joinAt(at.served.url, code, { role: 'host', secret })
@@ -48,7 +48,7 @@ describe.skipIf(needs('chromium'))('a network that blocks the line', () => {
     },
   )
 
-  test("[BLOCK-2] the instructor's page says so too", async () => {
+  test("the instructor's page says so too", async () => {
     const { code, secret } = await openAt(at.served.url)
     proxy = await BlockingProxy.before(at.served.url, 'refused')
     const page = await visit(at.browser, `${proxy.url}/host#${code}.${secret}`)

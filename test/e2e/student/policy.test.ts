@@ -8,7 +8,7 @@ import { figure, fits, now, plate } from './sliders.ts'
 describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
   const at = site('policy')
 
-  test('[POLICY-E2] heartbeat: the interval is moved by keyboard, a number for one peer comes with a pick, and without a network nothing moves', async () => {
+  test('heartbeat: the interval is moved by keyboard, a number for one peer comes with a pick, and without a network nothing moves', async () => {
     const {
       pages: [ada, bo],
     } = await seatedIn(at, ['Ada', 'Bo'], { scenario: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 10 })

@@ -8,7 +8,7 @@ import { WARNED_MS_LEAST } from '#client/model/student/selection.ts'
 describe.skipIf(needs('chromium'))('practice alone', () => {
   const at = site('solo')
 
-  test('[SOLO-1] the first ninety seconds, by clicks: send, wait, doubt, trust again, answer; the slow one is not lost', async () => {
+  test('the first ninety seconds, by clicks: send, wait, doubt, trust again, answer; the slow one is not lost', async () => {
     const page = await at.visit('/solo#tutorial')
     const coach = page.locator('.coach')
     const step = (n: number) => coach.getByText(`${n} of 10`, { exact: true }).waitFor()
@@ -34,7 +34,7 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
     await page.getByRole('heading', { name: 'Practise alone' }).waitFor()
   })
 
-  test('[SOLO-2] a round with the network disconnected, with a wrong idea to be found; its recording is watched from above', async () => {
+  test('a round with the network disconnected, with a wrong idea to be found; its recording is watched from above', async () => {
     const page = await at.visit('/solo?mission=heartbeat&level=L1&seed=4711')
     await page.getByRole('button', { name: 'Start' }).waitFor()
     expect(await barriers(page)).toEqual([])
@@ -89,7 +89,7 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
     await replay.close()
   })
 
-  test('[SOLO-3] in the lobby it is the first thing to do; the class does not wait, and takes the student along', async () => {
+  test('in the lobby it is the first thing to do; the class does not wait, and takes the student along', async () => {
     const { code, secret } = await openAt(at.served.url, 'A class')
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const page = await at.visit(`/?code=${code}`)

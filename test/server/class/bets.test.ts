@@ -47,14 +47,14 @@ async function recorded(host: TestPage) {
   return { bets: inputsOf(read.recording).filter(input => input.kind === 'bet'), endMs: endOf(read.recording) }
 }
 
-test('[BET-4] a bet that is sent twice is confirmed twice, and stands in the recording once', async () => {
+test('a bet that is sent twice is confirmed twice, and stands in the recording once', async () => {
   const { host, ann } = await pausedRound()
   await Promise.all([bet(ann, 1), bet(ann, 1)])
   await until('both copies to be confirmed', () => ann.all('ack').length === 2)
   expect((await recorded(host)).bets).toMatchObject([PLACED])
 })
 
-test("[BET-5] an unknown bet or answer, an instructor's bet and one after the round are refused", async () => {
+test("an unknown bet or answer, an instructor's bet and one after the round are refused", async () => {
   const { host, ann, bob } = await pausedRound()
   expect(await bet(ann, 1, { bet: 'unknown' })).toEqual(CLOSED)
   expect(await bet(ann, 2, { bet: 'constructor' })).toEqual(CLOSED)
@@ -66,7 +66,7 @@ test("[BET-5] an unknown bet or answer, an instructor's bet and one after the ro
   expect(await bet(bob, 1)).toEqual({ ok: false, reason: 'No round is being played.' })
 })
 
-test('[BET-6] of a flood only so many bets count as could have been asked, and another seat can still bet', async () => {
+test('of a flood only so many bets count as could have been asked, and another seat can still bet', async () => {
   const { host, ann, bob } = await pausedRound()
   // A page may say twenty things a second.
   const answers = await Promise.all(Array.from({ length: 15 }, (_, n) => bet(ann, n + 1)))
@@ -78,7 +78,7 @@ test('[BET-6] of a flood only so many bets count as could have been asked, and a
   expect(bets).toHaveLength(allowed + 1)
 })
 
-test('[BET-7] no other student is told of a bet', async () => {
+test('no other student is told of a bet', async () => {
   const { ann, bob } = await pausedRound()
   /** What was sent to Bob before a pong has arrived with it. */
   const framesAtPong = async (n: number): Promise<number> => {

@@ -22,7 +22,7 @@ const wallAt = async (
 }
 
 describe('several pages of instructors', () => {
-  test('[HOSTS-1] two devices run one class: both see everything, and neither pushes the other out', async () => {
+  test('two devices run one class: both see everything, and neither pushes the other out', async () => {
     const { opened, host, students } = await classOf(served.url, 2)
     const tablet = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
     expect((await host.first('hosts', ({ pages }) => pages === 2)).pages).toBe(2)
@@ -62,7 +62,7 @@ describe('several pages of instructors', () => {
     expect(students.every(one => one.all('hosts').length === 0)).toBe(true)
   })
 
-  test('[HOSTS-2] a co-instructor does all but end the class, and hands no keys on; a wrong key opens nothing', async () => {
+  test('a co-instructor does all but end the class, and hands no keys on; a wrong key opens nothing', async () => {
     const { opened, host } = await classOf(served.url, 1)
     const { links } = await host.first('hostWelcome')
     if (links === null) throw new Error('the host was told no keys')
@@ -79,7 +79,7 @@ describe('several pages of instructors', () => {
     await done(host.command({ kind: 'close' }))
   })
 
-  test("[HOSTS-3] whoever comes in the middle of a round sets nobody's timer back", async () => {
+  test("whoever comes in the middle of a round sets nobody's timer back", async () => {
     const {
       opened,
       host,
@@ -96,7 +96,7 @@ describe('several pages of instructors', () => {
 })
 
 describe('the wall', () => {
-  test('[WALL-1] shows no name, no safety and no breach while a round is played, and all of it after', async () => {
+  test('shows no name, no safety and no breach while a round is played, and all of it after', async () => {
     const { opened, host } = await classOf(served.url, 2)
     const key = (await host.first('hostWelcome')).links?.wall ?? ''
     const lobby = await wallAt(opened.code, key)
@@ -135,7 +135,7 @@ describe('the wall', () => {
     expect(after.text).not.toMatch(/Student/)
   })
 
-  test('[WALL-2] opens for the host and the co-instructor too, and for nobody else', async () => {
+  test('opens for the host and the co-instructor too, and for nobody else', async () => {
     const { opened, host } = await classOf(served.url, 1)
     const { links } = await host.first('hostWelcome')
     expect((await wallAt(opened.code, opened.secret)).status).toBe(200)

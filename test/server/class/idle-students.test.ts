@@ -39,7 +39,7 @@ describe('idle students', () => {
     (session.record.clusters[0]?.seats ?? []).map((_, seat) => session.round?.playedBy(0, seat)).join(' ')
   const idle = () => host.heard.idle?.at(-1)?.seats ?? []
 
-  test('[IDLE-1] three who do nothing stop nobody: after 30 s of letting things wait their nodes play by their rules, and customers are served', async () => {
+  test('three who do nothing stop nobody: after 30 s of letting things wait their nodes play by their rules, and customers are served', async () => {
     await play(['Ann', 'Ben', 'Cho'])
     expect(players()).toBe('student student student')
     // The first is asked to stand after 18 s or more.
@@ -50,7 +50,7 @@ describe('idle students', () => {
     expect(facts.filter(({ kind }) => kind === 'replied').length).toBeGreaterThan(3)
   })
 
-  test('[IDLE-2] the instructor sees who lets what wait, from ten seconds on, and no more once they have acted', async () => {
+  test('the instructor sees who lets what wait, from ten seconds on, and no more once they have acted', async () => {
     const [ann] = await play(['Ann'], 5)
     await done({ kind: 'stand-in', afterS: 0 })
     // Bots stand, and ask Ann for her vote.
@@ -64,7 +64,7 @@ describe('idle students', () => {
     expect(idle()).toEqual([])
   })
 
-  test('[POSITION-20] while the plan of a position waits, idle students hold it up for 15 s each, unless the instructor says never', async () => {
+  test('while the plan of a position waits, idle students hold it up for 15 s each, unless the instructor says never', async () => {
     for (const name of ['Ann', 'Ben', 'Cho', 'Dev', 'Eve']) await Visitor.student(session, name)
     const isHealed = (): boolean => session.round?.clusters[0]?.sim.hasReached('new-term-on-majority') === true
     for (const afterS of [120, 0]) {
@@ -79,7 +79,7 @@ describe('idle students', () => {
     }
   })
 
-  test('[IDLE-8] a customer who had enough and left does not make it less: it adds up until a key is touched', async () => {
+  test('a customer who had enough and left does not make it less: it adds up until a key is touched', async () => {
     const [ann] = await play(['Ann'], 5)
     await done({ kind: 'stand-in', afterS: 120 })
     const ranOut = (): number => session.round?.clusters[0]?.facts.filter(({ kind }) => kind === 'expired').length ?? 0
@@ -91,7 +91,7 @@ describe('idle students', () => {
     expect(idle()).toEqual([])
   })
 
-  test('[IDLE-3] the next key takes the node back and does what it says', async () => {
+  test('the next key takes the node back and does what it says', async () => {
     const [ann] = await play(['Ann'], 5)
     await until('the bot', () => players().startsWith('bot'))
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
@@ -101,7 +101,7 @@ describe('idle students', () => {
     expect(own).toMatchObject([{ node: 'A', action: { kind: 'set-timeout', timeoutMs: 33_000 } }])
   })
 
-  test('[IDLE-4] a node that was given to a bot comes back by a key too, and with the next round', async () => {
+  test('a node that was given to a bot comes back by a key too, and with the next round', async () => {
     const [ann] = await play(['Ann'])
     const bot = { kind: 'bot', student: ann!.id, on: true } as const
     await done(bot)
@@ -119,7 +119,7 @@ describe('idle students', () => {
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
   })
 
-  test('[IDLE-5] who has nothing to decide, stands still or is asked something is not idle', async () => {
+  test('who has nothing to decide, stands still or is asked something is not idle', async () => {
     await play(['Ann'])
     await done({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 })
     await pass(44)
@@ -129,7 +129,7 @@ describe('idle students', () => {
     expect([players(), idle()]).toEqual(['student bot bot', []])
   })
 
-  test('[IDLE-6] a latecomer has the seat of a student who is gone at once, and that one another when they return', async () => {
+  test('a latecomer has the seat of a student who is gone at once, and that one another when they return', async () => {
     const [ann, ben] = await play(['Ann', 'Ben', 'Cho'])
     await pass(20)
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
@@ -150,7 +150,7 @@ describe('idle students', () => {
     expect(session.record.students).toHaveLength(4)
   })
 
-  test('[IDLE-7] who comes while the class is briefed finds a seat, in another cluster if need be', async () => {
+  test('who comes while the class is briefed finds a seat, in another cluster if need be', async () => {
     for (const name of ['Ann', 'Ben', 'Cho']) await Visitor.student(session, name)
     await done({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 })
     await done({ kind: 'brief' })
@@ -161,7 +161,7 @@ describe('idle students', () => {
   const setTimeoutTo = (timeoutMs: number) => ({ kind: 'set-timeout', timeoutMs })
   const facts = () => session.round?.clusters[0]?.facts ?? []
 
-  test('[IDLE-9] three of five never touch a key: customers are served, and each of the three is back with one key', async () => {
+  test('three of five never touch a key: customers are served, and each of the three is back with one key', async () => {
     const three = await play(['Ann', 'Ben', 'Cho'], 5)
     await until('three stand-ins', () => players() === 'bot bot bot bot bot')
     await pass(60)
@@ -172,20 +172,17 @@ describe('idle students', () => {
     expect(players()).toBe('student student student bot bot')
   })
 
-  test.each(['stay', 'leave'])(
-    '[IDLE-10] five who %s and do nothing do not earn what their stand-ins serve',
-    async way => {
-      const five = await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
-      if (way === 'leave') for (const one of five) one.leave()
-      await pass(302)
-      const { earned = 0, sum } = session.scores.wall(0).score ?? {}
-      const forfeited = sum?.forfeited ?? 0
-      expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
-      expect(forfeited).toBeGreaterThan(2 * earned)
-    },
-  )
+  test.each(['stay', 'leave'])('five who %s and do nothing do not earn what their stand-ins serve', async way => {
+    const five = await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
+    if (way === 'leave') for (const one of five) one.leave()
+    await pass(302)
+    const { earned = 0, sum } = session.scores.wall(0).score ?? {}
+    const forfeited = sum?.forfeited ?? 0
+    expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
+    expect(forfeited).toBeGreaterThan(2 * earned)
+  })
 
-  test('[IDLE-11] two keys in the very moment of the stand-in take the node back, and act in their order', async () => {
+  test('two keys in the very moment of the stand-in take the node back, and act in their order', async () => {
     const [ann] = await play(['Ann'])
     session.seats.standIn(ann!.id)
     await Promise.all([ann!.act(setTimeoutTo(31_000)), ann!.act(setTimeoutTo(32_000))])
@@ -197,7 +194,7 @@ describe('idle students', () => {
   })
 
   test.each(['bot', 'stand-in'] as const)(
-    '[IDLE-12] a node that the instructor gives back by "%s" stays with its student',
+    'a node that the instructor gives back by "%s" stays with its student',
     async kind => {
       const [ann] = await play(['Ann'], 5)
       await until('the bot', () => players().startsWith('bot'))
@@ -207,7 +204,7 @@ describe('idle students', () => {
     },
   )
 
-  test('[IDLE-13] an idle student who reloads keeps the seat, and stays on the list', async () => {
+  test('an idle student who reloads keeps the seat, and stays on the list', async () => {
     const [ann] = await play(['Ann'], 5)
     await until('the bot', () => players().startsWith('bot'))
     ann?.leave()
@@ -218,7 +215,7 @@ describe('idle students', () => {
     expect(idle()).toMatchObject([{ seat: 0, isStoodIn: true }])
   })
 
-  test('[IDLE-14] a latecomer does not inherit the mistakes of the seat, and the instructor is told', async () => {
+  test('a latecomer does not inherit the mistakes of the seat, and the instructor is told', async () => {
     const [ann] = await play(['Ann', 'Ben', 'Cho'])
     const offered = (): number => session.round?.clusters[0]?.quality.result()[0]?.offered ?? 0
     await until('a decision', () => offered() > 0)
@@ -230,7 +227,7 @@ describe('idle students', () => {
     expect(host.heard.notice?.at(-1)?.text).toBe('A latecomer now plays node A of Heron.')
   })
 
-  test('[IDLE-15] what a student let wait in one round is forgotten in the next', async () => {
+  test('what a student let wait in one round is forgotten in the next', async () => {
     await play(['Ann'], 5)
     await until('somebody idle', () => idle().length > 0)
     await done({ kind: 'end' })

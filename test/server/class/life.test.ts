@@ -19,7 +19,7 @@ const factsOf = (host: Awaited<ReturnType<typeof classOf>>['host'], cluster = 0)
     .flatMap(one => one.facts)
 
 describe('the life of a class', () => {
-  test('[ROOM-1] lobby, briefing, round, debrief, next round with the seats kept, end', async () => {
+  test('lobby, briefing, round, debrief, next round with the seats kept, end', async () => {
     const { opened, host, students } = await classOf(served.url, 3)
     const glance = (await (await fetch(`${served.url}/api/classes/${opened.code}`)).json()) as object
     expect(glance).toMatchObject({ code: opened.code, title: 'Distributed systems', here: 3, phase: 'lobby' })
@@ -71,7 +71,7 @@ describe('the life of a class', () => {
     expect(await (await fetch(`${served.url}/api/classes/${opened.code}`)).json()).toMatchObject({ phase: 'closed' })
   })
 
-  test('[ROOM-2] seats are spread over clusters, and bots fill them up', async () => {
+  test('seats are spread over clusters, and bots fill them up', async () => {
     const { host, students } = await classOf(served.url, 4)
     await startRound(host, 3)
     const clusters = host.lobby.clusters.map(one => one.seats.map(seat => seat.playedBy))
@@ -87,7 +87,7 @@ describe('the life of a class', () => {
     for (const student of students) expect((await student.first('recordings')).recordings).toHaveLength(1)
   })
 
-  test("[ROOM-3] who comes late takes a bot's seat where the fewest humans are; who finds none is told", async () => {
+  test("who comes late takes a bot's seat where the fewest humans are; who finds none is told", async () => {
     const { opened, host, students } = await classOf(served.url, 5)
     await startRound(host, 3)
     const late = await joinAt(served.url, opened.code, { role: 'student', name: 'Late' })
@@ -106,14 +106,14 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-11] in the lobby a removed student is gone from the list at once', async () => {
+  test('in the lobby a removed student is gone from the list at once', async () => {
     const { host, students } = await classOf(served.url, 2)
     await done(host.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
     await until('one is left', () => host.lobby.here === 1)
     expect(host.lobby.clusters[0]!.seats.filter(seat => seat.student !== '')).toHaveLength(1)
   })
 
-  test('[ROOM-4] who drops gives way to the bot after a while, and has the seat back on return', async () => {
+  test('who drops gives way to the bot after a while, and has the seat back on return', async () => {
     const { opened, host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     const token = (await students[0]!.first('welcome')).token
@@ -129,7 +129,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-5] the second tab has the seat; the first one is told and does not come back', async () => {
+  test('the second tab has the seat; the first one is told and does not come back', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     const token = (await students[0]!.first('welcome')).token
     const second = await joinAt(served.url, opened.code, { role: 'student', name: 'x', token })
@@ -144,7 +144,7 @@ describe('the life of a class', () => {
     await done(otherHost.command({ kind: 'end' }))
   })
 
-  test('[ROOM-13] a laptop that wakes up does not take the seat back from the one that its student plays on now', async () => {
+  test('a laptop that wakes up does not take the seat back from the one that its student plays on now', async () => {
     const { opened, students } = await classOf(served.url, 1)
     const { token } = await students[0]!.first('welcome')
     const come = (load: string, returns?: true): Promise<TestPage> =>
@@ -165,7 +165,7 @@ describe('the life of a class', () => {
     expect(await until('the other laptop', () => again.closed)).toMatchObject({ code: 4100 })
   })
 
-  test('[ROOM-6] a number that was used is answered again and applied once', async () => {
+  test('a number that was used is answered again and applied once', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     const ada = students[0]!
@@ -192,7 +192,7 @@ describe('the life of a class', () => {
     expect(kinds.filter(kind => kind === 'fault-started')).toHaveLength(1)
   })
 
-  test('[ROOM-7] pause stands still, a step runs to the next event, speed and resume go on', async () => {
+  test('pause stands still, a step runs to the next event, speed and resume go on', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     await done(host.command({ kind: 'pause' }))
@@ -269,7 +269,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test("[ROOM-8] a paused node's page stands still and says nothing; a crashed one counts down and wakes with its disk alone", async () => {
+  test("a paused node's page stands still and says nothing; a crashed one counts down and wakes with its disk alone", async () => {
     const { host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     // The faults must not end before the test has looked at them, even on a slow machine.
@@ -300,7 +300,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-9] rename, remove, halt and heal', async () => {
+  test('rename, remove, halt and heal', async () => {
     const { opened, host, students } = await classOf(served.url, 3)
     const student = (await students[0]!.first('welcome')).student
     await done(host.command({ kind: 'rename', student, name: '  Ada\u202e Lovelace ' }))
@@ -330,7 +330,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-10] two classes do not hear of each other', async () => {
+  test('two classes do not hear of each other', async () => {
     const one = await classOf(served.url, 1)
     const two = await openAt(served.url, 'The other class')
     const student = await joinAt(served.url, two.code, { role: 'student', name: 'Eve' })

@@ -13,7 +13,7 @@ import { sessionOf } from '../harness/session.ts'
 import { until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
-test('[LOBBY-1] time that merely passes is told every ten seconds; whatever else changes, and whoever is new, has it to the second', () => {
+test('time that merely passes is told every ten seconds; whatever else changes, and whoever is new, has it to the second', () => {
   const lobby = new Lobby()
   const round = { running: true, speed: 2, elapsedMs: 0, durationMs: 600_000, playedBy: () => 'bot' }
   const here = new Set<string>()
@@ -59,7 +59,7 @@ async function roundOf(
   })
 }
 
-test('[LOBBY-2] who plays a seat is told when it is so, and not when the lobby is looked through the next time', async () => {
+test('who plays a seat is told when it is so, and not when the lobby is looked through the next time', async () => {
   const shown: string[] = []
   const round: Round = await roundOf('student', {
     changed: () => {
@@ -76,7 +76,7 @@ test('[LOBBY-2] who plays a seat is told when it is so, and not when the lobby i
   }
 })
 
-test('[LOBBY-3] that a round is over is told at once, however long it takes to keep its facts', async () => {
+test('that a round is over is told at once, however long it takes to keep its facts', async () => {
   const told: string[] = []
   let keep = (): void => {}
   const kept = new Promise<void>(done => {
@@ -104,7 +104,7 @@ test('[LOBBY-3] that a round is over is told at once, however long it takes to k
   }
 })
 
-test('[LOBBY-4] once a round is over, nobody is told the time any more', async () => {
+test('once a round is over, nobody is told the time any more', async () => {
   let told = 0
   let isOver = false
   const tell = (): void => {

@@ -15,7 +15,7 @@ afterAll(async () => {
   await served.stop()
 })
 
-test('[MARK-1] a moment that an instructor marks stands in the recording of every cluster, and leaves its digest; other instructors see it, students hear nothing', async () => {
+test('a moment that an instructor marks stands in the recording of every cluster, and leaves its digest; other instructors see it, students hear nothing', async () => {
   const { opened, host, students } = await classOf(served.url, 4)
   expect(await host.command({ kind: 'bookmark' })).toEqual({ ok: false, reason: 'No round is being played.' })
   await startRound(host, 3)
@@ -44,7 +44,7 @@ test('[MARK-1] a moment that an instructor marks stands in the recording of ever
   }
 })
 
-test('[MARK-2] a round has room for so many marks, and says so', async () => {
+test('a round has room for so many marks, and says so', async () => {
   const { host } = await classOf(served.url, 0)
   await startRound(host, 3)
   await done(host.command({ kind: 'pause' }))

@@ -50,7 +50,7 @@ describe('a class that is full of names', () => {
     while (names().length < most) await join(`Name ${names().length}`, network)
   }
 
-  test('[NAMES-1] behind one shared address nobody pushes anybody out', async () => {
+  test('behind one shared address nobody pushes anybody out', async () => {
     await fill(SCHOOL)
     await expect(join('Late', SCHOOL)).rejects.toThrow('This class is full')
     expect([names().length, here.size]).toEqual([STUDENTS_MAX, STUDENTS_MAX])
@@ -71,7 +71,7 @@ describe('a class that is full of names', () => {
     await session.receive(who, page, { type: 'act', body: { seq: 1, action } })
   }
 
-  test('[NAMES-2] first goes who passed by, the shortest visit before the others', async () => {
+  test('first goes who passed by, the shortest visit before the others', async () => {
     await fill(SCHOOL)
     nowMs = 5_000
     leave('Name 3')
@@ -81,7 +81,7 @@ describe('a class that is full of names', () => {
     expect([names().includes('Name 3'), names().includes('Name 4')]).toEqual([false, true])
   })
 
-  test('[NAMES-6] who was here for ten minutes has a minute to come back, however many names push at the door', async () => {
+  test('who was here for ten minutes has a minute to come back, however many names push at the door', async () => {
     await fill(SCHOOL)
     nowMs = 600_000
     leave('Name 3')
@@ -92,7 +92,7 @@ describe('a class that is full of names', () => {
     expect(names()).not.toContain('Name 3')
   })
 
-  test('[NAMES-7] in a round that is full, a latecomer has the seat of who passed by, and never that of a student', async () => {
+  test('in a round that is full, a latecomer has the seat of who passed by, and never that of a student', async () => {
     await fill(SCHOOL, 12)
     nowMs = 600_000
     await play()
@@ -110,7 +110,7 @@ describe('a class that is full of names', () => {
     expect(all).toEqual([...Array.from({ length: 12 }, (_, n) => `Name ${n}`), 'Late', 'Later'])
   })
 
-  test('[NAMES-5] who has tried a single move keeps the seat, however long they are away', async () => {
+  test('who has tried a single move keeps the seat, however long they are away', async () => {
     await fill(SCHOOL)
     await play()
     await act('Name 5', { kind: 'stand' })
@@ -121,20 +121,20 @@ describe('a class that is full of names', () => {
     expect([names().includes('Name 5'), names().includes('Name 6')]).toEqual([true, false])
   })
 
-  test('[NAMES-3] nobody who is here gives way, however many more names their network has', async () => {
+  test('nobody who is here gives way, however many more names their network has', async () => {
     await fill(SCHOOL)
     await expect(join('Eve', EVE)).rejects.toThrow('This class is full')
     expect([...closed]).toEqual([])
   })
 
-  test('[NAMES-9] the instructor sees every name, also when more came than fit into clusters of the size that is set', async () => {
+  test('the instructor sees every name, also when more came than fit into clusters of the size that is set', async () => {
     for (const most of [61, STUDENTS_MAX]) {
       await fill(SCHOOL, most)
       expect(lobbyClusters(session).flatMap(({ seats }) => seats.filter(who => who !== null))).toHaveLength(most)
     }
   })
 
-  test('[NAMES-4] the instructor takes a name off with all that came after it from the same network', async () => {
+  test('the instructor takes a name off with all that came after it from the same network', async () => {
     await fill(SCHOOL, 2)
     await fill(EVE, 9)
     await join('Late', SCHOOL)
@@ -146,7 +146,7 @@ describe('a class that is full of names', () => {
     expect(await remove(session, { author: 'host', seq: 2 }, 'nobody', true)).toBe('That student is not in this class.')
   })
 
-  test('[NAMES-8] an action that is none makes nobody a student', async () => {
+  test('an action that is none makes nobody a student', async () => {
     await fill(EVE, 7)
     await play()
     for (const name of ['Name 2', 'Name 3', 'Name 5'])

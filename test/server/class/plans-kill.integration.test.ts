@@ -21,7 +21,7 @@ afterEach(() => {
 /** A step that is no news to a cluster in its first half minute: nobody leads. */
 const lonely = (forMs: number, id = 'lonely'): PlannedFault => cut(0, { id, when: { kind: 'no-leader', forMs } })
 
-test("[ROOM-70] the plan of the next rounds is kept over a kill -9, runs instead of the mission's own, and gives way to it again", async () => {
+test("the plan of the next rounds is kept over a kill -9, runs instead of the mission's own, and gives way to it again", async () => {
   const first = await programs.serve()
   const opened = await openAt(first.url)
   const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
@@ -60,7 +60,7 @@ test("[ROOM-70] the plan of the next rounds is kept over a kill -9, runs instead
   expect(student.all('plan')).toEqual([])
 })
 
-test('[ROOM-71] a plan begun in a round goes on after a kill -9, with a condition waiting: it holds when it would have held, and a halt before the kill stays one', async () => {
+test('a plan begun in a round goes on after a kill -9, with a condition waiting: it holds when it would have held, and a halt before the kill stays one', async () => {
   const first = await programs.serve()
   const opened = await openAt(first.url)
   const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })

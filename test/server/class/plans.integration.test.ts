@@ -20,7 +20,7 @@ afterAll(async () => {
 })
 
 describe('the plan of the next rounds', () => {
-  test('[ROOM-72] without chaos it does not run; what is no plan is refused with its path; a plan that does not fit the round keeps it from starting', async () => {
+  test('without chaos it does not run; what is no plan is refused with its path; a plan that does not fit the round keeps it from starting', async () => {
     const { host, students } = await classOf(served.url, 1)
     const wrong: [unknown, RegExp][] = [
       [
@@ -60,7 +60,7 @@ describe('the plan of the next rounds', () => {
 })
 
 describe('a plan in a round', () => {
-  test('[ROOM-73] begins when it is asked for, beside others of the same steps; a halt calls them all off', async () => {
+  test('begins when it is asked for, beside others of the same steps; a halt calls them all off', async () => {
     const { host, students } = await classOf(served.url, 6)
     expect(await host.command({ kind: 'run-plan', cluster: null, plan: plan([cut(0)]) })).toEqual({
       ok: false,
@@ -138,7 +138,7 @@ describe('a plan in a round', () => {
 })
 
 describe('a plan that is changed', () => {
-  test('[ROOM-77] what is planned is put in place of all that was, in that cluster alone; what has begun stays; the replay knows it', async () => {
+  test('what is planned is put in place of all that was, in that cluster alone; what has begun stays; the replay knows it', async () => {
     const { host, students } = await classOf(served.url, 6)
     await startRound(host, 5)
     await done(
@@ -229,7 +229,7 @@ describe("the mission's plan", () => {
 })
 
 describe('many plans', () => {
-  test('[ROOM-76] a cluster runs so many plans at a time and no more; those that are done, or called off, make room', async () => {
+  test('a cluster runs so many plans at a time and no more; those that are done, or called off, make room', async () => {
     const { host } = await classOf(served.url, 1)
     await startRound(host, 3)
     const endless = plan([cut(0, { when: { kind: 'no-leader', forMs: 3_600_000 } })])
@@ -250,7 +250,7 @@ describe('many plans', () => {
 })
 
 describe('clocks', () => {
-  test('[ROOM-74] what the mission does not allow is refused in its words; setting clocks there changes nothing', async () => {
+  test('what the mission does not allow is refused in its words; setting clocks there changes nothing', async () => {
     const { host, students } = await classOf(served.url, 1)
     expect(await host.command({ kind: 'set-clocks', cluster: null })).toEqual({
       ok: false,
@@ -281,7 +281,7 @@ describe('clocks', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-75] a bent clock is shown at once to whom it belongs, stays bent when its fault is halted, and is set right on purpose', async () => {
+  test('a bent clock is shown at once to whom it belongs, stays bent when its fault is halted, and is set right on purpose', async () => {
     const { host, students } = await classOf(served.url, 2)
     await done(host.command({ kind: 'set-up', scenario: 'bendable', level: 'L0', clusterSize: 5 }))
     await done(host.command({ kind: 'brief' }))

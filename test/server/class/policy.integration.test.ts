@@ -18,33 +18,30 @@ describe('policy', () => {
   })
   afterAll(() => served.stop())
 
-  test.each(Object.keys(scenarios))(
-    '[POLICY-1] a round of %s at L3 runs at 10x, which no other level does',
-    async scenario => {
-      const { code, secret } = await openAt(served.url)
-      const host = await joinAt(served.url, code, { role: 'host', secret, device: 'policy' })
-      const student = await joinAt(served.url, code, { role: 'student', name: 'Ada' })
-      await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5 }))
-      await done(host.command({ kind: 'brief' }))
-      await done(host.command({ kind: 'start', chaos: false }))
-      expect(host.lobby.speed).toBe(1)
-      expect(await host.command({ kind: 'speed', speed: 10 })).toEqual({
-        ok: false,
-        reason: 'Only a round at L3 runs as fast as that.',
-      })
-      await done(host.command({ kind: 'end' }))
-      await until('the debrief', () => host.lobby.phase === 'debrief')
-      await done(host.command({ kind: 'set-up', scenario, level: 'L3', clusterSize: 5 }))
-      await done(host.command({ kind: 'brief' }))
-      await done(host.command({ kind: 'start', chaos: false }))
-      await until('ten times as fast', () => host.lobby.speed === 10)
-      await done(host.command({ kind: 'speed', speed: 4 }))
-      await done(host.command({ kind: 'speed', speed: 10 }))
-      await done(host.command({ kind: 'end' }))
-      await until('the debrief of the student', () => student.lobby.phase === 'debrief')
-    },
-  )
-  test('[POLICY-2] at L3 each student is told the figures of their own cluster, about twice a second, and their last values when the world stops', async () => {
+  test.each(Object.keys(scenarios))('a round of %s at L3 runs at 10x, which no other level does', async scenario => {
+    const { code, secret } = await openAt(served.url)
+    const host = await joinAt(served.url, code, { role: 'host', secret, device: 'policy' })
+    const student = await joinAt(served.url, code, { role: 'student', name: 'Ada' })
+    await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5 }))
+    await done(host.command({ kind: 'brief' }))
+    await done(host.command({ kind: 'start', chaos: false }))
+    expect(host.lobby.speed).toBe(1)
+    expect(await host.command({ kind: 'speed', speed: 10 })).toEqual({
+      ok: false,
+      reason: 'Only a round at L3 runs as fast as that.',
+    })
+    await done(host.command({ kind: 'end' }))
+    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await done(host.command({ kind: 'set-up', scenario, level: 'L3', clusterSize: 5 }))
+    await done(host.command({ kind: 'brief' }))
+    await done(host.command({ kind: 'start', chaos: false }))
+    await until('ten times as fast', () => host.lobby.speed === 10)
+    await done(host.command({ kind: 'speed', speed: 4 }))
+    await done(host.command({ kind: 'speed', speed: 10 }))
+    await done(host.command({ kind: 'end' }))
+    await until('the debrief of the student', () => student.lobby.phase === 'debrief')
+  })
+  test('at L3 each student is told the figures of their own cluster, about twice a second, and their last values when the world stops', async () => {
     const { host, students } = await classOf(served.url, 4)
     const scenario = scenarios['quorum-store'] as Scenario
     await startRound(host, 3, true, { scenario: scenario.id, level: 'L3' })
@@ -81,7 +78,7 @@ describe('policy', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[POLICY-3] who comes back is told them anew; at any other level no student is sent one before the round is over, and then everybody has them', async () => {
+  test('who comes back is told them anew; at any other level no student is sent one before the round is over, and then everybody has them', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     const page = students[0]!
     const { token } = await page.first('welcome')

@@ -15,7 +15,7 @@ const seatsOf = (host: TestPage, cluster = 0) =>
   [...(host.lobby.clusters[cluster]?.seats ?? [])].map(({ name, playedBy }) => `${name}:${playedBy}`)
 
 describe('what the instructor does with students', () => {
-  test('[ROSTER-1] two students change places in mid-round: each is told its new node whole, and acts there', async () => {
+  test('two students change places in mid-round: each is told its new node whole, and acts there', async () => {
     const { host, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     expect(await host.command({ kind: 'move', student: await idOf(ann), cluster: 0, seat: 1 })).toMatchObject({
@@ -42,7 +42,7 @@ describe('what the instructor does with students', () => {
     expect(seatsOf(host)).toEqual(['Student 2:student', 'Student 1:student', ':bot'])
   })
 
-  test("[ROSTER-2] to a bot's seat: the bot plays the old one", async () => {
+  test("to a bot's seat: the bot plays the old one", async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     const student = [...host.lobby.clusters[0]!.seats][0]!.student
@@ -59,7 +59,7 @@ describe('what the instructor does with students', () => {
     })
   })
 
-  test('[ROSTER-3] a bot plays for a student who is here until the seat is given back, or they touch a key', async () => {
+  test('a bot plays for a student who is here until the seat is given back, or they touch a key', async () => {
     const { host, students } = await classOf(served.url, 1)
     const page = students[0]!
     const student = await idOf(page)
@@ -76,7 +76,7 @@ describe('what the instructor does with students', () => {
     }
   })
 
-  test("[ROSTER-4] a message reaches one, or all, in the instructor's own words", async () => {
+  test("a message reaches one, or all, in the instructor's own words", async () => {
     const { host, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     await done(host.command({ kind: 'message', student: await idOf(ann), text: '  Look at\u0007 your disk. ' }))
@@ -92,7 +92,7 @@ describe('what the instructor does with students', () => {
     expect(await host.command({ kind: 'message', student: null, text: 'x'.repeat(161) })).toMatchObject({ ok: false })
   })
 
-  test('[ROSTER-5] students are told scores after the round, and during it only if the instructor says so', async () => {
+  test('students are told scores after the round, and during it only if the instructor says so', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     await until('some time', () => host.all('times').length > 3)
@@ -105,7 +105,7 @@ describe('what the instructor does with students', () => {
     expect(students[0]!.all('score').length).toBeGreaterThan(0)
   })
 
-  test('[ROSTER-6] after the round, and not before, a student is told how their own decisions were, also on coming back', async () => {
+  test('after the round, and not before, a student is told how their own decisions were, also on coming back', async () => {
     const {
       host,
       students: [ann, bob],

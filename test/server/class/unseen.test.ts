@@ -18,7 +18,7 @@ function quietPage(): Page & { answers: string[] } {
   }
 }
 
-test('[ROOM-34] a fault, a heal, a halt, a plan and a setting of clocks leave the lobby alone: a patch between two ticks of its timer would tell every student that something was broken', async () => {
+test('a fault, a heal, a halt, a plan and a setting of clocks leave the lobby alone: a patch between two ticks of its timer would tell every student that something was broken', async () => {
   const session = await sessionOf()
   let changes = 0
   session.events = {

@@ -266,7 +266,7 @@ describe('netsplit replay', () => {
     expect(report.facts).toBeGreaterThan(0)
   })
 
-  test('[SHARE-30] a recording packed with gzip is read like any other; a bomb and a damaged one are refused in one line', async () => {
+  test('a recording packed with gzip is read like any other; a bomb and a damaged one are refused in one line', async () => {
     const packed = gzipSync(readFileSync(file))
     const bent = Uint8Array.from(packed)
     bent[packed.length >> 1]! ^= 0xff

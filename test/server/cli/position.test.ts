@@ -9,7 +9,7 @@ const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
 const LOG = ['--scenario', 'replicated-log']
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-test('[POSITION-10] a failure from a position is shrunk there, and its file replays and is exported', async () => {
+test('a failure from a position is shrunk there, and its file replays and is exported', async () => {
   const wrong = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1']
   const found = await netsplit(
     ['sim', ...LOG, ...wrong, '--seeds', '2', '--jobs', '1', '--quiet', '--out', 'f.jsonl'],

@@ -31,7 +31,7 @@ function own(): Report {
 }
 
 describe('netsplit report', () => {
-  test('[REPORT-20] tables for people: every figure with its value, every node, every breach; exit 0 though a claim broke', async () => {
+  test('tables for people: every figure with its value, every node, every breach; exit 0 though a claim broke', async () => {
     const { status, out, err } = await reported('round.jsonl')
     const { figures, seats, breaches } = own()
     expect([status, err]).toEqual([0, ''])
@@ -63,7 +63,7 @@ describe('netsplit report', () => {
     expect(spanish).toEqual(english.map(cell => cell.replace(/^(-?[\d:]+)\.(\d+)$/, '$1,$2')))
   })
 
-  test('[REPORT-21] json is the report itself, csv is one table of three', async () => {
+  test('json is the report itself, csv is one table of three', async () => {
     expect(JSON.parse((await reported('round.jsonl', '--format', 'json')).out)).toEqual(own())
     const second = async (...table: string[]): Promise<(string | undefined)[]> =>
       readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', 'en', ...table)).out).map(row => row[1])
@@ -72,7 +72,7 @@ describe('netsplit report', () => {
     expect(await second('--table', 'breaches')).toEqual(['Time', '04:20.2', '02:14.2', '00:14.5'])
   })
 
-  test('[REPORT-22] --output writes the same to a file and says so; --out is the same; never over the recording', async () => {
+  test('--output writes the same to a file and says so; --out is the same; never over the recording', async () => {
     for (const [option, form] of [
       ['--output', 'text'],
       ['--out', 'csv'],
@@ -90,7 +90,7 @@ describe('netsplit report', () => {
     expect(readFileSync(join(folder, 'round.jsonl'), 'utf8')).toBe(text)
   })
 
-  test('[REPORT-23] a damaged recording: exit 1, and the damage is named; no recording or bad arguments: exit 2', async () => {
+  test('a damaged recording: exit 1, and the damage is named; no recording or bad arguments: exit 2', async () => {
     writeFileSync(join(folder, 'cut.jsonl'), text.split('\n').slice(0, 4).join('\n'))
     const cut = await reported('cut.jsonl')
     expect([cut.status, cut.out.includes('The round was not brought to its end.')]).toEqual([1, true])
@@ -112,7 +112,7 @@ describe('netsplit report', () => {
     }
   })
 
-  test('[REPORT-24] the help names it, and what it does', async () => {
+  test('the help names it, and what it does', async () => {
     expect((await netsplit(['--help'])).out).toContain('  report   reports on a recorded round')
     expect((await reported('--help')).out).toContain('netsplit report FILE [--format text|json|csv] [--output FILE]')
   })

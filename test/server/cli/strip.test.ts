@@ -33,7 +33,7 @@ afterAll(() => {
 })
 
 describe('netsplit strip', () => {
-  test('[STRIP-1] leaves nobody named, and the round as it was to the last digest', async () => {
+  test('leaves nobody named, and the round as it was to the last digest', async () => {
     expect(readFileSync(join(folder, 'round.jsonl'), 'utf8')).toContain('Zebulon')
     expect(await netsplit(['strip', 'round.jsonl', '--out', 'bare.jsonl'], folder)).toEqual({
       status: 0,
@@ -51,7 +51,7 @@ describe('netsplit strip', () => {
     expect(after.out).toMatch(/digest/i)
   })
 
-  test('[STRIP-2] of a damaged recording what is whole is written, and the damage is named', async () => {
+  test('of a damaged recording what is whole is written, and the damage is named', async () => {
     writeFileSync(join(folder, 'cut.jsonl'), readFileSync(join(folder, 'round.jsonl'), 'utf8').slice(0, -20))
     const { status, out, err } = await netsplit(['strip', 'cut.jsonl'], folder)
     expect([status, out.includes('Zebulon')]).toEqual([1, false])
@@ -66,7 +66,7 @@ describe('netsplit strip', () => {
     ],
     [['none.jsonl'], 'Cannot read none.jsonl: there is no such file or folder.'],
     [['round.jsonl', 'plain.jsonl'], 'What is "plain.jsonl"? One file is expected.'],
-  ])('[STRIP-3] %j is refused in one line', async (args, error) => {
+  ])('%j is refused in one line', async (args, error) => {
     expect(await netsplit(['strip', ...args], folder)).toEqual({ status: 2, out: '', err: `netsplit: ${error}\n` })
   })
 })

@@ -85,7 +85,7 @@ describe('assets', () => {
     },
   )
 
-  test('[PAGES-1] a class has an address; an address that leads nowhere has a page, and what programs ask for a sentence', async () => {
+  test('a class has an address; an address that leads nowhere has a page, and what programs ask for a sentence', async () => {
     for (const name of ['index', 'styleguide', 'missing'])
       writeFileSync(join(folder, `${name}.html`), `the page ${name}`)
     const found = async (path: string): Promise<(string | number | undefined)[]> => {

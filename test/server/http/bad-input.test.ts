@@ -88,7 +88,7 @@ describe('what comes by HTTP', () => {
     ["the room's own name", () => post('/matchmake/joinById/class', { role: 'student', name: 'x' }), 404, /no class/],
     ['joining as nobody', () => post('/matchmake/joinById/ZZZZZZ', {}), 400, /cannot be read/],
   ]
-  test.each(cases)('[ROOM-40] %s is answered with a sentence', async (_name, call, status, error) => {
+  test.each(cases)('%s is answered with a sentence', async (_name, call, status, error) => {
     const answer = await call()
     expect(answer.status).toBe(status)
     expect(answer.body.error).toMatch(error)
@@ -97,7 +97,7 @@ describe('what comes by HTTP', () => {
     expect(answer.headers['content-security-policy']).toContain("default-src 'self'")
   })
 
-  test("[ROOM-41] another site's browser is not told that it may ask", async () => {
+  test("another site's browser is not told that it may ask", async () => {
     const answer = await ask('OPTIONS', '/api/classes', {
       origin: 'http://elsewhere.example',
       'access-control-request-method': 'POST',
@@ -106,7 +106,7 @@ describe('what comes by HTTP', () => {
     expect(answer.headers['access-control-allow-origin']).toBeUndefined()
   })
 
-  test('[ROOM-42] codes are drawn from the alphabet, secrets are long and never the same', async () => {
+  test('codes are drawn from the alphabet, secrets are long and never the same', async () => {
     const opened = await Promise.all(Array.from({ length: 12 }, () => openAt(served.url)))
     for (const { code, secret } of opened) {
       expect([...code].every(one => CODE_ALPHABET.includes(one))).toBe(true)
@@ -124,7 +124,7 @@ describe('what comes by HTTP', () => {
 })
 
 describe('what comes from a page', () => {
-  test('[ROOM-43] malformed and unknown messages are answered, change nothing, and nobody else notices', async () => {
+  test('malformed and unknown messages are answered, change nothing, and nobody else notices', async () => {
     const { host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     const [eve, ada] = [students[0]!, students[1]!]
@@ -227,7 +227,7 @@ describe('what comes from a page', () => {
     })
   })
 
-  test('[ROOM-44] frames that are no messages end that one line at most', async () => {
+  test('frames that are no messages end that one line at most', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     const { token } = await (await joinAt(served.url, opened.code, { role: 'student', name: 'Eve' })).first('welcome')
@@ -249,7 +249,7 @@ describe('what comes from a page', () => {
     await done(back.command({ kind: 'end' }))
   })
 
-  test('[ROOM-45] a message that is too long closes that line with 1009', async () => {
+  test('a message that is too long closes that line with 1009', async () => {
     const { host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     students[0]!.room.send('act', { seq: 1, action: { kind: 'x'.repeat(MESSAGE_BYTES_MAX + 1) } })
@@ -258,7 +258,7 @@ describe('what comes from a page', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-46] too many messages: told first, then the line is closed, and the others play on', async () => {
+  test('too many messages: told first, then the line is closed, and the others play on', async () => {
     const { host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     for (let n = 1; n <= 90; n++) students[0]!.room.send('ping', { n })
@@ -277,7 +277,7 @@ describe('what comes from a page', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-47] names: markup is text, what is not seen is gone, and no two are the same', async () => {
+  test('names: markup is text, what is not seen is gone, and no two are the same', async () => {
     const { opened, host } = await classOf(served.url, 0)
     const names: [given: string, shown: string][] = [
       ['<b>Eve</b>', '<b>Eve</b>'],
@@ -308,7 +308,7 @@ describe('what comes from a page', () => {
     )
   })
 
-  test("[ROOM-48] a forged token, another class's token and a wrong secret are refused, and nobody is disturbed", async () => {
+  test("a forged token, another class's token and a wrong secret are refused, and nobody is disturbed", async () => {
     const one = await classOf(served.url, 1)
     const other = await classOf(served.url, 1)
     const { token } = await one.students[0]!.first('welcome')
@@ -333,7 +333,7 @@ describe('what comes from a page', () => {
 })
 
 describe('guessing', () => {
-  test('[ROOM-49] after sixty wrong codes a network is told to wait, but who has a seat comes in, and then all others where the class sits', async () => {
+  test('after sixty wrong codes a network is told to wait, but who has a seat comes in, and then all others where the class sits', async () => {
     // Taken up by a server that does not know yet where the class sits.
     await served.stop()
     const folder = mkdtempSync(join(tmpdir(), 'netsplit-guessing-'))
@@ -362,7 +362,7 @@ describe('guessing', () => {
     expect((await post('/matchmake/joinById/ZZZZZZ', { role: 'student', name: 'New' })).status).toBe(429)
   })
 
-  test('[ROOM-50] behind a proxy that is trusted each network has its own count; whoever else says for whom it asks is not believed', async () => {
+  test('behind a proxy that is trusted each network has its own count; whoever else says for whom it asks is not believed', async () => {
     const guess = (from: string): Promise<number> =>
       fetch(`${served.url}/api/classes/ZZZZZZ`, { headers: { 'x-forwarded-for': from } }).then(({ status }) => status)
     const guesses = async (from: (n: number) => string): Promise<number[]> => {

@@ -43,7 +43,7 @@ const told = ({ body }: Answered<PlayedRounds>): string[] =>
   body.rounds.map(({ round, clusters }) => `${round}: ${clusters.map(({ name }) => name).join(' ')}`)
 
 describe('the rounds of a class', () => {
-  test('[ROUNDS-1] an instructor and a co-instructor find every cluster of every round, the latest first, each with its recording', async () => {
+  test('an instructor and a co-instructor find every cluster of every round, the latest first, each with its recording', async () => {
     for (const key of [one.opened.secret, one.co, `${one.opened.code}.${one.opened.secret}`]) {
       const found = await rounds(one.opened.code, key)
       expect(told(found)).toEqual(['2: Heron Plover', '1: Heron Plover'])
@@ -57,7 +57,7 @@ describe('the rounds of a class', () => {
     }
   })
 
-  test('[ROUNDS-2] a student finds the clusters in which they had a seat, and learns of no other', async () => {
+  test('a student finds the clusters in which they had a seat, and learns of no other', async () => {
     const first = await rounds(one.opened.code, one.tokens[0]!)
     const second = await rounds(one.opened.code, one.tokens[1]!)
     expect([told(first), told(second)]).toEqual([
@@ -70,7 +70,7 @@ describe('the rounds of a class', () => {
       expect(first.text + second.text).not.toContain(hidden)
   })
 
-  test('[TERM-1] who sat where is told to instructors alone, the first round first', async () => {
+  test('who sat where is told to instructors alone, the first round first', async () => {
     const seatings = (...keys: string[]): Promise<Answered<SeatedRounds>> =>
       ask(served.url, `/api/classes/${one.opened.code}/seatings`, { keys })
     const [a, b, c, d] = one.tokens.map(idOf)
@@ -87,7 +87,7 @@ describe('the rounds of a class', () => {
     }
   })
 
-  test("[ROUNDS-3] nobody else is told anything: no key, the wall's, a hash, another class's, a recording's id", async () => {
+  test("nobody else is told anything: no key, the wall's, a hash, another class's, a recording's id", async () => {
     const { code } = one.opened
     for (const keys of [
       [],
@@ -108,7 +108,7 @@ describe('the rounds of a class', () => {
     expect([(await rounds('ZZZZZZ', one.opened.secret)).status, (await rounds('nonsense')).status]).toEqual([404, 404])
   })
 
-  test('[ROUNDS-4] a round that is being played is in no list, and is there when it is over', async () => {
+  test('a round that is being played is in no list, and is there when it is over', async () => {
     await done(other.host.command({ kind: 'brief' }))
     await done(other.host.command({ kind: 'start', chaos: false }))
     for (const key of [other.opened.secret, other.tokens[0]!])
@@ -119,7 +119,7 @@ describe('the rounds of a class', () => {
       expect(told(await rounds(other.opened.code, key))).toEqual(['2: Heron', '1: Heron'])
   })
 
-  test('[ROUNDS-5] all of it is still found when the class is closed, and once its names are gone by the host alone', async () => {
+  test('all of it is still found when the class is closed, and once its names are gone by the host alone', async () => {
     const { code, secret } = other.opened
     await done(other.host.command({ kind: 'close' }))
     await until('the line to end', () => other.host.closed !== null)
@@ -131,7 +131,7 @@ describe('the rounds of a class', () => {
   })
 
   // The last one: this network is told to wait from here on.
-  test('[ROUNDS-6] wrong keys and wrong codes are guesses like elsewhere; who has a key comes in', async () => {
+  test('wrong keys and wrong codes are guesses like elsewhere; who has a key comes in', async () => {
     const { code } = one.opened
     for (let n = 0; n < 40; n++) await rounds(code, `guess${n}`)
     for (let n = 0; n < 40; n++) await rounds('ZZZZZZ')

@@ -48,7 +48,7 @@ async function figures(): Promise<{ text: string; of(name: string): number }> {
 }
 
 describe('the figures', () => {
-  test('[OPS-1] they follow a class, and name nobody', async () => {
+  test('they follow a class, and name nobody', async () => {
     const before = await figures()
     const { opened, host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
@@ -76,7 +76,7 @@ describe('the figures', () => {
     expect((await figures()).of(cuts)).toBe((before.of(cuts) || 0) + 1)
   })
 
-  test('[OPS-2] whoever comes without the token is told what is missing', async () => {
+  test('whoever comes without the token is told what is missing', async () => {
     const answer = await fetch(`${served.url}/metrics`)
     expect(answer.status).toBe(401)
     expect(await answer.json()).toMatchObject({ error: expect.stringContaining('METRICS_TOKEN') })
@@ -89,7 +89,7 @@ describe('whether it lives, and may be given work', () => {
     return { status: answer.status, body: await answer.json() }
   }
 
-  test('[OPS-3] a store that stands still: it lives, and is not ready, with the reason; then it is again', async () => {
+  test('a store that stands still: it lives, and is not ready, with the reason; then it is again', async () => {
     expect(await ask('/readyz')).toEqual({ status: 200, body: { ok: true } })
     let goOn = (): void => {}
     goesOn = new Promise(release => {
@@ -106,7 +106,7 @@ describe('whether it lives, and may be given work', () => {
     expect(await ask('/readyz')).toEqual({ status: 200, body: { ok: true } })
   })
 
-  test('[OPS-4] classes that are not back yet: not ready; and a token opens the figures, to whoever has it alone', async () => {
+  test('classes that are not back yet: not ready; and a token opens the figures, to whoever has it alone', async () => {
     const web = express()
     operationRoutes(web, new Classes(memory, { now: () => 0, dropMs: 1 }), memory, 'a-token-of-the-test')
     const http = web.listen(0, '127.0.0.1')

@@ -31,11 +31,11 @@ test.each([
   ['school.example:443', 'http://school.example', 403],
   ['school.example', 'http://school.example:8080', 403],
   ['school.example@evil.example', 'http://evil.example', 403],
-])('[PROXY-2] asked as %s by a page of %s: %i', async (host, origin, status) =>
+])('asked as %s by a page of %s: %i', async (host, origin, status) =>
   expect(parseInt(await open({ host, origin }))).toBe(status),
 )
 
-test('[PROXY-3] a changed Host is named, to the asker and once to the journal; X-Forwarded-Host mends it', async () => {
+test('a changed Host is named, to the asker and once to the journal; X-Forwarded-Host mends it', async () => {
   // The cases above have been told already.
   await served.stop()
   served = await serve({ basePath: '/cs/netsplit' })
@@ -52,7 +52,7 @@ test.each([
   ['ports, behind a second proxy', (n: number) => `198.51.100.7:${n + 1}, 127.0.0.9:80`, '198.51.100.8, 127.0.0.9:80'],
   ['ports of IPv6', (n: number) => `[2001:db8::7]:${50_000 + n}`, '[2001:db8:0:1::7]:50000'],
   ['addresses of a short IPv6 prefix', (n: number) => `2001:db8::${n + 1}:2:3:4`, '2001:db8::1:1:2:3:4'],
-])('[PROXY-5] one who guesses from many %s is one network, and a neighbour another', async (_, from, neighbour) => {
+])('one who guesses from many %s is one network, and a neighbour another', async (_, from, neighbour) => {
   await served.stop()
   served = await serve({ basePath: '/cs/netsplit', trustedProxies: 'loopback' })
   const guess = async (asker: string): Promise<number> =>
@@ -61,7 +61,7 @@ test.each([
   expect([await guess(from(60)), await guess(neighbour)]).toEqual([429, 404])
 })
 
-test('[PROXY-4] below BASE_PATH a class is joined and pages find their files, with the path taken off or not', async () => {
+test('below BASE_PATH a class is joined and pages find their files, with the path taken off or not', async () => {
   expect((await classOf(`${served.url}/cs/netsplit`, 1)).students).toHaveLength(1)
   for (const path of ['/cs/netsplit', '/cs/netsplit?code=ABC234', '/cs/netsplit/replay/x/', '/replay/x']) {
     const html = await (await fetch(served.url + path)).text()

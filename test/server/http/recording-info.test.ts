@@ -23,7 +23,7 @@ afterAll(async () => {
   await served.stop()
 })
 
-test('[ABOUT-11] clusters of one seed are told apart from others, and a seat that is in no record has no name', async () => {
+test('clusters of one seed are told apart from others, and a seat that is in no record has no name', async () => {
   const stored = { ...(await store.readRecording(one.recordings[0]!))!, playedSeats: new Set([0, 1, 2]) }
   const header = stored.header as Header
   const sibling = (recordingId: string, cluster: number, seed: number) => ({
@@ -43,7 +43,7 @@ test('[ABOUT-11] clusters of one seed are told apart from others, and a seat tha
 })
 
 describe('what is told of a recording', () => {
-  test('[ABOUT-1] an instructor and a co-instructor see all names, bots without one, and every cluster of the round', async () => {
+  test('an instructor and a co-instructor see all names, bots without one, and every cluster of the round', async () => {
     for (const key of [one.opened.secret, one.co]) {
       for (const [cluster, names] of [
         ['Student 1', 'Student 3', null],
@@ -64,7 +64,7 @@ describe('what is told of a recording', () => {
     }
   })
 
-  test('[ABOUT-2] a student is told their own name alone, and of no other cluster', async () => {
+  test('a student is told their own name alone, and of no other cluster', async () => {
     const told = await about(served.url, one.recordings[0]!, one.tokens[2]!)
     expect(told.body).toEqual({
       viewer: 'student',
@@ -85,7 +85,7 @@ describe('what is told of a recording', () => {
     ])
   })
 
-  test("[ABOUT-3] nobody's key, the wall's, a hash from a stolen disk, and keys of another class open no name", async () => {
+  test("nobody's key, the wall's, a hash from a stolen disk, and keys of another class open no name", async () => {
     const noKeys = [
       [],
       [one.wall],
@@ -115,7 +115,7 @@ describe('what is told of a recording', () => {
     expect(await basic.json()).toMatchObject({ viewer: 'anyone' })
   })
 
-  test('[ABOUT-4] of several keys the strongest counts, with or without their class, and too many are refused', async () => {
+  test('of several keys the strongest counts, with or without their class, and too many are refused', async () => {
     const foreign = `${other.opened.code}.${other.opened.secret}`
     const seat = `${one.opened.code}.${one.tokens[0]!}`
     const host = `${one.opened.code}.${one.opened.secret}`
@@ -135,7 +135,7 @@ describe('what is told of a recording', () => {
       expect((await about(served.url, one.recordings[0]!, ...bad)).status).toBe(400)
   })
 
-  test("[ABOUT-5] no answer to a student or a stranger holds an id, a token, a hash or a name of somebody else, nor another cluster's recording", async () => {
+  test("no answer to a student or a stranger holds an id, a token, a hash or a name of somebody else, nor another cluster's recording", async () => {
     const ids = one.tokens.map(token => token.split('.')[0]!)
     const secrets = [
       one.opened.code,
@@ -161,7 +161,7 @@ describe('what is told of a recording', () => {
       expect(toInstructor).not.toContain(hidden)
   })
 
-  test('[ABOUT-6] while its round is played nobody is told anything, whoever they are', async () => {
+  test('while its round is played nobody is told anything, whoever they are', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     const { token } = await students[0]!.first('welcome')
     await startRound(host, 3)
@@ -179,7 +179,7 @@ describe('what is told of a recording', () => {
     expect((await about(served.url, rows[0]!.recordingId, opened.secret)).status).toBe(200)
   })
 
-  test('[ABOUT-7] the last student of a seat has it, and who was removed has no name and no key', async () => {
+  test('the last student of a seat has it, and who was removed has no name and no key', async () => {
     let late = ''
     const played = await playedClass(served.url, 3, async (host, students) => {
       const studentOf = async (n: number): Promise<string> => (await students[n]!.first('welcome')).student
@@ -200,7 +200,7 @@ describe('what is told of a recording', () => {
     for (const gone of [1, 2]) expect((await about(served.url, id!, played.tokens[gone]!)).body.viewer).toBe('anyone')
   })
 
-  test('[ABOUT-10] a student whose seat a bot played from beginning to end did not play it', async () => {
+  test('a student whose seat a bot played from beginning to end did not play it', async () => {
     const { opened, host, students } = await classOf(served.url, 2)
     await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 3 }))
     await done(host.command({ kind: 'brief' }))
@@ -212,7 +212,7 @@ describe('what is told of a recording', () => {
     expect(namesIn(await about(served.url, recordings[0]!.id, opened.secret))).toEqual(['Student 1', null, null])
   })
 
-  test('[ABOUT-8] after the class has ended its keys still open what they opened before', async () => {
+  test('after the class has ended its keys still open what they opened before', async () => {
     const played = await playedClass(served.url, 1)
     await done(played.host.command({ kind: 'close' }))
     await until('the line to end', () => played.host.closed !== null)
@@ -239,7 +239,7 @@ describe('what is told of a recording', () => {
   })
 
   // The last one: this network is told to wait from here on.
-  test("[ABOUT-9] who guesses keys, many in one request or as another class's, is told to wait, and who has a key comes in", async () => {
+  test("who guesses keys, many in one request or as another class's, is told to wait, and who has a key comes in", async () => {
     const guess = (n: number): string => `${one.opened.code}.guess${n}`
     const waiting = async (): Promise<boolean> => (await about(served.url, one.recordings[0]!, 'guess')).status === 429
     // A browser that holds keys of other classes guesses nothing, however often it asks.

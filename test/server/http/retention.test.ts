@@ -32,7 +32,7 @@ describe('how long a class is kept', () => {
     await served.stop()
   })
 
-  test('[KEEP-1] the host is told the day on which it is deleted, and may move it by a year, or take it away', async () => {
+  test('the host is told the day on which it is deleted, and may move it by a year, or take it away', async () => {
     const { code, secret } = await openAt(served.url)
     const daysTo = ({ body }: Answered<ClassKeeping>): number =>
       Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)
@@ -64,7 +64,7 @@ describe('how long a class is kept', () => {
     expect(daysTo(await keep(served.url, code, secret, 'usual'))).toBe(12)
   })
 
-  test('[KEEP-5] a link to a round lasts as long as it says: the class is kept until then, and no shorter than its host chose', async () => {
+  test('a link to a round lasts as long as it says: the class is kept until then, and no shorter than its host chose', async () => {
     const {
       opened: { code, secret },
       recordings,
@@ -87,7 +87,7 @@ describe('how long a class is kept', () => {
     ['another word', { keep: 'ever' }],
     ['a day of their own', { keep: 'year', untilMs: 9e15 }],
     ['a text', '"year"'],
-  ])('[KEEP-2] asked for with %s is refused', async (_name, body) => {
+  ])('asked for with %s is refused', async (_name, body) => {
     const { code, secret } = await openAt(served.url)
     const refused = await ask(served.url, `/api/classes/${code}/keeping`, {
       keys: [secret],
@@ -99,7 +99,7 @@ describe('how long a class is kept', () => {
   })
 })
 
-test('[KEEP-3] a server that starts deletes what was not used for long, and nothing else', async () => {
+test('a server that starts deletes what was not used for long, and nothing else', async () => {
   const store = memoryStore()
   const now = Date.now()
   for (const [id, days] of [
@@ -131,7 +131,7 @@ test('[KEEP-3] a server that starts deletes what was not used for long, and noth
   await served.stop()
 })
 
-test('[KEEP-6] a class that is brought back several times at once is back, and nobody is told otherwise', async () => {
+test('a class that is brought back several times at once is back, and nobody is told otherwise', async () => {
   const store = memoryStore()
   const secret = 'a secret of a host'
   const usedAtMs = Date.now() - 40 * DAY_MS
@@ -158,7 +158,7 @@ test('[KEEP-6] a class that is brought back several times at once is back, and n
   await served.stop()
 })
 
-test('[KEEP-4] a class that somebody is in is in use, though nothing changes; one that all have left is not', async () => {
+test('a class that somebody is in is in use, though nothing changes; one that all have left is not', async () => {
   const hourly = vi.spyOn(globalThis, 'setInterval')
   const store = memoryStore()
   const served = await serve({ store })
@@ -191,7 +191,7 @@ describe('who may delete a class', () => {
     await served.stop()
   })
 
-  test("[ERASE-1] nobody but the host: no key, a student's, the co-instructor's, the wall's, a hash, another class's, another site", async () => {
+  test("nobody but the host: no key, a student's, the co-instructor's, the wall's, a hash, another class's, another site", async () => {
     const { code, secret } = one.opened
     for (const keys of [
       [],
@@ -236,7 +236,7 @@ describe('who may delete a class', () => {
     expect(namesIn(await about(served.url, one.recordings[0]!, secret))).toEqual(['Student 1', 'Student 2', null])
   })
 
-  test('[ERASE-2] not while a round is played; after it the class is gone for everybody, with its rounds and links, and its lines end', async () => {
+  test('not while a round is played; after it the class is gone for everybody, with its rounds and links, and its lines end', async () => {
     const { opened, host, students, recordings, tokens } = other
     const link = (await share(served.url, recordings[0]!, opened.secret)).body
     await done(host.command({ kind: 'brief' }))
@@ -271,7 +271,7 @@ describe('who may delete a class', () => {
     expect((await keeping(served.url, one.opened.code, one.opened.secret)).status).toBe(200)
   })
 
-  test('[ERASE-3] a class that is over is deleted as well, and one in its lobby', async () => {
+  test('a class that is over is deleted as well, and one in its lobby', async () => {
     await done(one.host.command({ kind: 'close' }))
     await until('the line to end', () => one.host.closed)
     const { opened } = await classOf(served.url, 1)
@@ -296,7 +296,7 @@ describe('names that are taken out of a class', () => {
   const everything = (): string =>
     ['netsplit.sqlite', 'netsplit.sqlite-wal'].map(name => readFileSync(join(served.folder, name), 'latin1')).join('\n')
 
-  test('[NAMES-1] stand nowhere in the database any more, while the recordings replay as before', async () => {
+  test('stand nowhere in the database any more, while the recordings replay as before', async () => {
     const names = ['Zebulon Quartermain', 'Ottoline Featherby']
     const { opened, host, students } = await classOf(served.url, 2)
     const [first, second] = students.map(

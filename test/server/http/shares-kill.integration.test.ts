@@ -18,7 +18,7 @@ afterEach(() => {
 })
 
 describe('links to recordings, killed', () => {
-  test('[SHARE-9] are there after a kill, with the names, and no key was written to the log', async () => {
+  test('are there after a kill, with the names, and no key was written to the log', async () => {
     const first = await programs.serve()
     const {
       recordings: [id = ''],

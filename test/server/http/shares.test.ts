@@ -31,7 +31,7 @@ const revoke = (id: string, shareId: string, key: string) =>
   ask(served.url, `/api/recordings/${id}/shares/${shareId}`, { keys: [key], method: 'DELETE' })
 
 describe('a link to a recording', () => {
-  test('[SHARE-1] stands in its place: the same text, which replays, the same facts, and the page itself', async () => {
+  test('stands in its place: the same text, which replays, the same facts, and the page itself', async () => {
     const [id] = one.recordings as [string]
     const made = await share(served.url, id, one.opened.secret, { names: false, days: 7 })
     expect([made.status, made.body]).toEqual([
@@ -52,7 +52,7 @@ describe('a link to a recording', () => {
       )
   })
 
-  test('[SHARE-2] with names tells all of them to everybody, without names none to anybody, whatever key is shown', async () => {
+  test('with names tells all of them to everybody, without names none to anybody, whatever key is shown', async () => {
     const [id] = one.recordings as [string]
     const withNames = (await share(served.url, id, one.co, { names: true, days: 1 })).body
     const without = (await share(served.url, id, one.co, { names: false, days: 1 })).body
@@ -71,7 +71,7 @@ describe('a link to a recording', () => {
     }
   })
 
-  test("[SHARE-3] leads no further: the recording's own id, other recordings and links, keys, tokens and hashes are in no answer through it", async () => {
+  test("leads no further: the recording's own id, other recordings and links, keys, tokens and hashes are in no answer through it", async () => {
     const [id] = one.recordings as [string]
     const withNames = (await share(served.url, id, one.co)).body
     const without = (await share(served.url, id, one.co, { names: false, days: 7 })).body
@@ -98,7 +98,7 @@ describe('a link to a recording', () => {
     }
   })
 
-  test("[SHARE-4] is made, listed and revoked by an instructor alone, by the recording's own id, and never through a link", async () => {
+  test("is made, listed and revoked by an instructor alone, by the recording's own id, and never through a link", async () => {
     const [id, second] = one.recordings as [string, string]
     const made = (await share(served.url, id, one.co)).body
     const strangers = [
@@ -145,7 +145,7 @@ describe('a link to a recording', () => {
     expect((await revoke(id, made.id, one.opened.secret)).status).toBe(204)
   })
 
-  test('[SHARE-5] ends when its days are over and says so, is listed no more, and another one lives on', async () => {
+  test('ends when its days are over and says so, is listed no more, and another one lives on', async () => {
     const [id] = other.recordings as [string]
     const short = (await share(served.url, id, other.opened.secret, { names: true, days: 1 })).body
     const long = (await share(served.url, id, other.opened.secret, { names: true, days: 30 })).body
@@ -176,7 +176,7 @@ describe('a link to a recording', () => {
     ['an end of their own', { names: true, days: 1, untilMs: 9e15 }, 400, expected],
     ['broken JSON', '{"names":', 400, 'This request cannot be read.'],
     ['far too much', { names: true, days: 1, more: 'x'.repeat(10_000) }, 413, 'That is too much.'],
-  ])('[SHARE-6] asked for with %s is refused with what was expected', async (_name, body, status, error) => {
+  ])('asked for with %s is refused with what was expected', async (_name, body, status, error) => {
     const before = await shares(one.recordings[1]!, one.co)
     const refused = await ask(served.url, `/api/recordings/${one.recordings[1]}/shares`, {
       keys: [one.co],
@@ -187,7 +187,7 @@ describe('a link to a recording', () => {
     expect(await shares(one.recordings[1]!, one.co)).toEqual(before)
   })
 
-  test('[SHARE-7] cannot be made without bound, nor from another site, nor while the round is played', async () => {
+  test('cannot be made without bound, nor from another site, nor while the round is played', async () => {
     const [id] = other.recordings as [string]
     const { length } = await shares(id, other.opened.secret)
     for (let n = length; n < SHARES_MAX; n++)
@@ -214,7 +214,7 @@ describe('a link to a recording', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[SHARE-8] goes with its class', async () => {
+  test('goes with its class', async () => {
     const played = await playedClass(served.url, 1)
     const made = (await share(served.url, played.recordings[0]!, played.opened.secret)).body
     await done(played.host.command({ kind: 'close' }))

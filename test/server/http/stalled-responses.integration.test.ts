@@ -41,7 +41,7 @@ async function line(): Promise<{ near: Socket; far: Socket }> {
   return { near, far: (await met)[0] as Socket }
 }
 
-test('[HTTP-1] who reads nothing of a long answer is cut off; who reads slowly has all of it', async () => {
+test('who reads nothing of a long answer is cut off; who reads slowly has all of it', async () => {
   const [none, slow] = [await line(), await line()]
   none.near.pause().write(question('/long'))
   let read = 0
@@ -57,7 +57,7 @@ test('[HTTP-1] who reads nothing of a long answer is cut off; who reads slowly h
   while (read < LONG_BYTES) await wait(10)
 })
 
-test('[HTTP-2] who asks on and on without reading is cut off; who asks again after each answer is not', async () => {
+test('who asks on and on without reading is cut off; who asks again after each answer is not', async () => {
   const [many, polite] = [await line(), await line()]
   many.near.pause().write(question('/long').repeat(5))
   await once(many.far, 'close')

@@ -12,7 +12,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('[OPS-5] a whole class in the journal, with its seats: no key, no token, no recording and no name', async () => {
+test('a whole class in the journal, with its seats: no key, no token, no recording and no name', async () => {
   const program = await programs.serve({ LOG_LEVEL: 'debug' })
   const { url } = program
   const { code, secret } = await openAt(url, 'Lamport and friends')

@@ -24,7 +24,7 @@ test.each([
   ["a cable to the lab's own switch", { eth0: '192.168.0.7', wlan0: '10.20.3.4' }, '10.20.3.4'],
   ['a VPN that takes the default route', { utun4: '192.168.9.8', en0: '10.20.3.4' }, '192.168.9.8'],
   ['the network of WSL', { 'vEthernet (WSL)': '192.168.80.2', 'vEthernet (External)': '10.20.3.4' }, '10.20.3.4'],
-])("[ADDRESS-2] the school's network comes before %s", async (_, addresses, routed) => {
+])("the school's network comes before %s", async (_, addresses, routed) => {
   const rest = { family: 'IPv4', netmask: '255.255.255.0', mac: '', internal: false, cidr: null } as const
   const interfaces = Object.fromEntries(
     Object.entries(addresses).map(([name, address]) => [name, [{ ...rest, address }]]),

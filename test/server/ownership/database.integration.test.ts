@@ -23,7 +23,7 @@ describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
     await database.remove()
   })
 
-  test('[ROOM-24] the round stands still while the database is gone and goes on when it is back; a new server brings the class back from it', async () => {
+  test('the round stands still while the database is gone and goes on when it is back; a new server brings the class back from it', async () => {
     const env = { DATABASE_URL: await database.emptyUrl() }
     const first = await programs.serve(env)
     const { opened, host, students } = await classOf(first.url, 1)
@@ -64,7 +64,7 @@ describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
     expect(await second.exited).toBe(0)
   })
 
-  test('[ROOM-25] a DATABASE_URL that is wrong or leads nowhere: one clear line without the password, exit 2', async () => {
+  test('a DATABASE_URL that is wrong or leads nowhere: one clear line without the password, exit 2', async () => {
     const written = encodeURIComponent(PASSWORD)
     const cases: [string, RegExp][] = [
       [

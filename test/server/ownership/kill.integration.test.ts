@@ -24,7 +24,7 @@ afterEach(() => {
 })
 
 describe('a server killed in the middle of a round', () => {
-  test('[ROOM-20] comes back paused with every acknowledged input, takes back no fact that was shown, and its students have their seats', async () => {
+  test('comes back paused with every acknowledged input, takes back no fact that was shown, and its students have their seats', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
@@ -122,7 +122,7 @@ describe('a server killed in the middle of a round', () => {
     expect(await second.exited).toBe(0)
   })
 
-  test('[ROOM-21] a round of another version is closed where it stood, and says so', async () => {
+  test('a round of another version is closed where it stood, and says so', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
@@ -155,7 +155,7 @@ describe('a server killed in the middle of a round', () => {
 })
 
 describe('starting and stopping', () => {
-  test('[ROOM-22] a port in use, a folder that cannot be written, a bad PORT and bad KEEP_DAYS: one clear line, exit 2', async () => {
+  test('a port in use, a folder that cannot be written, a bad PORT and bad KEEP_DAYS: one clear line, exit 2', async () => {
     const taken = createServer().listen(0, '127.0.0.1')
     await once(taken, 'listening')
     const file = join(folder, 'a file')
@@ -186,7 +186,7 @@ describe('starting and stopping', () => {
     }
   })
 
-  test('[ROOM-23] SIGTERM in the middle of a round: everything is written down, exit 0, and the pages may come back', async () => {
+  test('SIGTERM in the middle of a round: everything is written down, exit 0, and the pages may come back', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })

@@ -28,7 +28,7 @@ function draws(): (most: number) => number {
   }
 }
 
-test(`[KILLS-1] ${KILLS} SIGKILLs: no acknowledged click is lost or done twice, nobody loses their seat, and it serves again within three seconds`, async () => {
+test(`${KILLS} SIGKILLs: no acknowledged click is lost or done twice, nobody loses their seat, and it serves again within three seconds`, async () => {
   const { servingMs, backMs, ...result } = await survive(programs, KILLS, draws())
   const most = (times: readonly number[]): number => Math.round(Math.max(...times))
   const median = (times: readonly number[]): number =>

@@ -30,7 +30,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
     await database.remove()
   })
 
-  test('[TWO-1] one is killed, and one stands still until its classes are gone: the other brings them back within ten seconds, no click is lost, and no class ever has two servers', async () => {
+  test('one is killed, and one stands still until its classes are gone: the other brings them back within ten seconds, no click is lost, and no class ever has two servers', async () => {
     const { backMs, acknowledged, moves, ...result } = await surviveTwo(
       programs,
       await database.emptyUrl(),
@@ -44,7 +44,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
   })
 
   // Behind one address a page that tries again may reach the right server by luck. Here none does.
-  test('[TWO-5] a server that does not have the class passes on questions, keys and lines, at the first try', async () => {
+  test('a server that does not have the class passes on questions, keys and lines, at the first try', async () => {
     const env = { DATABASE_URL: await database.emptyUrl() }
     const [owner, other] = [await programs.serve(env), await programs.serve(env)]
     const { code, secret } = await openAt(owner.url)
@@ -59,7 +59,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
     await student.leave()
   })
 
-  test('[TWO-4] it does so below a path too, and for a page whose address only X-Forwarded-Host tells', async () => {
+  test('it does so below a path too, and for a page whose address only X-Forwarded-Host tells', async () => {
     const env = { DATABASE_URL: await database.emptyUrl(), BASE_PATH: '/cs' }
     const [owner, other] = [await programs.serve(env), await programs.serve(env)]
     const { code, secret } = await openAt(`${owner.url}/cs`)
@@ -76,7 +76,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
   })
 })
 
-test('[TWO-2] the judge finds a class that two servers have at once, and a token that does not rise', () => {
+test('the judge finds a class that two servers have at once, and a token that does not rise', () => {
   const line = (second: number, server: string, epoch: number, untilSecond: number): string =>
     JSON.stringify({
       time: new Date(second * 1_000).toISOString(),

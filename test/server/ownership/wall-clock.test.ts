@@ -53,17 +53,17 @@ describe('a date is', () => {
       [600, 601],
     ],
     ['believed at once when a clock is put right that was ahead for days and by little', [1_000, 1_014, 1_001], []],
-  ] as const)('[CLOCK-1] %s', (_title, days, doubted) => {
+  ] as const)('%s', (_title, days, doubted) => {
     expect(after(days).doubted).toEqual(doubted)
   })
 
-  test('[CLOCK-2] doubted all day, however long the server runs and however often it is started', () => {
+  test('doubted all day, however long the server runs and however often it is started', () => {
     const day = runs(1_400, 1_401)
     expect(after([1_000, ...day, ...day]).doubted).toEqual([...day, ...day])
   })
 })
 
-test('[CLOCK-3] no clock that is wrong on one day gets ahead of what is sure, nor is a right one doubted after it', () => {
+test('no clock that is wrong on one day gets ahead of what is sure, nor is a right one doubted after it', () => {
   fc.assert(
     fc.property(fc.integer({ min: -500 * 24, max: 500 * 24 }), fc.integer({ min: 1, max: 24 }), (hours, looks) => {
       const before = runs(1_000, 1_040)
@@ -76,7 +76,7 @@ test('[CLOCK-3] no clock that is wrong on one day gets ahead of what is sure, no
   )
 })
 
-test('[CLOCK-4] a clock that goes back while the server runs is doubted at once, and what is written meanwhile is not too old', async () => {
+test('a clock that goes back while the server runs is doubted at once, and what is written meanwhile is not too old', async () => {
   const store = memoryStore()
   const ranMs = Date.UTC(2026, 9, 8)
   let nowMs = ranMs

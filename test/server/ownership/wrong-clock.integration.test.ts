@@ -67,7 +67,7 @@ describe('a server that starts with a wrong date', () => {
     ['closed', true, doubt],
   ]
 
-  test('[CLOCK-5] loses no class, open or closed, and says what it doubts: in its first words, in the journal and to the host', async () => {
+  test('loses no class, open or closed, and says what it doubts: in its first words, in the journal and to the host', async () => {
     const stop = async ({ child, exited }: Awaited<ReturnType<Programs['serve']>>): Promise<void> => {
       child.kill('SIGTERM')
       await exited
@@ -88,7 +88,7 @@ describe('a server that starts with a wrong date', () => {
     ])
   })
 
-  test('[CLOCK-13] by 40 or 400 days, ahead or back, one after the other, loses no class', async () => {
+  test('by 40 or 400 days, ahead or back, one after the other, loses no class', async () => {
     let days = 0
     const start = (): Promise<Served> => serve({ folder, wallMs: () => Date.now() + days * DAY_MS })
     const first = await start()
@@ -142,7 +142,7 @@ describe('what is deleted by date', () => {
         ? 'in the bin'
         : 'gone'
 
-  test('[CLOCK-6] is in the bin for a week, by a clock that runs on, and then gone', async () => {
+  test('is in the bin for a week, by a clock that runs on, and then gone', async () => {
     await closedOn('OLD222', 0)
     const seenOn: string[] = []
     for (let day = 0; day < 42; day++) {
@@ -154,7 +154,7 @@ describe('what is deleted by date', () => {
   })
 
   test.each([8, 14, 40, 400, -40, -400])(
-    '[CLOCK-7] stays in the bin when the clock is wrong by %i days for a day, and when it is right again',
+    'stays in the bin when the clock is wrong by %i days for a day, and when it is right again',
     async wrong => {
       await closedOn('OLD222', 0)
       for (let day = 0; day <= 32; day++) await sweepOn(day)
@@ -167,7 +167,7 @@ describe('what is deleted by date', () => {
     },
   )
 
-  test('[CLOCK-8] comes back by itself when a clock had been ahead for so long that it was believed, and is put right', async () => {
+  test('comes back by itself when a clock had been ahead for so long that it was believed, and is put right', async () => {
     await closedOn('NEW222', 0)
     for (const day of [0, 1, 401, 402, 403]) await sweepOn(day)
     expect(await where('NEW222')).toBe('in the bin')
@@ -175,7 +175,7 @@ describe('what is deleted by date', () => {
     expect(await where('NEW222')).toBe('found')
   })
 
-  test('[CLOCK-9] goes in the end after a summer in which the server was off', async () => {
+  test('goes in the end after a summer in which the server was off', async () => {
     await closedOn('OLD222', 0)
     await sweepOn(0)
     const seenOn: string[] = []
@@ -186,7 +186,7 @@ describe('what is deleted by date', () => {
     expect([seenOn.indexOf('in the bin'), seenOn.indexOf('gone')]).toEqual([2, 10])
   })
 
-  test('[CLOCK-10] a use that a clock wrote while it was ahead keeps no names for longer, and what somebody chose then stays', async () => {
+  test('a use that a clock wrote while it was ahead keeps no names for longer, and what somebody chose then stays', async () => {
     await closedOn('USED22', 400)
     await closedOn('KEPT22', 0)
     await closedOn('EVER22', 0)
@@ -204,7 +204,7 @@ describe('what is deleted by date', () => {
     ])
   })
 
-  test('[CLOCK-11] what a host deletes is gone though the date is doubted, and a deletion that was cut off goes on', async () => {
+  test('what a host deletes is gone though the date is doubted, and a deletion that was cut off goes on', async () => {
     await closedOn('MINE22', 0)
     await sweepOn(0)
     // As a server leaves it that ends in the middle, by a clock that was ahead.
@@ -214,7 +214,7 @@ describe('what is deleted by date', () => {
     expect([clock.doubt === null, await where('MINE22')]).toEqual([false, 'gone'])
   })
 
-  test('[CLOCK-14] no link and no year that was chosen ends sooner because a clock was believed that was years behind', async () => {
+  test('no link and no year that was chosen ends sooner because a clock was believed that was years behind', async () => {
     const linkMs = startMs + 200 * DAY_MS
     const yearMs = startMs + 365 * DAY_MS
     await store.createClass({ classId: 'KEPT22', createdAtMs: startMs, hostSecretHash: 'hash', body: {} })
@@ -230,7 +230,7 @@ describe('what is deleted by date', () => {
     ]).toEqual(['found', yearMs, linkMs])
   })
 
-  test('[CLOCK-15] a deletion by its host that was cut off ends at the next start, though the clock begins in 2020 each time', async () => {
+  test('a deletion by its host that was cut off ends at the next start, though the clock begins in 2020 each time', async () => {
     await sweepOn(0)
     await store.createClass({ classId: 'MINE22', createdAtMs: startMs, hostSecretHash: 'hash', body: {} })
     await store.append('MINE22', 1, 1, [{ round: 1, cluster: 0, author: null, clientSeq: null, body: 'typed words' }])
@@ -243,7 +243,7 @@ describe('what is deleted by date', () => {
     expect([clock.doubt === null, await where('MINE22'), await store.read('MINE22')]).toEqual([false, 'gone', []])
   })
 
-  test('[CLOCK-16] a host who deletes a class while a sweep takes it over is told that it is gone, and it is', async () => {
+  test('a host who deletes a class while a sweep takes it over is told that it is gone, and it is', async () => {
     await closedOn('MINE22', 0)
     const trimClass: Store['trimClass'] = async (classId, ownerEpoch) => {
       await sweepOn(0)
@@ -255,7 +255,7 @@ describe('what is deleted by date', () => {
 })
 
 test.each([30, 1])(
-  '[CLOCK-17] a class stays open when a server starts once with a date that is ahead by days, and ends by the right one (KEEP_DAYS=%i)',
+  'a class stays open when a server starts once with a date that is ahead by days, and ends by the right one (KEEP_DAYS=%i)',
   async keepDays => {
     const store = memoryStore()
     let days = 0
@@ -290,7 +290,7 @@ test.each([30, 1])(
   },
 )
 
-test('[CLOCK-12] whoever opened a class brings it back with its names and rounds; for all others it is gone', async () => {
+test('whoever opened a class brings it back with its names and rounds; for all others it is gone', async () => {
   const store = memoryStore()
   let aheadMs = 0
   const options = { store: { ...store, close: async () => {} }, wallMs: () => Date.now() + aheadMs }

@@ -5,7 +5,7 @@ import { classOf, done, serve, startRound } from '../harness/classroom.ts'
 import { ask } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
-test('[DEBRIEF-2] a round that nobody ended can be replayed once its class is closed for its age', async () => {
+test('a round that nobody ended can be replayed once its class is closed for its age', async () => {
   const store = { ...memoryStore(), async close() {} }
   let served = await serve({ store })
   onTestFinished(() => served.stop())

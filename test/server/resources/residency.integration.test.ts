@@ -61,7 +61,7 @@ function tenant(network: string, heapBytes: number, isInUse = true): Tenant {
 
 const factsIn = ({ round }: ClassSession) => [...round!.clusters[0]!.facts]
 
-test('[MEMORY-1] a round outlasts a minute without wifi; a deserted one leaves the memory, and comes back paused', async () => {
+test('a round outlasts a minute without wifi; a deserted one leaves the memory, and comes back paused', async () => {
   const { session, host, ana, memory, pass } = await playing()
   const shown = factsIn(session)
   host.leave()
@@ -78,7 +78,7 @@ test('[MEMORY-1] a round outlasts a minute without wifi; a deserted one leaves t
   expect(await host.command({ kind: 'resume' })).toBeNull()
 })
 
-test('[MEMORY-2] a round that is over leaves the memory; its scores stay, and a cockpit has it read again', async () => {
+test('a round that is over leaves the memory; its scores stay, and a cockpit has it read again', async () => {
   const { session, ana, pass, end } = await playing()
   await end()
   const wall = wallOf(session).clusters
@@ -95,7 +95,7 @@ test('[MEMORY-2] a round that is over leaves the memory; its scores stay, and a 
   expect([factsIn(session), cockpit.heard.cockpit?.length]).toEqual([facts, 1])
 })
 
-test('[MEMORY-3] the network that has the most gives way: what nobody misses first, then its largest round', () => {
+test('the network that has the most gives way: what nobody misses first, then its largest round', () => {
   const memory = new MemoryBudget(100)
   const all = [
     tenant('school', 45),
@@ -109,25 +109,22 @@ test('[MEMORY-3] the network that has the most gives way: what nobody misses fir
   expect(all.map(({ heapBytes }) => heapBytes)).toEqual([45, 2, 30, 0, 0])
 })
 
-test.each(['waits', 'is ended'])(
-  '[MEMORY-4] a round without room says so, %s, and is back when there is some',
-  async how => {
-    const { session, host, memory, pass } = await playing()
-    const other = tenant('other', BUDGET_BYTES)
-    session.residency.evict()
-    memory.add(other)
-    pass(1)
-    expect(wallOf(session)).toMatchObject({ readback: 'no-room', paused: true })
-    expect(await host.command({ kind: 'resume' })).toMatch(/no memory/)
-    if (how === 'is ended') await host.command({ kind: 'end' })
-    memory.delete(other)
-    pass(1)
-    await session.residency.reading
-    expect([session.record.phase, session.round?.over]).toEqual(how === 'waits' ? ['round', false] : ['debrief', true])
-  },
-)
+test.each(['waits', 'is ended'])('a round without room says so, %s, and is back when there is some', async how => {
+  const { session, host, memory, pass } = await playing()
+  const other = tenant('other', BUDGET_BYTES)
+  session.residency.evict()
+  memory.add(other)
+  pass(1)
+  expect(wallOf(session)).toMatchObject({ readback: 'no-room', paused: true })
+  expect(await host.command({ kind: 'resume' })).toMatch(/no memory/)
+  if (how === 'is ended') await host.command({ kind: 'end' })
+  memory.delete(other)
+  pass(1)
+  await session.residency.reading
+  expect([session.record.phase, session.round?.over]).toEqual(how === 'waits' ? ['round', false] : ['debrief', true])
+})
 
-test('[MEMORY-5] a start reads no log; a round is read in parts, says so, and outlasts a disk that fails', async () => {
+test('a start reads no log; a round is read in parts, says so, and outlasts a disk that fails', async () => {
   const { session, host, pass, end, restart } = await playing()
   for (let n = 0; n < RECORDS_READ; n++) await host.command({ kind: 'speed', speed: 1 })
   await end()
@@ -145,7 +142,7 @@ test('[MEMORY-5] a start reads no log; a round is read in parts, says so, and ou
   expect(read.mock.calls.filter(([, filter]) => filter?.limit !== RECORDS_READ)).toEqual([])
 })
 
-test('[MEMORY-6] a debrief of another version says that it cannot be worked out', async () => {
+test('a debrief of another version says that it cannot be worked out', async () => {
   const { session, end, restart } = await playing()
   await end()
   const [stored] = await session.store.listRecordings(session.id)
@@ -156,7 +153,7 @@ test('[MEMORY-6] a debrief of another version says that it cannot be worked out'
   expect(wallOf(again).readback).toBe('unreadable')
 })
 
-test('[QUOTA-1] a class is warned, then its round ends and no other begins, after a restart neither', async () => {
+test('a class is warned, then its round ends and no other begins, after a restart neither', async () => {
   const { session, host, ana, restart } = await playing(diskLimits(100_000))
   await host.command({ kind: 'pause' })
   for (let n = 0; n < 40; n++) await host.command(LONG_PLAN)

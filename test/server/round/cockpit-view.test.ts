@@ -9,7 +9,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-test('[COCKPIT-1] a page that asks for everything again and again has it every five seconds; one that left has nothing more', () => {
+test('a page that asks for everything again and again has it every five seconds; one that left has nothing more', () => {
   const view = new CockpitView([], { round: 1, scenario: 'election', level: 'L2' })
   const shown: number[] = []
   const page = {

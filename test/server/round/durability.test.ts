@@ -235,7 +235,7 @@ function takenBack({ shown, acknowledged, durable }: Played, seed: number): stri
 
 describe('the durability gate', () => {
   test.each(SEEDS)(
-    '[ROOM-50] seed %i: a kill takes back no fact that was shown and no input that was acknowledged',
+    'seed %i: a kill takes back no fact that was shown and no input that was acknowledged',
     async seed => {
       const played = await playUntilKilled(seed, 'honest')
       expect(takenBack(played, seed)).toEqual([])
@@ -251,14 +251,14 @@ describe('the durability gate', () => {
     },
   )
 
-  test('[ROOM-51] a disk that says "written" before it is would be found out', async () => {
+  test('a disk that says "written" before it is would be found out', async () => {
     const wrong: string[] = []
     for (const seed of SEEDS) wrong.push(...takenBack(await playUntilKilled(seed, 'says so before it is'), seed))
     expect(wrong.some(one => one.startsWith('fact'))).toBe(true)
     expect(wrong.some(one => one.startsWith('input'))).toBe(true)
   })
 
-  test('[ROOM-52] time never runs past the durable watermark, and what was waited for the disk is not made up for', async () => {
+  test('time never runs past the durable watermark, and what was waited for the disk is not made up for', async () => {
     const { store } = slowStore(most => Math.min(5, most - 1), 'honest')
     let disk = Promise.resolve()
     let works = (): void => {}
@@ -304,7 +304,7 @@ describe('the durability gate', () => {
     round.dispose()
   })
 
-  test('[ROOM-53] a round that is paused right after a click can be broken and ended all the same', async () => {
+  test('a round that is paused right after a click can be broken and ended all the same', async () => {
     const { store, durable } = slowStore(most => Math.min(5, most - 1), 'honest')
     const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []
@@ -334,7 +334,7 @@ describe('the durability gate', () => {
     })
   })
 
-  test('[ROOM-55] a pause that is asked for after a resume wins, however slow the disk is', async () => {
+  test('a pause that is asked for after a resume wins, however slow the disk is', async () => {
     const { store } = slowStore(most => Math.min(50, most - 1), 'honest')
     const round = roundOn(new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} }), [], 7, [])
     const asked = [round.run(null), round.pause(null)]
@@ -348,7 +348,7 @@ describe('the durability gate', () => {
     round.dispose()
   })
 
-  test("[ROOM-54] the mission's plan runs by itself, each fault at its own millisecond and once, and halting calls it off", async () => {
+  test("the mission's plan runs by itself, each fault at its own millisecond and once, and halting calls it off", async () => {
     const { store, durable } = slowStore(most => Math.min(5, most - 1), 'honest')
     const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []

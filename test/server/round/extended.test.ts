@@ -47,7 +47,7 @@ function restored(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
   return { cluster, due }
 }
 
-test('[EXTEND-1] one more minute moves the end of every cluster, stands in its recording, and replays to the same digest', async () => {
+test('one more minute moves the end of every cluster, stands in its recording, and replays to the same digest', async () => {
   const { session, host, round } = await pausedRound(1)
   await stepTo(host, round, 50_000)
   expect(await host.command({ kind: 'extend' })).toBeNull()
@@ -67,7 +67,7 @@ test('[EXTEND-1] one more minute moves the end of every cluster, stands in its r
   await session.dispose()
 })
 
-test('[EXTEND-2] after a kill the round goes on in its extra minute, and ends at the new end', () => {
+test('after a kill the round goes on in its extra minute, and ends at the new end', () => {
   const extended: Entry = { t: 'input', input: EXTENDED }
   const within = restored(extended, { t: 'watermark', toMs: 90_000 })
   expect([within.cluster.nowMs, within.cluster.durationMs, within.due]).toEqual([90_000, 120_000, []])
@@ -75,7 +75,7 @@ test('[EXTEND-2] after a kill the round goes on in its extra minute, and ends at
   expect(restored({ t: 'watermark', toMs: 60_000 }).due).toEqual([{ kind: 'end', atMs: 60_000 }])
 })
 
-test('[EXTEND-3] a minute that is given at the last millisecond counts if the disk takes it, and only then', () => {
+test('a minute that is given at the last millisecond counts if the disk takes it, and only then', () => {
   for (const isDurable of [true, false]) {
     const { cluster, due } = restored({ t: 'watermark', toMs: 59_999 })
     const place = cluster.prepare({ ...EXTENDED, atMs: 60_000 })
@@ -89,7 +89,7 @@ test('[EXTEND-3] a minute that is given at the last millisecond counts if the di
   }
 })
 
-test('[EXTEND-4] facts, forks and par are those of a round that was as long from its start', () => {
+test('facts, forks and par are those of a round that was as long from its start', () => {
   const end: Input = { kind: 'end', atMs: 120_000 }
   const outcome = (recording: Recording) => {
     const played = replay(recording)
@@ -104,12 +104,12 @@ test('[EXTEND-4] facts, forks and par are those of a round that was as long from
   expect(extended.par).not.toEqual(outcome(recordInputs(mission, 1, settings, [{ ...end, atMs: 60_000 }])).par)
 })
 
-test('[EXTEND-5] a recording whose extension makes the round no longer is damaged there', () => {
+test('a recording whose extension makes the round no longer is damaged there', () => {
   const read = readRecording(encodeRecording(recordInputs(mission, 1, settings, [{ ...EXTENDED, toMs: 1_000 }])))
   expect(read.ok && read.damage).toContain('it must extend the round beyond 60000 ms')
 })
 
-test('[EXTEND-6] no round grows beyond the longest, beyond its replay, or when a cluster has reached its end', async () => {
+test('no round grows beyond the longest, beyond its replay, or when a cluster has reached its end', async () => {
   const longest = await pausedRound(59)
   expect(await longest.host.command({ kind: 'extend' })).toBeNull()
   expect(await longest.host.command({ kind: 'extend' })).toBe('At L2 a round of this mission cannot last longer.')

@@ -60,7 +60,7 @@ afterAll(async () => {
 })
 
 describe('when the disk fails', () => {
-  test('[ROOM-60] the round stands still and says so; what was not stored was not done; then it goes on', async () => {
+  test('the round stands still and says so; what was not stored was not done; then it goes on', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
@@ -92,7 +92,7 @@ describe('when the disk fails', () => {
     expect(values).toEqual([22_000, 55_000])
   })
 
-  test('[ROOM-67] a disk that is full still reads, and is not said to work again', async () => {
+  test('a disk that is full still reads, and is not said to work again', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     trouble = { append: 'storage-full' }
@@ -105,7 +105,7 @@ describe('when the disk fails', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-61] too much to write: a sentence, and the round goes on', async () => {
+  test('too much to write: a sentence, and the round goes on', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     trouble = { append: 'overloaded' }
@@ -119,7 +119,7 @@ describe('when the disk fails', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-62] a newcomer who cannot be stored is told to try again, and is not half there', async () => {
+  test('a newcomer who cannot be stored is told to try again, and is not half there', async () => {
     const { opened, host } = await classOf(served.url, 0)
     trouble = { updateBody: 'storage-failed' }
     await expect(joinAt(served.url, opened.code, { role: 'student', name: 'Ada' })).rejects.toMatchObject({ code: 503 })
@@ -138,7 +138,7 @@ describe('when the disk fails', () => {
     expect(host.all('notice')).toEqual([])
   })
 
-  test('[ROOM-63] a class that another server has taken over is not served here any more; the others are', async () => {
+  test('a class that another server has taken over is not served here any more; the others are', async () => {
     const one = await classOf(served.url, 1)
     const other = await classOf(served.url, 1)
     await startRound(one.host, 3)
@@ -155,7 +155,7 @@ describe('when the disk fails', () => {
 })
 
 describe('when we made a mistake', () => {
-  test('[ROOM-64] the one round stands still and can be ended; the other classes never notice', async () => {
+  test('the one round stands still and can be ended; the other classes never notice', async () => {
     const one = await classOf(served.url, 1)
     const other = await classOf(served.url, 1)
     await startRound(other.host, 3)

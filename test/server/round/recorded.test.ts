@@ -21,7 +21,7 @@ const factsOf = (host: TestPage, cluster: number): Fact[] =>
       .flatMap(one => one.facts),
   )
 
-test('[ROOM-12] whatever the instructor does to a round, its recordings read without damage and replay to the facts that were shown', async () => {
+test('whatever the instructor does to a round, its recordings read without damage and replay to the facts that were shown', async () => {
   const { opened, host, students } = await classOf(served.url, 4)
   await startRound(host, 3, true)
   const passed = async (ms: number): Promise<void> => {

@@ -40,19 +40,19 @@ function owedBy(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
   return { cluster, due }
 }
 
-test('[ROOM-72] after a kill a step of a plan comes at its time, although the log let the world run further', () => {
+test('after a kill a step of a plan comes at its time, although the log let the world run further', () => {
   const { cluster, due } = owedBy(begun(cut({ atMs: 7_000 })), WATERMARK)
   expect(cluster.nowMs).toBe(BEGUN_MS + 7_000)
   expect(due).toEqual([expect.objectContaining({ kind: 'fault', id: 'p1.cut', atMs: BEGUN_MS + 7_000 })])
 })
 
-test('[ROOM-73] after a kill a condition holds when it would have held', () => {
+test('after a kill a condition holds when it would have held', () => {
   const { cluster, due } = owedBy(begun(cut({ when: { kind: 'no-leader', forMs: 8_000 } })), WATERMARK)
   expect(cluster.nowMs).toBe(BEGUN_MS + 8_000)
   expect(due.map(({ atMs }) => atMs)).toEqual([BEGUN_MS + 8_000])
 })
 
-test('[ROOM-74] what is in the log is owed to nobody, and a halt calls off what had come due before it', () => {
+test('what is in the log is owed to nobody, and a halt calls off what had come due before it', () => {
   const fault: Entry = {
     t: 'input',
     input: { kind: 'fault', atMs: 7_500, id: 'p1.cut', type: 'partition', params: { side: ['A'] }, durationMs: null },

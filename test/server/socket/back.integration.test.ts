@@ -92,7 +92,7 @@ describe('a class comes back', () => {
     return { host, laptops, code, secret }
   }
 
-  test('[BACK-1] forty laptops that slept wake up at once: each is in its own seat within five seconds, which a bot held meanwhile', async () => {
+  test('forty laptops that slept wake up at once: each is in its own seat within five seconds, which a bot held meanwhile', async () => {
     const { host, laptops: forty } = await playing(STUDENTS)
     const seats = seatsOf(host.lobby)
     const places = placesOf(await forty.seated())
@@ -114,7 +114,7 @@ describe('a class comes back', () => {
     )
   })
 
-  test('[BACK-2] another network, a reload and a closed tab: the old socket hangs half open, nobody loses a seat, and no bot is needed for a short way', async () => {
+  test('another network, a reload and a closed tab: the old socket hangs half open, nobody loses a seat, and no bot is needed for a short way', async () => {
     const { host, laptops: five, code, secret } = await playing(CLUSTER_SIZE)
     const places = placesOf(await five.seated())
     five.leave(0, 'change', 0)
@@ -161,7 +161,7 @@ describe('a class comes back after its server was killed', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  test('[BACK-3] forty students are in their seats within five seconds and the instructor within three, those too who slept through it and wake at once', async () => {
+  test('forty students are in their seats within five seconds and the instructor within three, those too who slept through it and wake at once', async () => {
     const first = await programs.serve()
     const { url } = first
     const PORT = new URL(url).port

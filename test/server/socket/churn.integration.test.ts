@@ -19,7 +19,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('[CHURN-1] students leave and return all the time: nobody else notices, each gets their own seat, and no click is lost or done twice', async () => {
+test('students leave and return all the time: nobody else notices, each gets their own seat, and no click is lost or done twice', async () => {
   const { left, acknowledged, backMs, stoodMs, ...wrong } = await churn(programs, PLAN)
   expect(wrong).toEqual({ disturbed: [], moved: [], lost: [], twice: [], broken: [] })
   expect(backMs).toHaveLength(left)

@@ -22,7 +22,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test(`[CHURN-2] ${MINUTES} minutes in which 20% of the students leave and return each minute: no class is disturbed`, async () => {
+test(`${MINUTES} minutes in which 20% of the students leave and return each minute: no class is disturbed`, async () => {
   const { left, acknowledged, backMs, stoodMs, ...wrong } = await churn(programs, {
     forMs: MINUTES * 60_000,
     everyMs: EVERY_MS,

@@ -122,7 +122,7 @@ const wordOf = (fact: Fact): string =>
   'body' in fact && 'word' in fact.body && typeof fact.body.word === 'string' ? fact.body.word : ''
 
 describe('the knowledge boundary, on the wire', () => {
-  test('[ROOM-30] three students are sent nothing that their nodes could not know, in a round with a cut, loss, a crash and a pause', async () => {
+  test('three students are sent nothing that their nodes could not know, in a round with a cut, loss, a crash and a pause', async () => {
     const { host, students } = await classOf(served.url, 3)
     await startRound(host, 5, false, { scenario: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
@@ -199,7 +199,7 @@ describe('the knowledge boundary, on the wire', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-32] nor in a round with bent clocks, holds, rate limits, faults that come and go, and a plan', async () => {
+  test('nor in a round with bent clocks, holds, rate limits, faults that come and go, and a plan', async () => {
     const { host, students } = await classOf(served.url, 3)
     await startRound(host, 5, false, { scenario: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
@@ -276,7 +276,7 @@ describe('the knowledge boundary, on the wire', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('[ROOM-31] a recording is not given away while its round is played', async () => {
+  test('a recording is not given away while its round is played', async () => {
     const { host } = await classOf(served.url, 1)
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos: false }))

@@ -17,7 +17,7 @@ function placesIn(value: unknown, most: number): number {
   return places
 }
 
-describe('[FRAME-1] a message is read only if it is plain', () => {
+describe('a message is read only if it is plain', () => {
   test('whatever a page can say in JSON is', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), value => {

@@ -21,7 +21,7 @@ import { readCode } from '#shared/classroom/class-code.ts'
 import { memoryStore } from '../store/memory.ts'
 
 describe('the pace of a round', () => {
-  test('[PACE-1] whatever is done to it, simulated time never goes back and never jumps', () => {
+  test('whatever is done to it, simulated time never goes back and never jumps', () => {
     fc.assert(
       fc.property(
         fc.array(
@@ -69,7 +69,7 @@ const patchOf = (before: Self, after: Self): Operation[] =>
   patchTo(before, after, left => ({ ...after, disk: copyDisk(after.disk as Disk, left.disk as Disk) })).patch
 
 describe("the patch of a node's self", () => {
-  test('[PATCH-1] turns what the page holds into what the node is', () => {
+  test('turns what the page holds into what the node is', () => {
     const lists = fc
       .uniqueArray(fc.integer({ min: 1, max: 40 }), { maxLength: 24 })
       .map(list => [...list].sort((a, b) => a - b))
@@ -84,7 +84,7 @@ describe("the patch of a node's self", () => {
     )
   })
 
-  test('[PATCH-2] stays small when a full inbox moves up by one', () => {
+  test('stays small when a full inbox moves up by one', () => {
     const numbers = Array.from({ length: 24 }, (_, n) => n + 1)
     const patch = patchOf(self(numbers, [], 1), self([...numbers.slice(1), 25], [], 2))
     expect(patch.length).toBeLessThan(6)
@@ -93,14 +93,14 @@ describe("the patch of a node's self", () => {
 })
 
 describe('codes and tokens', () => {
-  test('[CODE-1] a code is read as people type it, and nothing else is one', () => {
+  test('a code is read as people type it, and nothing else is one', () => {
     for (let n = 0; n < 200; n++) expect(readCode(newCode())).not.toBeNull()
     expect(readCode(' k7q-x2m ')).toBe('K7QX2M')
     for (const bad of ['', 'K7QX2', 'K7QX2MM', 'K7QX20', 'K7QX2I', '../../', 'K7QX2\u0000', 'x'.repeat(10_000)])
       expect(readCode(bad)).toBeNull()
   })
 
-  test('[CODE-2] a token fits its own hash alone, and says whose it is', () => {
+  test('a token fits its own hash alone, and says whose it is', () => {
     const { id, token } = newSeatToken()
     expect(idOf(token)).toBe(id)
     expect(fits(token, hashOf(token))).toBe(true)
@@ -111,7 +111,7 @@ describe('codes and tokens', () => {
 })
 
 describe('limits by address', () => {
-  test('[LIMIT-1] so many in a window, by network; then anew', () => {
+  test('so many in a window, by network; then anew', () => {
     const tally = new WindowCounter(3, 1_000)
     for (let n = 0; n < 3; n++) {
       expect(tally.isOver('a', n)).toBe(false)
@@ -124,14 +124,14 @@ describe('limits by address', () => {
     expect(networkOf('2001:db8:1:2:aaaa::1')).toBe(networkOf('2001:db8:1:2:bbbb::9'))
   })
 
-  test('[LIMIT-2] a bucket lets a burst through, then a steady stream', () => {
+  test('a bucket lets a burst through, then a steady stream', () => {
     const bucket = new TokenBucket(5, 10, 0)
     expect(Array.from({ length: 7 }, () => bucket.take(0))).toEqual([true, true, true, true, true, false, false])
     expect([bucket.take(50), bucket.take(100), bucket.take(150)]).toEqual([false, true, false])
     expect(bucket.take(1_000_000)).toBe(true)
   })
 
-  test('[LIMIT-3] what the libraries say is one line each, and few a minute', () => {
+  test('what the libraries say is one line each, and few a minute', () => {
     const lines: string[] = []
     let now = 0
     const logger = quietLogger(
@@ -168,7 +168,7 @@ describe('the log of a class', () => {
     return { log, memory, said }
   }
 
-  test('[LOG-1] what is asked for at once is one write, in order', async () => {
+  test('what is asked for at once is one write, in order', async () => {
     const { log, memory } = await open()
     await Promise.all(Array.from({ length: 20 }, (_, n) => log.append([record(n + 1)])))
     expect((await memory.read('CLASS2')).map(one => one.clientSeq)).toEqual(Array.from({ length: 20 }, (_, n) => n + 1))
@@ -178,7 +178,7 @@ describe('the log of a class', () => {
     expect(log.sent('host', 21)).toBeUndefined()
   })
 
-  test('[LOG-2] what was refused may be sent again under its number, and leaves no gap', async () => {
+  test('what was refused may be sent again under its number, and leaves no gap', async () => {
     let full = true
     const memory = memoryStore()
     await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, hostSecretHash: '', body: {} })
@@ -195,7 +195,7 @@ describe('the log of a class', () => {
     expect(await memory.lastSeq('CLASS2')).toBe(1)
   })
 
-  test('[LOG-3] after a failure it asks the disk, and believes it, whichever way', async () => {
+  test('after a failure it asks the disk, and believes it, whichever way', async () => {
     for (const stored of [true, false]) {
       const memory = memoryStore()
       await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, hostSecretHash: '', body: {} })
@@ -219,7 +219,7 @@ describe('the log of a class', () => {
     }
   })
 
-  test('[LOG-4] an older owner stops for good', async () => {
+  test('an older owner stops for good', async () => {
     const { log, memory, said } = await open()
     await memory.claim('CLASS2')
     await expect(log.append([record(1)])).rejects.toBeInstanceOf(NotStored)
@@ -230,7 +230,7 @@ describe('the log of a class', () => {
 })
 
 describe('addresses', () => {
-  test('[ADDRESS-1] those that a classroom reaches come first', () => {
+  test('those that a classroom reaches come first', () => {
     const at = (address: string, family: 'IPv4' | 'IPv6' = 'IPv4', internal = false): NetworkInterfaceInfo[] => [
       family === 'IPv4'
         ? { address, family, internal, netmask: '', mac: '', cidr: null }
@@ -254,7 +254,7 @@ describe('addresses', () => {
 })
 
 describe('what may reach a socket of a room', () => {
-  test('[LINE-1] frames as our pages send them, and no others', () => {
+  test('frames as our pages send them, and no others', () => {
     const frame = (...bytes: number[]) => new Uint8Array(bytes)
     const act = [0xa3, 0x61, 0x63, 0x74]
     for (const good of [frame(10), frame(12), frame(13, ...act), frame(13, ...act, 0x81, 0xa1, 0x6e, 1)])

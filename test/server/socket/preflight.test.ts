@@ -34,7 +34,7 @@ function open(headers: { [name: string]: string } = {}): Tried {
 }
 
 describe('a line that tries the network out', () => {
-  test('[PRE-1] gives each number back, in more than one packet', async () => {
+  test('gives each number back, in more than one packet', async () => {
     const tried = open()
     await until('the line', () => tried.opened)
     for (const n of [1, 2, 70_000]) tried.line.send(questionOf(n))
@@ -55,7 +55,7 @@ describe('a line that tries the network out', () => {
       },
     ],
     ['a sign of life that nobody asked for', line => line.ping()],
-  ])('[PRE-2] ends at %s', async (_what, harm) => {
+  ])('ends at %s', async (_what, harm) => {
     const tried = open()
     await until('the line', () => tried.opened)
     harm(tried.line)
@@ -63,13 +63,13 @@ describe('a line that tries the network out', () => {
     expect(tried.answers.length).toBeLessThan(25)
   })
 
-  test('[PRE-3] is none for pages of other sites', async () => {
+  test('is none for pages of other sites', async () => {
     const tried = open({ origin: 'http://evil.example' })
     await until('the end', () => tried.ended)
     expect(tried.opened).toBe(false)
   })
 
-  test('[PRE-4] two hundred from one network; the next is told that too many are open, and has its turn when one goes', async () => {
+  test('two hundred from one network; the next is told that too many are open, and has its turn when one goes', async () => {
     const all = Array.from({ length: 200 }, () => open())
     await until('all lines', () => all.every(({ opened }) => opened))
     const late = open()

@@ -8,11 +8,11 @@ import { workPromises } from './work-contract.ts'
 
 /**
  * What every store promises. `make` gives an empty store.
- * `broken` names the promises that this store is known to break: their tests must then fail, which shows that they can.
+ * `broken` lists the beginnings of the titles of tests that this store must fail, which shows that they can fail.
  */
 export function storeContract(name: string, make: () => Promise<Store>, broken: readonly string[] = []): void {
   function promise(title: string, check: () => Promise<void>): void {
-    const declare = broken.some(id => title.startsWith(`[${id}]`)) ? test.fails : test
+    const declare = broken.some(start => title.startsWith(start)) ? test.fails : test
     declare(title, check)
   }
 
@@ -23,7 +23,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
     })
     afterEach(() => store.close())
 
-    promise('[STORE-1] a class is kept as it was created, and its id is taken', async () => {
+    promise('a class is kept as it was created, and its id is taken', async () => {
       expect(await store.createClass(aClass('K7QX2M'))).toEqual({ ownerEpoch: 1 })
       expect(await store.readClass('K7QX2M')).toEqual({ ...aClass('K7QX2M'), open: true, closedAtMs: null })
       expect(await store.readClass('NOBODY')).toBeNull()
@@ -31,7 +31,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect((await store.readClass('K7QX2M'))?.createdAtMs).toBe(1_000)
     })
 
-    promise('[STORE-2] open classes are listed by age until they are closed', async () => {
+    promise('open classes are listed by age until they are closed', async () => {
       await store.createClass(aClass('YOUNG2', 3_000))
       await store.createClass(aClass('OLDER2', 2_000))
       await store.createClass(aClass('CLOSED', 1_000))
@@ -41,7 +41,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.readClass('CLOSED')).toMatchObject({ open: false, closedAtMs: 9_000 })
     })
 
-    promise('[STORE-3] a closed class takes no records, but its names can be removed and its log read', async () => {
+    promise('a closed class takes no records, but its names can be removed and its log read', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
       await store.closeClass('C', 1, 5)
@@ -55,7 +55,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.read('C')).toHaveLength(1)
     })
 
-    promise('[STORE-4] every write with an older epoch is refused after a claim', async () => {
+    promise('every write with an older epoch is refused after a claim', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
       expect(await store.claim('C')).toEqual({ ownerEpoch: 2 })
@@ -73,7 +73,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect((await store.read('C')).map(({ body }) => body)).toEqual([{ clientSeq: 1 }, { clientSeq: 2 }])
     })
 
-    promise('[STORE-5] records are numbered without gap or overlap', async () => {
+    promise('records are numbered without gap or overlap', async () => {
       await store.createClass(aClass('C'))
       expect(await store.lastSeq('C')).toBe(0)
       await expect(store.append('C', 1, 2, [anInput(1)])).rejects.toMatchObject({
@@ -94,7 +94,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.lastSeq('C')).toBe(2)
     })
 
-    promise('[STORE-6] an input is stored once: a retry is refused, and nothing of its append is stored', async () => {
+    promise('an input is stored once: a retry is refused, and nothing of its append is stored', async () => {
       await store.createClass(aClass('C'))
       await store.createClass(aClass('D'))
       await store.append('C', 1, 1, [anInput(1), anInput(1, 'host'), aWatermark(250), aWatermark(250)])
@@ -105,27 +105,24 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       await store.append('D', 1, 1, [anInput(1)])
     })
 
-    promise(
-      '[STORE-7] appends sent without waiting keep their order, and one refused leaves the others alone',
-      async () => {
-        await store.createClass(aClass('C'))
-        await store.createClass(aClass('D'))
-        const answers = await Promise.allSettled([
-          store.append('C', 1, 1, [anInput(1)]),
-          store.append('D', 1, 1, [anInput(1)]),
-          store.append('C', 1, 2, [anInput(1)]),
-          store.append('D', 1, 2, [anInput(2)]),
-          store.append('C', 7, 2, [anInput(2)]),
-          store.append('C', 1, 2, [anInput(2)]),
-          store.append('C', 1, 4, [anInput(3)]),
-        ])
-        expect(
-          answers.map(answer => (answer.status === 'fulfilled' ? answer.value.lastSeq : answer.reason.code)),
-        ).toEqual([1, 1, 'duplicate-input', 2, 'stale-owner', 2, 'sequence-gap'])
-      },
-    )
+    promise('appends sent without waiting keep their order, and one refused leaves the others alone', async () => {
+      await store.createClass(aClass('C'))
+      await store.createClass(aClass('D'))
+      const answers = await Promise.allSettled([
+        store.append('C', 1, 1, [anInput(1)]),
+        store.append('D', 1, 1, [anInput(1)]),
+        store.append('C', 1, 2, [anInput(1)]),
+        store.append('D', 1, 2, [anInput(2)]),
+        store.append('C', 7, 2, [anInput(2)]),
+        store.append('C', 1, 2, [anInput(2)]),
+        store.append('C', 1, 4, [anInput(3)]),
+      ])
+      expect(
+        answers.map(answer => (answer.status === 'fulfilled' ? answer.value.lastSeq : answer.reason.code)),
+      ).toEqual([1, 1, 'duplicate-input', 2, 'stale-owner', 2, 'sequence-gap'])
+    })
 
-    promise('[STORE-8] reading narrows by round, cluster and number', async () => {
+    promise('reading narrows by round, cluster and number', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [
         aWatermark(1, 1, 0),
@@ -145,7 +142,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.read('NOBODY')).toEqual([])
     })
 
-    promise("[STORE-9] a recording is its header, its cluster's records, and those of no cluster", async () => {
+    promise("a recording is its header, its cluster's records, and those of no cluster", async () => {
       await store.createClass(aClass('C'))
       const recording = { recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: { seed: 7 } }
       await store.createRecording(recording, 1)
@@ -168,7 +165,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.readRecording('NONE')).toBeNull()
     })
 
-    promise('[STORE-10] facts are kept byte for byte, and can be replaced', async () => {
+    promise('facts are kept byte for byte, and can be replaced', async () => {
       await store.createClass(aClass('C'))
       await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: {} }, 1)
       await store.saveFacts('R', Uint8Array.of(1, 2, 3))
@@ -177,7 +174,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       await expectRefusal(store.saveFacts('NONE', Uint8Array.of(1)), 'unknown-recording')
     })
 
-    promise('[STORE-11] a deleted class leaves nothing, and its id is free', async () => {
+    promise('a deleted class leaves nothing, and its id is free', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
       await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: {} }, 1)
@@ -189,7 +186,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       await store.append('C', 1, 1, [anInput(1)])
     })
 
-    promise('[STORE-12] an unknown class is refused by name', async () => {
+    promise('an unknown class is refused by name', async () => {
       for (const call of [
         store.claim('X'),
         store.updateBody('X', 1, {}),
@@ -201,7 +198,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
         await expectRefusal(call, 'unknown-class')
     })
 
-    promise('[STORE-13] the store shares nothing with its callers', async () => {
+    promise('the store shares nothing with its callers', async () => {
       const body = { names: ['Ada'], gone: undefined }
       await store.createClass({ ...aClass('C'), body })
       body.names.push('Bob')
@@ -209,13 +206,13 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(read).toStrictEqual({ names: ['Ada'] })
     })
 
-    promise('[STORE-14] a closed store refuses', async () => {
+    promise('a closed store refuses', async () => {
       await store.close()
       await expectRefusal(store.lastSeq('C'), 'store-closed')
       await store.close()
     })
 
-    promise('[STORE-16] a share is kept as it was made and listed by its end, and its id is taken', async () => {
+    promise('a share is kept as it was made and listed by its end, and its id is taken', async () => {
       await store.createClass(aClass('C'))
       for (const [cluster, recordingId] of ['R', 'Q'].entries())
         await store.createRecording({ recordingId, classId: 'C', round: 1, cluster, header: {} }, 1)
@@ -232,30 +229,27 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.readShare('S')).toEqual(share)
     })
 
-    promise(
-      '[STORE-17] a share is removed by name from its own recording alone, or when its time was over',
-      async () => {
-        await store.createClass(aClass('C'))
-        for (const [cluster, recordingId] of ['R', 'Q'].entries())
-          await store.createRecording({ recordingId, classId: 'C', round: 1, cluster, header: {} }, 1)
-        for (const [id, untilMs] of [
-          ['a', 1_000],
-          ['b', 2_000],
-          ['c', 3_000],
-        ] as const)
-          await store.createShare(aShare(id, untilMs))
-        await store.removeShare('Q', 'c')
-        await store.removeShare('R', 'none')
-        expect((await store.listShares('R')).map(({ shareId }) => shareId)).toEqual(['a', 'b', 'c'])
-        await store.removeSharesBefore(2_000)
-        expect((await store.listShares('R')).map(({ shareId }) => shareId)).toEqual(['b', 'c'])
-        await store.removeShare('R', 'c')
-        expect(await store.readShare('c')).toBeNull()
-      },
-    )
+    promise('a share is removed by name from its own recording alone, or when its time was over', async () => {
+      await store.createClass(aClass('C'))
+      for (const [cluster, recordingId] of ['R', 'Q'].entries())
+        await store.createRecording({ recordingId, classId: 'C', round: 1, cluster, header: {} }, 1)
+      for (const [id, untilMs] of [
+        ['a', 1_000],
+        ['b', 2_000],
+        ['c', 3_000],
+      ] as const)
+        await store.createShare(aShare(id, untilMs))
+      await store.removeShare('Q', 'c')
+      await store.removeShare('R', 'none')
+      expect((await store.listShares('R')).map(({ shareId }) => shareId)).toEqual(['a', 'b', 'c'])
+      await store.removeSharesBefore(2_000)
+      expect((await store.listShares('R')).map(({ shareId }) => shareId)).toEqual(['b', 'c'])
+      await store.removeShare('R', 'c')
+      expect(await store.readShare('c')).toBeNull()
+    })
 
     promise(
-      "[STORE-18] a closed class's recordings are shared too, and a deleted one takes its shares along and no other's",
+      "a closed class's recordings are shared too, and a deleted one takes its shares along and no other's",
       async () => {
         for (const [classId, recordingId, shareId] of [
           ['C', 'R', 'S'],
@@ -272,7 +266,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       },
     )
 
-    promise('[STORE-19] an id with any characters whatever is merely unknown', async () => {
+    promise('an id with any characters whatever is merely unknown', async () => {
       await store.createClass(aClass('C'))
       for (const id of [
         '',
@@ -298,7 +292,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
     })
 
     promise(
-      '[STORE-25] while the lease of a server runs, no other one claims its classes; when it is over or given up, the next one does, and the first is told',
+      'while the lease of a server runs, no other one claims its classes; when it is over or given up, the next one does, and the first is told',
       async () => {
         const first = { serverId: 'first', address: 'http://10.0.0.1:2567' }
         const leaseMs = 300
@@ -325,29 +319,26 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       },
     )
 
-    promise(
-      '[STORE-26] a class is found at the server whose lease on it runs, and is free when none does',
-      async () => {
-        await store.renewLease({ serverId: 'first', address: 'http://10.0.0.1:2567' }, 60_000)
-        await store.createClass(aClass('YOUNG2', 3_000), 'first')
-        await store.createClass(aClass('OLDER2', 2_000), 'first')
-        await store.createClass(aClass('NOBODY', 1_000))
-        expect([await store.homeOf('YOUNG2'), await store.homeOf('NOBODY'), await store.homeOf('NONE22')]).toEqual([
-          { address: 'http://10.0.0.1:2567' },
-          { address: null },
-          null,
-        ])
-        expect(await store.freeClasses()).toEqual(['NOBODY'])
-        await store.endLease('first')
-        expect(await store.homeOf('YOUNG2')).toEqual({ address: null })
-        expect(await store.freeClasses()).toEqual(['NOBODY', 'OLDER2', 'YOUNG2'])
-        await store.closeClass('OLDER2', 1, 5)
-        expect([await store.homeOf('OLDER2'), await store.freeClasses()]).toEqual([null, ['NOBODY', 'YOUNG2']])
-      },
-    )
+    promise('a class is found at the server whose lease on it runs, and is free when none does', async () => {
+      await store.renewLease({ serverId: 'first', address: 'http://10.0.0.1:2567' }, 60_000)
+      await store.createClass(aClass('YOUNG2', 3_000), 'first')
+      await store.createClass(aClass('OLDER2', 2_000), 'first')
+      await store.createClass(aClass('NOBODY', 1_000))
+      expect([await store.homeOf('YOUNG2'), await store.homeOf('NOBODY'), await store.homeOf('NONE22')]).toEqual([
+        { address: 'http://10.0.0.1:2567' },
+        { address: null },
+        null,
+      ])
+      expect(await store.freeClasses()).toEqual(['NOBODY'])
+      await store.endLease('first')
+      expect(await store.homeOf('YOUNG2')).toEqual({ address: null })
+      expect(await store.freeClasses()).toEqual(['NOBODY', 'OLDER2', 'YOUNG2'])
+      await store.closeClass('OLDER2', 1, 5)
+      expect([await store.homeOf('OLDER2'), await store.freeClasses()]).toEqual([null, ['NOBODY', 'YOUNG2']])
+    })
 
     promise(
-      '[STORE-20] a class and some of its records are written anew together, closed or not, and by its owner alone',
+      'a class and some of its records are written anew together, closed or not, and by its owner alone',
       async () => {
         await store.createClass(aClass('C'))
         await store.append('C', 1, 1, [anInput(1), anInput(2), aWatermark(250)])
@@ -375,7 +366,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
     keepingPromises(promise, () => store)
     workPromises(promise, () => store)
 
-    promise('[STORE-24] a class is deleted in parts, however much it holds, and no other loses anything', async () => {
+    promise('a class is deleted in parts, however much it holds, and no other loses anything', async () => {
       for (const classId of ['C', 'D']) {
         await store.createClass(aClass(classId))
         await store.append(
@@ -408,7 +399,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       ]).toEqual([9_000, 9, 'D8'])
     })
 
-    promise('[STORE-15] any sequence of calls answers as the model does', async () => {
+    promise('any sequence of calls answers as the model does', async () => {
       let run = 0
       await fc.assert(
         fc.asyncProperty(fc.array(operation, { minLength: 1, maxLength: 60, size: 'max' }), async operations => {

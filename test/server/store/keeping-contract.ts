@@ -5,7 +5,7 @@ import { aClass, aShare, expectRefusal } from './samples.ts'
 /** What every store promises of how long a class is kept, of the bin, and of dates. `made`: the store of the test. */
 export function keepingPromises(promise: (title: string, check: () => Promise<void>) => void, made: () => Store): void {
   promise(
-    '[STORE-21] of the classes that were not used for long the oldest is put into the bin first, one at a time, and an open one later than a closed one',
+    'of the classes that were not used for long the oldest is put into the bin first, one at a time, and an open one later than a closed one',
     async () => {
       const store = made()
       const times = { nowMs: 10_000, closedBeforeMs: 5_000, openBeforeMs: 2_000 }
@@ -38,7 +38,7 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
   )
 
   promise(
-    '[STORE-27] a class in the bin is found by nobody, with its recordings and links, and comes out of it as it was',
+    'a class in the bin is found by nobody, with its recordings and links, and comes out of it as it was',
     async () => {
       const store = made()
       for (const id of ['C', 'D']) {
@@ -74,7 +74,7 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
   )
 
   promise(
-    '[STORE-28] what was in the bin for long is taken to be deleted, without names and keys, and again as long as it is there',
+    'what was in the bin for long is taken to be deleted, without names and keys, and again as long as it is there',
     async () => {
       const store = made()
       const times = { nowMs: 20_000, binnedBeforeMs: 10_000 }
@@ -101,7 +101,7 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
     },
   )
 
-  promise('[STORE-29] the dates that were seen are kept as they were noted last', async () => {
+  promise('the dates that were seen are kept as they were noted last', async () => {
     const store = made()
     expect(await store.readDates()).toBeNull()
     const dates = { ranMs: 1_799_999_999_999, sureMs: 2, dayMs: 3, doubtedDays: 1 }
@@ -110,7 +110,7 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
     expect(await store.readDates()).toEqual(dates)
   })
 
-  promise('[STORE-30] a use and a bin in times to come are mended, and what somebody chose stays', async () => {
+  promise('a use and a bin in times to come are mended, and what somebody chose stays', async () => {
     const store = made()
     for (const [id, usedAtMs, keepUntilMs] of [
       ['BINNED', 1_000, null],
@@ -138,7 +138,7 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
   })
 
   promise(
-    '[STORE-22] a class that somebody keeps stays until that day, and as long as any other once it is kept no more',
+    'a class that somebody keeps stays until that day, and as long as any other once it is kept no more',
     async () => {
       const store = made()
       const at = (nowMs: number) => ({ nowMs, closedBeforeMs: nowMs - 1_000, openBeforeMs: nowMs - 2_000 })
@@ -159,7 +159,7 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
     },
   )
 
-  promise('[STORE-23] a class whose use was never noted counts as used when it is first looked at', async () => {
+  promise('a class whose use was never noted counts as used when it is first looked at', async () => {
     const store = made()
     await store.createClass(aClass('C'))
     await store.closeClass('C', 1, 5)

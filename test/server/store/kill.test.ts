@@ -49,7 +49,7 @@ async function expectWhole(store: Store, atLeast: number): Promise<void> {
 }
 
 describe('a process killed in the middle of appends', () => {
-  test(`[STORE-20] loses no acknowledged record in ${KILLS} kills, and does not block the next start`, async () => {
+  test(`loses no acknowledged record in ${KILLS} kills, and does not block the next start`, async () => {
     let before = 0
     for (let kill = 0; kill < KILLS; kill += 1) {
       const acknowledged = await appendUntilKilled(1 + ((kill * 13) % 60))
@@ -61,7 +61,7 @@ describe('a process killed in the middle of appends', () => {
     await store.close()
   })
 
-  test('[STORE-21] a torn end of the log costs the torn record and nothing before it', async () => {
+  test('a torn end of the log costs the torn record and nothing before it', async () => {
     const acknowledged = await appendUntilKilled(50)
     const log = join(folder, 'netsplit.sqlite-wal')
     truncateSync(log, statSync(log).size - 100)
@@ -79,7 +79,7 @@ describe('a process killed in the middle of appends', () => {
     await again.close()
   })
 
-  test('[STORE-22] another live process in the folder is refused, with its number', async () => {
+  test('another live process in the folder is refused, with its number', async () => {
     const child = spawn(process.execPath, [APPENDER, folder], { stdio: ['ignore', 'pipe', 'inherit'] })
     const closed = once(child, 'close')
     try {

@@ -31,7 +31,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
   })
   afterAll(() => server.remove())
 
-  test(`[STORE-60] ${KILLS} kills of the database in the middle of appends: what was acknowledged is there, what was refused is not, and the class goes on by itself`, async () => {
+  test(`${KILLS} kills of the database in the middle of appends: what was acknowledged is there, what was refused is not, and the class goes on by itself`, async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     const said: string[] = []
@@ -79,7 +79,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
     await store.close()
   })
 
-  test('[STORE-64] whoever is cut off in the middle of a write, and finds the records of the next owner in its place, does not take them for its own', async () => {
+  test('whoever is cut off in the middle of a write, and finds the records of the next owner in its place, does not take them for its own', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     // The write itself got lost; the next owner's is there when the line is back.
@@ -102,7 +102,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
     await store.close()
   })
 
-  test('[STORE-61] two owners of one class never both append after a claim', async () => {
+  test('two owners of one class never both append after a claim', async () => {
     const script = fc.array(fc.constantFrom<Deed[]>('claim', 'append', 'append', 'append'), {
       minLength: 3,
       maxLength: 12,
@@ -124,7 +124,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
     )
   })
 
-  test('[STORE-63] two servers that want one class all the time never both hold its lease, by what each of them may believe', async () => {
+  test('two servers that want one class all the time never both hold its lease, by what each of them may believe', async () => {
     const leaseMs = 40
     const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })]
     await stores[0]!.createClass(aClass('C'))
@@ -160,7 +160,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
     await Promise.all(stores.map(store => store.close()))
   })
 
-  test('[STORE-62] an owner that stands still in the middle of a write keeps nobody from its class for long, and writes nothing when it goes on', async () => {
+  test('an owner that stands still in the middle of a write keeps nobody from its class for long, and writes nothing when it goes on', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     const child = spawn(process.execPath, [APPENDER, url], { stdio: ['ignore', 'pipe', 'ignore'] })

@@ -21,7 +21,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
 
   storeContract('PostgreSQL', () => openPostgresStore({ url }))
 
-  test('[STORE-50] what arrives while a write is out is one group', async () => {
+  test('what arrives while a write is out is one group', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     const before = store.counts()
@@ -32,7 +32,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await store.close()
   })
 
-  test("[STORE-51] classes, epochs and inputs are another server's as well: a retry there is refused", async () => {
+  test("classes, epochs and inputs are another server's as well: a retry there is refused", async () => {
     const first = await openPostgresStore({ url })
     const second = await openPostgresStore({ url })
     await first.createClass(aClass('C'))
@@ -45,7 +45,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await Promise.all([first.close(), second.close()])
   })
 
-  test('[STORE-52] a mistake in one append fails that one alone', async () => {
+  test('a mistake in one append fails that one alone', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     const answers = await Promise.allSettled([
@@ -59,14 +59,14 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await store.close()
   })
 
-  test('[STORE-53] servers that start at the same moment on an empty database make its tables once', async () => {
+  test('servers that start at the same moment on an empty database make its tables once', async () => {
     const stores = await Promise.all([1, 2, 3, 4].map(() => openPostgresStore({ url })))
     await stores[0]!.createClass(aClass('C'))
     for (const store of stores) expect(await store.openClasses()).toHaveLength(1)
     await Promise.all(stores.map(store => store.close()))
   })
 
-  test('[STORE-54] a database of an older version keeps all that is in it and gets what it lacks; one of a newer version is left alone', async () => {
+  test('a database of an older version keeps all that is in it and gets what it lacks; one of a newer version is left alone', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: { seed: 7 } }, 1)
@@ -84,7 +84,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await expect(openPostgresStore({ url })).rejects.toThrow(/newer version of Netsplit/)
   })
 
-  test('[STORE-57] two servers that delete old classes at the same moment do not keep each other from it, and leave the others', async () => {
+  test('two servers that delete old classes at the same moment do not keep each other from it, and leave the others', async () => {
     const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })] as const
     const [first, second] = stores
     let nowMs = 100 * DAY_MS
@@ -119,7 +119,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await Promise.all(stores.map(store => store.close()))
   })
 
-  test('[STORE-55] who asks what is stored is told only when a write that is still under way has ended', async () => {
+  test('who asks what is stored is told only when a write that is still under way has ended', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     // What is left of a line that broke in the middle of a commit: the server knows nothing of it yet.
@@ -141,7 +141,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await store.close()
   })
 
-  test('[STORE-56] a URL that leads nowhere is refused in one clear line, without the password', async () => {
+  test('a URL that leads nowhere is refused in one clear line, without the password', async () => {
     const written = encodeURIComponent(PASSWORD)
     const cases: [string, RegExp][] = [
       [

@@ -24,7 +24,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const wide = (clientSeq: number) => ({ ...anInput(clientSeq), body: { text: 'x'.repeat(20_000) } })
 
 describe('the SQLite store', () => {
-  test('[STORE-30] what arrives while a write is out is one group', async () => {
+  test('what arrives while a write is out is one group', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
     const before = store.counts()
@@ -35,7 +35,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('[STORE-31] classes, epochs and inputs outlive the process: a retry after reopening is refused', async () => {
+  test('classes, epochs and inputs outlive the process: a retry after reopening is refused', async () => {
     const first = await openSqliteStore({ folder })
     await first.createClass(aClass('C'))
     await first.claim('C')
@@ -49,7 +49,7 @@ describe('the SQLite store', () => {
     await second.close()
   })
 
-  test('[STORE-32] a folder that cannot be made or written is refused at once in one line', async () => {
+  test('a folder that cannot be made or written is refused at once in one line', async () => {
     const file = join(folder, 'file')
     writeFileSync(file, '')
     const opening = openSqliteStore({ folder: join(file, 'data') })
@@ -61,7 +61,7 @@ describe('the SQLite store', () => {
     await expectRefusal(openSqliteStore({ folder: join('/proc', 'nowhere', 'data') }), 'storage-failed')
   })
 
-  test('[STORE-33] the same folder twice in one process is refused, and free again after close', async () => {
+  test('the same folder twice in one process is refused, and free again after close', async () => {
     const store = await openSqliteStore({ folder })
     await expectRefusal(openSqliteStore({ folder }), 'in-use')
     await store.close()
@@ -70,7 +70,7 @@ describe('the SQLite store', () => {
     await again.close()
   })
 
-  test('[STORE-34] a mark left by a dead process with a number that is in use again does not block', async () => {
+  test('a mark left by a dead process with a number that is in use again does not block', async () => {
     for (const mark of [`${process.pid}\nan earlier start\n`, 'torn']) {
       writeFileSync(join(folder, 'netsplit.lock'), mark)
       const store = await openSqliteStore({ folder })
@@ -79,7 +79,7 @@ describe('the SQLite store', () => {
     }
   })
 
-  test('[STORE-35] a full disk refuses writes, loses nothing, and is forgotten when there is room again', async () => {
+  test('a full disk refuses writes, loses nothing, and is forgotten when there is room again', async () => {
     const store = await openSqliteStore({ folder, databaseBytesMax: 400_000 })
     await store.createClass(aClass('C'))
     await store.createClass(aClass('BIG'))
@@ -113,7 +113,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('[STORE-36] a damaged file is named, and the store works again once it is put back', async () => {
+  test('a damaged file is named, and the store works again once it is put back', async () => {
     const first = await openSqliteStore({ folder })
     await first.createClass(aClass('C'))
     await first.close()
@@ -129,7 +129,7 @@ describe('the SQLite store', () => {
     await second.close()
   })
 
-  test('[STORE-37] a worker that dies rejects what is pending, and the next call starts another', async () => {
+  test('a worker that dies rejects what is pending, and the next call starts another', async () => {
     const workers: Worker[] = []
     const note = (worker: Worker) => {
       workers.push(worker)
@@ -157,7 +157,7 @@ describe('the SQLite store', () => {
     }
   })
 
-  test('[STORE-38] what may wait is bounded: one more is refused and nothing of it stored', async () => {
+  test('what may wait is bounded: one more is refused and nothing of it stored', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
     const answers = await Promise.allSettled(
@@ -172,7 +172,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('[STORE-39] a mistake in one append fails that one alone', async () => {
+  test('a mistake in one append fails that one alone', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
     const answers = await Promise.allSettled([
@@ -185,7 +185,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('[STORE-40] a file of a newer version is left alone and said to be so', async () => {
+  test('a file of a newer version is left alone and said to be so', async () => {
     const file = join(folder, 'netsplit.sqlite')
     const db = new DatabaseSync(file)
     db.exec('PRAGMA user_version = 99')
@@ -195,7 +195,7 @@ describe('the SQLite store', () => {
     await (await openSqliteStore({ folder })).close()
   })
 
-  test('[STORE-41] what is deleted is gone from the files too', async () => {
+  test('what is deleted is gone from the files too', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass({ ...aClass('C'), body: { names: ['Zebulon Quartermain'] } })
     const files = () =>
@@ -208,7 +208,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('[STORE-43] what is written over, and what was not used for long, is gone from the files too', async () => {
+  test('what is written over, and what was not used for long, is gone from the files too', async () => {
     const store = await openSqliteStore({ folder })
     const long = 'Quartermain '.repeat(2_000) // on pages of its own, which are given back
     for (const classId of ['C', 'D']) {
@@ -243,7 +243,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('[STORE-42] a file of the first version keeps all that is in it, and takes shares from then on', async () => {
+  test('a file of the first version keeps all that is in it, and takes shares from then on', async () => {
     const db = new DatabaseSync(join(folder, 'netsplit.sqlite'))
     db.exec(`${FIRST_VERSION} INSERT INTO classes VALUES ('C', 1000, 'hash', '{"names":["Ada"]}', 3, NULL);
       INSERT INTO records VALUES ('C', 1, 1, 0, 'seat:1', 1, '{"clientSeq":1}'); INSERT INTO recordings VALUES ('R', 'C', 1, 0, '{"seed":7}', x'00ff');

@@ -25,30 +25,34 @@ storeContract('SQLite', () => {
   return openSqliteStore({ folder })
 })
 
-// The contract can fail: broken stores break exactly these promises, and keep the others.
+// The contract can fail: each broken store fails exactly the tests whose titles start as listed.
 storeContract('without the epoch check', async () => storeWithoutEpochs(), [
-  'STORE-4',
-  'STORE-7',
-  'STORE-15',
-  'STORE-20',
-  'STORE-25',
+  'every write with an older epoch is refused',
+  'appends sent without waiting keep their order',
+  'any sequence of calls answers as the model does',
+  'a class and some of its records are written anew',
+  'while the lease of a server runs',
 ])
-storeContract('without the identity of inputs', async () => storeWithoutIdentity(), ['STORE-6', 'STORE-7', 'STORE-15'])
+storeContract('without the identity of inputs', async () => storeWithoutIdentity(), [
+  'an input is stored once',
+  'appends sent without waiting keep their order',
+  'any sequence of calls answers as the model does',
+])
 storeContract('with shares that outlive their class', async () => storeThatKeepsShares(), [
-  'STORE-17',
-  'STORE-18',
-  'STORE-24',
+  'a share is removed by name',
+  "a closed class's recordings are shared too",
+  'a class is deleted in parts',
 ])
 storeContract('that takes every write for a use', async () => storeThatCountsWrites(), [
-  'STORE-21',
-  'STORE-22',
-  'STORE-30',
+  'of the classes that were not used for long',
+  'a class that somebody keeps stays',
+  'a use and a bin in times to come',
 ])
 storeContract('without a bin', async () => storeWithoutBin(), [
-  'STORE-21',
-  'STORE-27',
-  'STORE-28',
-  'STORE-29',
-  'STORE-30',
+  'of the classes that were not used for long',
+  'a class in the bin is found by nobody',
+  'what was in the bin for long',
+  'the dates that were seen are kept',
+  'a use and a bin in times to come',
 ])
-storeContract('without leases', async () => storeWithoutLeases(), ['STORE-25'])
+storeContract('without leases', async () => storeWithoutLeases(), ['while the lease of a server runs'])

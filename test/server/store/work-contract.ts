@@ -24,26 +24,23 @@ export function workPromises(promise: (title: string, check: () => Promise<void>
   const writers = async (classId: string): Promise<string[]> =>
     (await made().listWork(classId, null)).map(({ student }) => student)
 
-  promise(
-    '[STORE-70] a piece is kept as it was put, in its class alone, and lists have none of its texts',
-    async () => {
-      const store = await withClasses('C', 'D')
-      const draft = aPiece('ada', { item: 'sheet.a.r1', handedIn: 0, draft: '1', content: null })
-      for (const row of [aPiece('ben'), aPiece('ada'), draft]) await store.putWork('C', 1, row, 5_000)
-      expect(await store.readWork('C', 'ada', draft.item)).toEqual(draft)
-      expect(await store.readWork('C', 'ben', 'sheet.explain.r1')).toEqual(aPiece('ben'))
-      expect(await store.readWork('D', 'ada', draft.item)).toBeNull()
-      expect(await store.listWork('C', 'ben')).toEqual([{ ...aPiece('ben'), draft: undefined, content: undefined }])
-      expect(await writers('C')).toEqual(['ada', 'ada', 'ben'])
-      expect([await store.sizeOfWork('C'), await store.sizeOfWork('D')]).toEqual([
-        { bytes: 900, handedIn: 2 },
-        { bytes: 0, handedIn: 0 },
-      ])
-      expect((await store.readKeeping('C'))?.usedAtMs).toBe(5_000)
-    },
-  )
+  promise('a piece is kept as it was put, in its class alone, and lists have none of its texts', async () => {
+    const store = await withClasses('C', 'D')
+    const draft = aPiece('ada', { item: 'sheet.a.r1', handedIn: 0, draft: '1', content: null })
+    for (const row of [aPiece('ben'), aPiece('ada'), draft]) await store.putWork('C', 1, row, 5_000)
+    expect(await store.readWork('C', 'ada', draft.item)).toEqual(draft)
+    expect(await store.readWork('C', 'ben', 'sheet.explain.r1')).toEqual(aPiece('ben'))
+    expect(await store.readWork('D', 'ada', draft.item)).toBeNull()
+    expect(await store.listWork('C', 'ben')).toEqual([{ ...aPiece('ben'), draft: undefined, content: undefined }])
+    expect(await writers('C')).toEqual(['ada', 'ada', 'ben'])
+    expect([await store.sizeOfWork('C'), await store.sizeOfWork('D')]).toEqual([
+      { bytes: 900, handedIn: 2 },
+      { bytes: 0, handedIn: 0 },
+    ])
+    expect((await store.readKeeping('C'))?.usedAtMs).toBe(5_000)
+  })
 
-  promise('[STORE-71] of two writes on one version of a piece the second is refused', async () => {
+  promise('of two writes on one version of a piece the second is refused', async () => {
     const store = await withClasses('C')
     await expectRefusal(store.putWork('C', 1, aPiece('ada', { version: 2 }), 1), 'work-changed')
     for (const version of [1, 2]) {
@@ -54,7 +51,7 @@ export function workPromises(promise: (title: string, check: () => Promise<void>
     expect((await store.readKeeping('C'))?.usedAtMs).toBe(1)
   })
 
-  promise('[STORE-72] an open class takes work from its owner alone, a closed one without an owner too', async () => {
+  promise('an open class takes work from its owner alone, a closed one without an owner too', async () => {
     const store = await withClasses('C')
     await store.claim('C')
     await expectRefusal(store.putWork('C', 1, aPiece('ada'), 1), 'stale-owner')
@@ -67,7 +64,7 @@ export function workPromises(promise: (title: string, check: () => Promise<void>
     expect(await writers('C')).toEqual(['ada'])
   })
 
-  promise('[STORE-73] work goes with its student, with the names and with the class, and stays away', async () => {
+  promise('work goes with its student, with the names and with the class, and stays away', async () => {
     const store = await withClasses('C', 'D')
     for (const id of ['C', 'D'])
       for (const student of ['ada', 'ben', 'cy']) await store.putWork(id, 1, aPiece(student), 1)
@@ -81,7 +78,7 @@ export function workPromises(promise: (title: string, check: () => Promise<void>
     expect(await writers('D')).toEqual([])
   })
 
-  promise('[STORE-74] a hand-in keeps a class for longer, a draft does not, and the bin takes no work', async () => {
+  promise('a hand-in keeps a class for longer, a draft does not, and the bin takes no work', async () => {
     const store = await withClasses('DRAFT', 'HANDED')
     for (const id of ['DRAFT', 'HANDED']) {
       await store.closeClass(id, 1, 1)

@@ -39,7 +39,7 @@ async function withHomework() {
   return { host, ada: students[0]!, ben: students[1]!, exercise, task, handIn }
 }
 
-test('[HOMEWORK-1] the server plays what is handed in: no claimed result, easier network or early clock is believed', async () => {
+test('the server plays what is handed in: no claimed result, easier network or early clock is believed', async () => {
   const { host, ada, exercise, task, handIn } = await withHomework()
   const { solution } = solve(task)
   const { claimed } = solution
@@ -60,7 +60,7 @@ test('[HOMEWORK-1] the server plays what is handed in: no claimed result, easier
   ])
 })
 
-test('[HOMEWORK-2] only an instructor sets, moves and withdraws it, and only what can be played', async () => {
+test('only an instructor sets, moves and withdraws it, and only what can be played', async () => {
   const { host, ada, exercise, task, handIn } = await withHomework()
   const { id } = exercise
   const refused = [
@@ -81,7 +81,7 @@ test('[HOMEWORK-2] only an instructor sets, moves and withdraws it, and only wha
   expect((await sure(askOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
 })
 
-test("[HOMEWORK-3] a typed name leads to nobody's work, online or in a code, also after the class has ended", async () => {
+test("a typed name leads to nobody's work, online or in a code, also after the class has ended", async () => {
   const { host, ada, ben, exercise } = await withHomework()
   const cockpit = await joinAt(served.url, host.code, { role: 'host', secret: host.key })
   await done(cockpit.command({ kind: 'close' }))

@@ -50,22 +50,19 @@ const isOnDisk = (words: string): boolean =>
 test.for([
   ['its names', eraseNames],
   ['itself', eraseClass],
-] as const)(
-  '[HOSTILE-1] who keeps asking for a place does not keep an ended class from losing %s',
-  async ([what, erase]) => {
-    const { host, ada } = await withHomework('ended')
-    const words = `to go with ${what}`
-    await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(words)))
-    expect(isOnDisk(words)).toBe(true)
-    const asking = Array.from({ length: 20 }, () => api.enrol(host.code, 'Eve'))
-    await asking[0]
-    await sure(erase(host.code, host.key))
-    await Promise.all(asking)
-    expect(isOnDisk(words)).toBe(false)
-  },
-)
+] as const)('who keeps asking for a place does not keep an ended class from losing %s', async ([what, erase]) => {
+  const { host, ada } = await withHomework('ended')
+  const words = `to go with ${what}`
+  await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(words)))
+  expect(isOnDisk(words)).toBe(true)
+  const asking = Array.from({ length: 20 }, () => api.enrol(host.code, 'Eve'))
+  await asking[0]
+  await sure(erase(host.code, host.key))
+  await Promise.all(asking)
+  expect(isOnDisk(words)).toBe(false)
+})
 
-test('[HOSTILE-2] rounds are played again one at a time, and who sends many waits for themselves', async () => {
+test('rounds are played again one at a time, and who sends many waits for themselves', async () => {
   const replays = new Replays()
   const order: string[] = []
   function* steps(code: string): Generator<void, void> {
@@ -82,7 +79,7 @@ test('[HOSTILE-2] rounds are played again one at a time, and who sends many wait
   expect([order.join(''), refused]).toMatchObject([`AaZzBbCc${'Aa'.repeat(7)}`, [{ reason: { status: 429 } }]])
 })
 
-test('[HOSTILE-3] nothing is handed in for an occasion that the class never had: it would be a column of the term', async () => {
+test('nothing is handed in for an occasion that the class never had: it would be a column of the term', async () => {
   const { eve, exercise } = await withHomework()
   const odd = [
     ...['r1', 'hnone', 'whenever'].map(occasion => ({ ...ITEM, occasion })),
@@ -92,7 +89,7 @@ test('[HOSTILE-3] nothing is handed in for an occasion that the class never had:
 })
 
 test.for(['open', 'ended'] as const)(
-  '[HOSTILE-4] an instructor takes invented names off the list of an %s class, with their work',
+  'an instructor takes invented names off the list of an %s class, with their work',
   async state => {
     const { host, ada, eve } = await withHomework(state)
     const words = `invented in an ${state} class`
@@ -107,7 +104,7 @@ test.for(['open', 'ended'] as const)(
   },
 )
 
-test('[HOSTILE-5] a class is not deleted before the last day of its homework', async () => {
+test('a class is not deleted before the last day of its homework', async () => {
   const { host, exercise } = await withHomework()
   const dueAtMs = Date.now() + 100 * DAY_MS
   await sure(changeExercise(host, exercise.id, { dueAtMs }))
@@ -117,7 +114,7 @@ test('[HOSTILE-5] a class is not deleted before the last day of its homework', a
   expect((await sure(askKeeping(host.code, host.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
 })
 
-test('[HOSTILE-7] a write that is on its way when its student leaves an ended class leaves nothing behind', async () => {
+test('a write that is on its way when its student leaves an ended class leaves nothing behind', async () => {
   const { host, eve } = await withHomework('ended')
   const words = 'sent slowly'
   const headers = { authorization: `Bearer ${eve.key}`, 'content-type': 'application/json', expect: '100-continue' }
@@ -130,7 +127,7 @@ test('[HOSTILE-7] a write that is on its way when its student leaves an ended cl
 })
 
 // The last one: it leaves this network without guesses.
-test('[HOSTILE-6] who has a seat opens their homework, however many keys a neighbour has guessed', async () => {
+test('who has a seat opens their homework, however many keys a neighbour has guessed', async () => {
   const { ada, exercise } = await withHomework()
   for (let n = 0; n < 60; n++) await askOwnWork({ ...ada, key: 'guess' })
   expect((await openExercise({ ...ada, key: '' }, exercise.id)).ok).toBe(false)

@@ -13,7 +13,7 @@ const { id, token } = newSeatToken()
 const body = { ...newClass('Term'), students: [{ id, name: 'Ada', tokenHash: hashOf(token) }] }
 const aClass = (classId: string, createdAtMs: number) => ({ classId, createdAtMs, hostSecretHash: hashOf('key'), body })
 
-test('[WORK-12] a class with work stays open over the holidays, and is deleted half a year after its last use', async () => {
+test('a class with work stays open over the holidays, and is deleted half a year after its last use', async () => {
   const store = memoryStore()
   const classes = [
     ['PLAYED', 7, 0],
@@ -31,7 +31,7 @@ test('[WORK-12] a class with work stays open over the holidays, and is deleted h
   await served.stop()
 })
 
-test('[WORK-13] a dormant class is woken by a hand-in', async () => {
+test('a dormant class is woken by a hand-in', async () => {
   const store = memoryStore()
   const nowMs = Date.now()
   for (let n = 0; n < 200; n++) await store.createClass(aClass(`FULL${n}`, nowMs - 1_000))

@@ -57,7 +57,7 @@ async function handInAll(url: () => string, die: (acknowledged: string[]) => Pro
   console.log(`all ${STUDENTS} were in after ${Math.round(allMs)} ms; the longest wait: ${Math.round(longestMs)} ms`)
 }
 
-test('[WORK-20] forty hand in and the server is killed: the disk has all that was acknowledged, and the rest arrives', async () => {
+test('forty hand in and the server is killed: the disk has all that was acknowledged, and the rest arrives', async () => {
   let server = await programs.serve()
   await handInAll(
     () => server.url,
@@ -78,7 +78,7 @@ test('[WORK-20] forty hand in and the server is killed: the disk has all that wa
 })
 
 test.skipIf(needs('postgres'))(
-  '[WORK-21] the same on PostgreSQL, asked of a server that passes all on to the owner, until that one is killed',
+  'the same on PostgreSQL, asked of a server that passes all on to the owner, until that one is killed',
   async () => {
     const database = new DatabaseServer()
     await database.start()

@@ -50,7 +50,7 @@ async function withAda(students = 1) {
   }
 }
 
-test("[WORK-1] a draft is its student's alone; the instructor reads what was handed in, not what came after", async () => {
+test("a draft is its student's alone; the instructor reads what was handed in, not what came after", async () => {
   const { host, ada, page, hers, pieces } = await withAda()
   await sure(page.save(aSheet('half a thought')))
   expect([await pieces(), (await api.askPiece(host, hers)).ok]).toEqual([[], false])
@@ -60,7 +60,7 @@ test("[WORK-1] a draft is its student's alone; the instructor reads what was han
   expect(await sure(api.askOwnPiece(ada, ITEM))).toMatchObject({ content: aSheet('second thoughts'), hasDraft: true })
 })
 
-test('[WORK-2] an old draft from a second laptop overwrites nothing, and is told what is there', async () => {
+test('an old draft from a second laptop overwrites nothing, and is told what is there', async () => {
   const { ada, page } = await withAda()
   const old = api.pieceWriter(ada, ITEM, 0)
   await sure(page.save(aSheet('new')))
@@ -73,7 +73,7 @@ test('[WORK-2] an old draft from a second laptop overwrites nothing, and is told
   expect((await sure(page.save(aSheet('now this one is old')))).outcome).toBe('newer')
 })
 
-test('[WORK-3] a write whose answer is lost is applied once, and its page is not taken for another', async () => {
+test('a write whose answer is lost is applied once, and its page is not taken for another', async () => {
   const { page } = await withAda()
   answersToLose = 2
   expect(await page.save(aSheet('one'))).toMatchObject({ ok: false, passing: true })
@@ -84,7 +84,7 @@ test('[WORK-3] a write whose answer is lost is applied once, and its page is not
   expect(answersToLose).toBe(0)
 })
 
-test('[WORK-4] a mark belongs to the content that was read', async () => {
+test('a mark belongs to the content that was read', async () => {
   const { host, ada, page, hers, pieces } = await withAda()
   const standing = async () => (await pieces()).map(standingOf)
   const mark = { of: 1, level: 'target', line: 'Name the cost.' } as const
@@ -100,7 +100,7 @@ test('[WORK-4] a mark belongs to the content that was read', async () => {
   expect(await standing()).toEqual(['unmarked'])
 })
 
-test('[WORK-5] what is no sheet, another one, or for a look-alike is not handed in, and puts no name on the list', async () => {
+test('what is no sheet, another one, or for a look-alike is not handed in, and puts no name on the list', async () => {
   const { host, ada, page, pieces } = await withAda()
   expect(await page.handIn({ sheet: 'explain' })).toMatchObject({
     ok: false,
@@ -114,7 +114,7 @@ test('[WORK-5] what is no sheet, another one, or for a look-alike is not handed 
   expect([await pieces(), (await sure(api.askClassWork(host))).students.length]).toEqual([[], 1])
 })
 
-test('[WORK-6] a class that has ended takes work and marks, and new names from its instructor', async () => {
+test('a class that has ended takes work and marks, and new names from its instructor', async () => {
   const { host, page, hers, pieces, cockpit } = await withAda()
   await (await cockpit()).command({ kind: 'close' })
   await expect.poll(async () => (await store.readClass(host.code))?.open).toBe(false)
@@ -128,7 +128,7 @@ test('[WORK-6] a class that has ended takes work and marks, and new names from i
   expect((await sure(askOwnWork({ ...host, key: token }))).student.name).toBe('Zoe')
 })
 
-test('[WORK-7] a seat that is given back has its work, and the old token and its page have nothing', async () => {
+test('a seat that is given back has its work, and the old token and its page have nothing', async () => {
   const { host, ada, page } = await withAda()
   const old = await joinAt(served.url, host.code, { role: 'student', name: 'Ada', token: ada.key })
   await sure(page.save(aSheet('mine')))
@@ -138,7 +138,7 @@ test('[WORK-7] a seat that is given back has its work, and the old token and its
   expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSED.removed)
 })
 
-test('[WORK-8] in a full list the one gives way who has no work', async () => {
+test('in a full list the one gives way who has no work', async () => {
   const { host, all, page } = await withAda(STUDENTS_MAX)
   await sure(page.save(aSheet('mine')))
   await sure(api.enrol(host.code, 'One more'))
@@ -146,7 +146,7 @@ test('[WORK-8] in a full list the one gives way who has no work', async () => {
   expect(all.slice(0, 2).map(({ id }) => listed.includes(id))).toEqual([true, false])
 })
 
-test('[WORK-9] work goes with its student, with the names, and with the class', async () => {
+test('work goes with its student, with the names, and with the class', async () => {
   const left = async (code: string) => (await store.listWork(code, null)).length
   for (const erase of [eraseNames, eraseClass]) {
     const { host, ada, all, cockpit } = await withAda(2)
@@ -158,7 +158,7 @@ test('[WORK-9] work goes with its student, with the names, and with the class', 
   }
 })
 
-test('[WORK-10] with the first hand-in a class is kept for a term', async () => {
+test('with the first hand-in a class is kept for a term', async () => {
   const { host, page } = await withAda()
   const days = async () => (await sure(askKeeping(host.code, host.key))).keepDays
   await sure(page.save(aSheet('draft')))
@@ -167,7 +167,7 @@ test('[WORK-10] with the first hand-in a class is kept for a term', async () => 
   expect(await days()).toBe(180)
 })
 
-test("[WORK-11] a student's pieces are counted, and a network that wrote too much still has a class's first MB", async () => {
+test("a student's pieces are counted, and a network that wrote too much still has a class's first MB", async () => {
   const own = memoryStore()
   const quota = new WorkQuota(own, 2)
   for (const id of ['BIG', 'SMALL']) await own.createClass(aClass(id))

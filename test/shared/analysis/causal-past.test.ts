@@ -45,7 +45,7 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
   const draw = (what: string, n: number, most: number): number => drawBetween(11, what, n, 0, 0, most)
   const untilOf = (ms: number): FactNo => facts.findLastIndex(fact => fact.atMs <= ms)
 
-  test(`[KNOW-1] is exact, for ${TRIPLES} random (event, node, time): by clocks as by reachability`, () => {
+  test(`is exact, for ${TRIPLES} random (event, node, time): by clocks as by reachability`, () => {
     const endMs = facts.at(-1)!.atMs
     const kept = new Map<string, Set<FactNo>>()
     let known = 0
@@ -72,7 +72,7 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
     expect(worldly).toBeGreaterThan(0)
   })
 
-  test('[KNOW-2] the way of the news is a chain of causes, and ends where the node first could know', () => {
+  test('the way of the news is a chain of causes, and ends where the node first could know', () => {
     let ways = 0
     let none = 0
     for (let n = 0; n < WAYS; n++) {
@@ -97,7 +97,7 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
     expect(none).toBeGreaterThan(0)
   })
 
-  test('[KNOW-5] a node could know all of some facts from the first fact that has each of them in its past; the last news is of one that came no earlier', () => {
+  test('a node could know all of some facts from the first fact that has each of them in its past; the last news is of one that came no earlier', () => {
     let all = 0
     let never = 0
     for (let n = 0; n < KNOWERS; n++) {
@@ -119,7 +119,7 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
     expect(never).toBeGreaterThan(0)
   })
 
-  test('[KNOW-3] the horizon names the last fact of every node that is known, and none after it is', () => {
+  test('the horizon names the last fact of every node that is known, and none after it is', () => {
     for (let n = 0; n < 40; n++) {
       const node = ids[n % NODES]!
       const until = draw('until', n, facts.length - 1)
@@ -133,7 +133,7 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
   })
 })
 
-test('[KNOW-4] nobody can know of a cut, of a loss, or of a fault', () => {
+test('nobody can know of a cut, of a loss, or of a fault', () => {
   const facts = factsOf('election', 3)
   const knowledge = new Knowledge(facts, ids)
   const unknowable = facts.filter(({ kind }) => kind === 'lost' || kind === 'fault-started' || kind === 'held')

@@ -30,17 +30,14 @@ const election = scenarios['election'] as Scenario
 const heartbeat = scenarios['heartbeat'] as Scenario
 
 describe.each(missions)('decisions in %s', (_id, scenario) => {
-  test.each(levels)(
-    '[QUALITY-1] who plays by the rules at %s is right each time but for what it had no time for',
-    level => {
-      const { decisions, offered, agreed } = over(scenario, { level, who: 'good' })
-      expect(decisions.filter(one => !one.agreed && one.choice !== 'nothing').map(inWords)).toEqual([])
-      expect(offered).toBeGreaterThan(0)
-      expect(agreed / offered).toBeGreaterThan(0.98)
-    },
-  )
+  test.each(levels)('who plays by the rules at %s is right each time but for what it had no time for', level => {
+    const { decisions, offered, agreed } = over(scenario, { level, who: 'good' })
+    expect(decisions.filter(one => !one.agreed && one.choice !== 'nothing').map(inWords)).toEqual([])
+    expect(offered).toBeGreaterThan(0)
+    expect(agreed / offered).toBeGreaterThan(0.98)
+  })
 
-  test('[QUALITY-2] who does nothing has decided nothing else, and is often wrong', () => {
+  test('who does nothing has decided nothing else, and is often wrong', () => {
     const { decisions, offered, agreed } = over(scenario, { level: 'L2', who: 'idle' })
     expect([...new Set(decisions.map(({ choice }) => choice))]).toEqual(['nothing'])
     expect(agreed / offered).toBeLessThan(0.7)
@@ -61,21 +58,18 @@ test.each<[string, string, Level, string]>([
   ['quorum-store', 'no-overlap', 'L2', 'set-quorum'],
   ['quorum-store', 'last-clock-wins', 'L2', 'store-by-clock'],
   ['quorum-store', 'no-write-back', 'L2', 'reply-value'],
-])(
-  '[QUALITY-3] %s: who believes %s, at %s, is told of each wrong %s, and of no other choice',
-  (id, who, level, choice) => {
-    const { decisions } = over(scenarios[id] as Scenario, { level, who })
-    const wrong = decisions.filter(({ agreed }) => !agreed)
-    expect([...new Set(wrong.map(one => one.choice))]).toEqual([choice])
-    expect(wrong.filter(({ choice: one, would }) => one === 'nothing' && would.length === 0)).toEqual([])
-  },
-)
+])('%s: who believes %s, at %s, is told of each wrong %s, and of no other choice', (id, who, level, choice) => {
+  const { decisions } = over(scenarios[id] as Scenario, { level, who })
+  const wrong = decisions.filter(({ agreed }) => !agreed)
+  expect([...new Set(wrong.map(one => one.choice))]).toEqual([choice])
+  expect(wrong.filter(({ choice: one, would }) => one === 'nothing' && would.length === 0)).toEqual([])
+})
 
 describe('the edges', () => {
   const first = (how: Partial<Play>, scenario = election): SeatQuality =>
     play(scenario, { seed: 3, level: 'L2', who: 'idle', chaos: false, ...how }).watched as SeatQuality
 
-  test('[QUALITY-4] a recording gives what was seen while it was made, and watching changes no fact', () => {
+  test('a recording gives what was seen while it was made, and watching changes no fact', () => {
     for (const [, scenario] of missions) {
       const { recording, watched, digest } = play(scenario, { seed: 9, level: 'L1', who: 'good' })
       expect(qualityOf(recording, scenario)).toEqual([watched])
@@ -84,7 +78,7 @@ describe('the edges', () => {
     }
   })
 
-  test("[QUALITY-5] to let something pass is decided after ten seconds of the node's own running: a pause lengthens it, a crash takes it away", () => {
+  test("to let something pass is decided after ten seconds of the node's own running: a pause lengthens it, a crash takes it away", () => {
     const [one] = first({}).decisions
     if (one === undefined) throw new Error('a decision was offered')
     const beganMs = one.atMs - DECIDE_MS
@@ -100,7 +94,7 @@ describe('the edges', () => {
     expect(taken(11_000).decisions).toEqual([one])
   })
 
-  test('[QUALITY-6] while a bot holds the seat nothing counts; a seat that no student ever held is not there', () => {
+  test('while a bot holds the seat nothing counts; a seat that no student ever held is not there', () => {
     const { recording, watched } = play(election, {
       seed: 5,
       level: 'L2',
@@ -111,7 +105,7 @@ describe('the edges', () => {
     expect(qualityShare({ offered: 0, agreed: 0 })).toBeNull()
   })
 
-  test('[QUALITY-7] a key pressed unasked is judged by what the node knew: to suspect at once is wrong, after a long silence it is not', () => {
+  test('a key pressed unasked is judged by what the node knew: to suspect at once is wrong, after a long silence it is not', () => {
     const suspect = (atMs: number) =>
       first(
         { more: [{ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } }] },
@@ -130,7 +124,7 @@ describe('the edges', () => {
     expect(silent.decisions.find(({ choice }) => choice === 'suspect')).toMatchObject({ agreed: true })
   })
 
-  test('[QUALITY-10] what was pressed in a pause stands behind letters that the student could not see: it is not held against them', () => {
+  test('what was pressed in a pause stands behind letters that the student could not see: it is not held against them', () => {
     const wrong = (at: string, type: string, params = {}) =>
       first(
         {
@@ -145,7 +139,7 @@ describe('the edges', () => {
     expect([wrong('C', 'pause'), wrong('C', 'slow-node', { workMs: 4_000 })]).toEqual([1, 1])
   })
 
-  test('[QUALITY-8] a number that is pushed about for a while is one decision, the last', () => {
+  test('a number that is pushed about for a while is one decision, the last', () => {
     const set = (atMs: number, write: number) => ({
       kind: 'act' as const,
       atMs,
@@ -161,7 +155,7 @@ describe('the edges', () => {
     expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum true', 'set-quorum false'])
   })
 
-  test('[QUALITY-9] a student is told of the first twelve that were wrong, and of all how many', () => {
+  test('a student is told of the first twelve that were wrong, and of all how many', () => {
     const all = first({ who: 'idle', minutes: 20, chaos: true }, scenarios['quorum-store'])
     const told = toldAt({ take: () => undefined, result: () => [all] }, all.seat)
     expect(all.offered - all.agreed).toBeGreaterThan(12)

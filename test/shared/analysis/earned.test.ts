@@ -20,18 +20,18 @@ const NIGHTS = draws({ test: 4, soak: 500 })
 describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) => {
   const good = meanOf(mission, 'good', NIGHTS).total
 
-  test.each(['idle', 'refusing'])('[PAR-1] a class that is %s earns less than one that plays well', way => {
+  test.each(['idle', 'refusing'])('a class that is %s earns less than one that plays well', way => {
     expect(meanOf(mission, way, NIGHTS).total).toBeLessThan(good)
   })
 
   // A gamble that mostly goes well needs many nights to lose.
   const gambles = Object.entries(mission.misconceptions).flatMap(([id, { breaks }]) => (breaks.length > 0 ? [id] : []))
-  test.each(NIGHTS > 100 ? gambles : [])('[PAR-2] nor does it pay that all believe "%s"', way => {
+  test.each(NIGHTS > 100 ? gambles : [])('nor does it pay that all believe "%s"', way => {
     expect(meanOf(mission, way, NIGHTS).total).toBeLessThanOrEqual(good)
   })
 })
 
-test('[PAR-3] a customer who was served counts, unless the answer was wrong, which costs', () => {
+test('a customer who was served counts, unless the answer was wrong, which costs', () => {
   const store = scenarios['quorum-store'] as Scenario
   const watch = watchEarned(store, { seed: 1, settings: { nodes: 3, level: 'L2', chosen: { wrongCosts: 7 } } })
   const facts = [
@@ -60,7 +60,7 @@ test('breaches that follow a paid one closely are not paid again; a later one is
   expect(watch.result(cascadeMs)).toMatchObject({ right: 0, wrong: 2 })
 })
 
-test('[PAR-4] par is the median of rounds that bots play under the same faults; the same each time, and near what bots got', () => {
+test('par is the median of rounds that bots play under the same faults; the same each time, and near what bots got', () => {
   const election = scenarios['election'] as Scenario
   const recording = recordRound(election, { seed: 3, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' })
   const replayed = replay(recording)
@@ -82,7 +82,7 @@ test('[PAR-4] par is the median of rounds that bots play under the same faults; 
   expect(Math.abs(par.total - watch.result(replayed.endMs).total)).toBeLessThan(10)
 })
 
-test('[PAR-5] par of a recording as text, as the debrief asks for it; none of one that is damaged, or of another version', () => {
+test('par of a recording as text, as the debrief asks for it; none of one that is damaged, or of another version', () => {
   const recording = recordRound(scenarios['election'] as Scenario, {
     seed: 3,
     nodes: 3,
@@ -100,7 +100,7 @@ test('[PAR-5] par of a recording as text, as the debrief asks for it; none of on
   ])
 })
 
-test('[PAR-6] a stale read that breaks two claims costs once, and the right answer before it stays right', () => {
+test('a stale read that breaks two claims costs once, and the right answer before it stays right', () => {
   const watch = watchEarned(scenarios['quorum-store'] as Scenario, startOf({ seed: 1, nodes: 3 }))
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
@@ -113,7 +113,7 @@ test('[PAR-6] a stale read that breaks two claims costs once, and the right answ
   expect(earned).toMatchObject({ right: 1, wrong: 1, seats: [1, -earned.wrongCosts, 0] })
 })
 
-test('[PAR-7] without customers a seat earns the share of time in which it believed right, and pays its own breaches', () => {
+test('without customers a seat earns the share of time in which it believed right, and pays its own breaches', () => {
   const watch = watchEarned(scenarios['heartbeat'] as Scenario, startOf({ seed: 1, nodes: 3 }))
   // C is dead for the second half of the round. A says so at once, B never does.
   const facts = [
@@ -126,7 +126,7 @@ test('[PAR-7] without customers a seat earns the share of time in which it belie
   expect(seats).toEqual([100, 75 - wrongCosts, 100])
 })
 
-test('[PAR-8] bots that play well are at par, though faults were aimed at their leader and par has other leaders', () => {
+test('bots that play well are at par, though faults were aimed at their leader and par has other leaders', () => {
   const election = scenarios['election'] as Scenario
   const overPar = seedsTo(12).map(seed => {
     const replayed = replay(
@@ -140,7 +140,7 @@ test('[PAR-8] bots that play well are at par, though faults were aimed at their 
   expect(Math.abs(overPar.reduce((sum, one) => sum + one, 0) / overPar.length)).toBeLessThan(2.5)
 })
 
-test('[PAR-9] in heartbeat, never to suspect anybody does not win a round with a long cut', () => {
+test('in heartbeat, never to suspect anybody does not win a round with a long cut', () => {
   const heartbeat = scenarios['heartbeat'] as Scenario
   const more = [
     { kind: 'fault', atMs: 20_000, id: 'cut', type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 },
@@ -162,7 +162,7 @@ test('[PAR-9] in heartbeat, never to suspect anybody does not win a round with a
   expect(idle).toBeLessThan(good - 10)
 })
 
-test('[PAR-10] bots put quorums right that do not overlap: par is never so low that silence beats it', () => {
+test('bots put quorums right that do not overlap: par is never so low that silence beats it', () => {
   const store = scenarios['quorum-store'] as Scenario
   const replayed = seedsTo(12)
     .map(seed => {

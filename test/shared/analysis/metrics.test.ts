@@ -54,7 +54,7 @@ function slowPercentile(tookMs: readonly number[], percent: number): number | nu
 }
 
 describe('the figures of a cluster over time', () => {
-  test.each([1, 2, 3, 4, 5, 6])('[METRICS-1] agree with what the facts say one by one, seed %i', seed => {
+  test.each([1, 2, 3, 4, 5, 6])('agree with what the facts say one by one, seed %i', seed => {
     const { facts, nodes } = factsOf(seed)
     const figures = metricsOf(folded(facts, nodes), mission)
     const replied = facts.filter((fact): fact is FactOf<'replied'> => fact.kind === 'replied')
@@ -96,38 +96,35 @@ describe('the figures of a cluster over time', () => {
     expect(nodes.map(node => figures.behind?.by[node])).toEqual(terms.map(term => Math.max(...terms) - term))
   })
 
-  test.each([1, 2, 4, 5])(
-    '[METRICS-6] count what waits at each node as the nodes themselves hold it, seed %i',
-    seed => {
-      const replayed = replay(
-        recordRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' }),
+  test.each([1, 2, 4, 5])('count what waits at each node as the nodes themselves hold it, seed %i', seed => {
+    const replayed = replay(
+      recordRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' }),
+    )
+    const cursor = cursorOf(replayed)
+    const { nodes } = replayed.recording.header
+    let most = 0
+    for (let atMs = 10_000; atMs < 300_000; atMs += 10_000) {
+      const { queueNow } = metricsOf(
+        folded(
+          replayed.facts.filter(fact => fact.atMs <= atMs),
+          nodes,
+        ),
+        mission,
       )
-      const cursor = cursorOf(replayed)
-      const { nodes } = replayed.recording.header
-      let most = 0
-      for (let atMs = 10_000; atMs < 300_000; atMs += 10_000) {
-        const { queueNow } = metricsOf(
-          folded(
-            replayed.facts.filter(fact => fact.atMs <= atMs),
-            nodes,
-          ),
-          mission,
-        )
-        const held = cursor
-          .at(atMs)
-          .selves.map(({ inbox, requests }) => inbox.filter(({ handled }) => !handled).length + requests.length)
-        expect(
-          nodes.map(node => queueNow[node]),
-          `at ${atMs} ms`,
-        ).toEqual(held)
-        most = Math.max(most, ...held)
-      }
-      expect(most).toBeGreaterThan(1)
-    },
-  )
+      const held = cursor
+        .at(atMs)
+        .selves.map(({ inbox, requests }) => inbox.filter(({ handled }) => !handled).length + requests.length)
+      expect(
+        nodes.map(node => queueNow[node]),
+        `at ${atMs} ms`,
+      ).toEqual(held)
+      most = Math.max(most, ...held)
+    }
+    expect(most).toBeGreaterThan(1)
+  })
 
   test.each(['quorum-store', 'logical-clocks'])(
-    '[METRICS-7] of %s tell how far who was cut off is behind, and that it catches up; nobody misses a heartbeat where nobody sends one',
+    'of %s tell how far who was cut off is behind, and that it catches up; nobody misses a heartbeat where nobody sends one',
     id => {
       const scenario = scenarios[id] as Scenario
       const settings = settingsFor(scenario, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
@@ -155,14 +152,14 @@ describe('the figures of a cluster over time', () => {
     },
   )
 
-  test('[METRICS-2] are the same when the state goes through JSON at every fact', () => {
+  test('are the same when the state goes through JSON at every fact', () => {
     const { facts, nodes } = factsOf(7)
     expect(folded(facts, nodes, state => JSON.parse(JSON.stringify(state)) as MetricsState)).toEqual(
       folded(facts, nodes),
     )
   })
 
-  test('[METRICS-3] take no more room after an hour than after ten minutes', () => {
+  test('take no more room after an hour than after ten minutes', () => {
     const { facts, nodes } = factsOf(8, 60)
     const state = newMetrics(nodes)
     const sizes: number[] = []
@@ -178,7 +175,7 @@ describe('the figures of a cluster over time', () => {
     expect(Math.max(...sizes)).toBeLessThan((sizes[0] ?? 0) * 1.3)
   })
 
-  test('[METRICS-4] a long silence makes no more buckets than are kept', () => {
+  test('a long silence makes no more buckets than are kept', () => {
     const { facts, nodes } = factsOf(9)
     const last = facts.at(-1)!
     const state = folded(
@@ -190,7 +187,7 @@ describe('the figures of a cluster over time', () => {
     expect(ERROR_CAUSES.every(cause => state.buckets.at(-1)?.errors[cause] === 0)).toBe(true)
   })
 
-  test('[METRICS-5] an answer that a breach names counts as wrong, once for each breach', () => {
+  test('an answer that a breach names counts as wrong, once for each breach', () => {
     const nodes = ['A', 'B', 'C']
     const base = { before: [], because: [], atMs: 1_000 }
     const answer = {

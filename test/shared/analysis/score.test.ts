@@ -58,7 +58,7 @@ const score = (...facts: Fact[]) => {
   return scoreOf(state, true)
 }
 
-test('[NEEDS-1] who asks a node that is cut off is excused, unless that node alone could have served them, or whom it needed was on its side', () => {
+test('who asks a node that is cut off is excused, unless that node alone could have served them, or whom it needed was on its side', () => {
   const cutOff = (needs: Need) => {
     const state = newScore(ids)
     for (const fact of [cut(0, ['A', 'B']), asked(1_000, 'A'), expired(1_000 + deadlineMs)])

@@ -15,7 +15,7 @@ const calm = (cluster: number, rest: Partial<Played> = {}): Played => ({
   ...rest,
 })
 
-describe('[SHOW-1] the replay most worth showing', () => {
+describe('the replay most worth showing', () => {
   test('is that of the worst breach, not of the newest or the most', () => {
     const minor = { n: 9, atMs: 200_000, severity: 'minor' } as const
     expect(
@@ -47,7 +47,7 @@ describe('[SHOW-1] the replay most worth showing', () => {
   })
 })
 
-test('[SHOW-2] the longest time without a leader is what one sees who looks ten times a second', () => {
+test('the longest time without a leader is what one sees who looks ten times a second', () => {
   const election = scenarios['election']!
   const endMs = 300_000
   for (let seed = 1; seed <= 8; seed++) {

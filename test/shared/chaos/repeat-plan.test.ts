@@ -16,7 +16,7 @@ const inLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
 const WAIT_MS_MAX = 60_000
 
 describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: Scenario) => {
-  test('[LAPS-1] is in a round of the usual length as it is written, and in a longer one begins again until that is over', () => {
+  test('is in a round of the usual length as it is written, and in a longer one begins again until that is over', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
       expect(lapsOf(durationMs, () => mission.chaos)).toEqual(mission.chaos)
     const long = lapsOf(2.5 * LAP_MS, () => mission.chaos)
@@ -33,7 +33,7 @@ describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: S
     expect(new Set(long.map(idOf)).size).toBe(long.length)
   })
 
-  test('[LAPS-2] breaks the same things in every lap, at the times that it drew, and chooses others where it leaves a choice', () => {
+  test('breaks the same things in every lap, at the times that it drew, and chooses others where it leaves a choice', () => {
     const started: FactOf<'fault-started'>[] = []
     playRound(mission, { seed: 3, nodes: 5, durationMs: 8 * LAP_MS, rules: 'good', chaos: 'default' }, (fact: Fact) => {
       if (fact.kind === 'fault-started') started.push(fact)
@@ -53,7 +53,7 @@ describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: S
     ).toBeGreaterThan(2)
   })
 
-  test('[LAPS-3] a monkey goes on as it began, with other faults; what a person wrote happens once', () => {
+  test('a monkey goes on as it began, with other faults; what a person wrote happens once', () => {
     const steps = monkeyLap(mission, 7, 5)
     const chosen = { seed: 7, steps: JSON.parse(JSON.stringify(steps)) as PlanStep[] }
     const long = chosenSteps(chosen, mission, 5, 3 * LAP_MS)
@@ -70,7 +70,7 @@ describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: S
   })
 })
 
-test('[LAPS-4] a step of a later lap that waits for another one waits for that of its own lap', () => {
+test('a step of a later lap that waits for another one waits for that of its own lap', () => {
   const cut: PlanStep = { do: 'fault', atMs: 1_000, type: 'partition', params: { side: ['A'] }, durationMs: 5_000 }
   const next: PlanStep = { ...cut, id: 'next', when: { kind: 'after', fault: 'plan0', ms: 100 } }
   expect(lapsOf(2 * LAP_MS, () => [cut, next, { do: 'halt', atMs: 90_000 }]).slice(3)).toEqual([

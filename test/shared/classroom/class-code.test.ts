@@ -10,11 +10,11 @@ test.each([
   'HT۵MQM',
   'HT५MQM',
   '\u200eHT5\u00a0MQM\u200f',
-])('[CODE-2] %s is HT5MQM, to page and server alike', typed =>
+])('%s is HT5MQM, to page and server alike', typed =>
   expect([readCode(typed), cleanCode(typed), leftOut(typed)]).toEqual(['HT5MQM', 'HT5MQM', null]),
 )
 
-test('[CODE-3] the figures of every numbering system are read as Intl writes them', () => {
+test('the figures of every numbering system are read as Intl writes them', () => {
   const written = Intl.supportedValuesOf('numberingSystem')
     .map(numberingSystem => (234_789).toLocaleString('en', { numberingSystem, useGrouping: false }))
     .filter(figures => /^\p{Nd}+$/u.test(figures))
@@ -27,12 +27,12 @@ test.each([
   'school.example/netsplit/ht5mqm/',
   'school.example/#HT5MQM',
   'https://school.example/HT5MQM?lang=es',
-])('[CODE-4] %s is pasted', pasted => expect([cleanCode(pasted), leftOut(pasted)]).toEqual(['HT5MQM', null]))
+])('%s is pasted', pasted => expect([cleanCode(pasted), leftOut(pasted)]).toEqual(['HT5MQM', null]))
 
 test.each([
   ['НТ5', '5', 'otherScript', 'НТ'],
   ['aß', 'A', 'otherScript', 'ß'],
   ['a０l', 'A', 'lookAlike', '0L'],
-])('[CODE-5] of %s is left %s, and the page can say why', (typed, code, why, letters) =>
+])('of %s is left %s, and the page can say why', (typed, code, why, letters) =>
   expect([cleanCode(typed), leftOut(typed)]).toEqual([code, { why, letters }]),
 )

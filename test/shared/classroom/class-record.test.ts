@@ -28,7 +28,7 @@ const ids = (record: ClassRecord): string[] => record.students.map(({ id }) => i
 const named = (record: ClassRecord) => record.clusters.map((_, index) => ({ recordingId: `r${index}`, seed: index }))
 
 describe('the record of a class', () => {
-  test('[SESSION-1] everybody has exactly one seat, humans are spread evenly, and bots fill up', () => {
+  test('everybody has exactly one seat, humans are spread evenly, and bots fill up', () => {
     expect(
       formClusters(
         Array.from({ length: 36 }, (_, n) => `s${n}`),
@@ -62,7 +62,7 @@ describe('the record of a class', () => {
     )
   })
 
-  test('[SESSION-2] from round to round everybody keeps their seat, whoever else comes or goes', () => {
+  test('from round to round everybody keeps their seat, whoever else comes or goes', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 26 }),
@@ -89,7 +89,7 @@ describe('the record of a class', () => {
     )
   })
 
-  test("[SESSION-3] a latecomer takes a bot's seat where the fewest humans are, never one that waits for its student", () => {
+  test("a latecomer takes a bot's seat where the fewest humans are, never one that waits for its student", () => {
     let record = must(brief(classOf(5, 3), ['s0', 's1', 's2', 's3', 's4']))
     record = must(startRound(record, named(record), true, new Set(['s0'])))
     expect(freeSeat(record)).toEqual({ cluster: 1, seat: 2 })
@@ -104,7 +104,7 @@ describe('the record of a class', () => {
     expect(seatOf(must(joinClass(record, 'last', 'Last', 'hash')), 'last')).toEqual({ cluster: 0, seat: 0 })
   })
 
-  test('[SESSION-4] phases come in their order only', () => {
+  test('phases come in their order only', () => {
     const lobby = classOf(3)
     expect(refusal(startRound(lobby, [], false, new Set()))).toBe('A round starts from the briefing.')
     expect(refusal(debrief(lobby))).toBe('No round is being played.')
@@ -132,7 +132,7 @@ describe('the record of a class', () => {
     expect(refusal(closeClass(closed))).toBe('This class has ended.')
   })
 
-  test("[SESSION-8] a round lasts as long as was said by the wall's clock, at the speed of its level", () => {
+  test("a round lasts as long as was said by the wall's clock, at the speed of its level", () => {
     for (const [scenario, mission] of Object.entries(scenarios)) {
       for (const level of LEVELS) {
         for (const minutes of [undefined, 3, 10]) {
@@ -144,7 +144,7 @@ describe('the record of a class', () => {
     }
   })
 
-  test('[SESSION-9] where the world runs ten times as fast a round of an hour is refused, with how long it may be; a class that was set up so before has the longest', () => {
+  test('where the world runs ten times as fast a round of an hour is refused, with how long it may be; a class that was set up so before has the longest', () => {
     const of = (level: Level, minutes: number) =>
       setUp(newClass('A class'), { scenario: 'heartbeat', level, clusterSize: 5, minutes })
     expect(refusal(of('L3', 60))).toBe('At L3 a round of this mission lasts at most 10 minutes.')
@@ -155,7 +155,7 @@ describe('the record of a class', () => {
     expect(must(startRound(old, named(old), true, new Set())).playing).toMatchObject({ durationMs: ROUND_MS_MAX })
   })
 
-  test('[ASK-6] after a round a question has its answers with it, one of each student, and the next briefing takes it off', () => {
+  test('after a round a question has its answers with it, one of each student, and the next briefing takes it off', () => {
     const briefing = must(brief(classOf(3), ['s0', 's1', 's2']))
     const round = must(startRound(briefing, named(briefing), true, new Set()))
     const over = must(debrief(round))
@@ -183,7 +183,7 @@ describe('the record of a class', () => {
     expect(must(brief(closed, ['s0'])).question).toBeUndefined()
   })
 
-  test('[SESSION-5] what cannot be set up, named or found is refused in words', () => {
+  test('what cannot be set up, named or found is refused in words', () => {
     const record = classOf(2)
     expect(refusal(setUp(record, { scenario: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
       'There is no such mission.',
@@ -203,7 +203,7 @@ describe('the record of a class', () => {
     expect(refusal(joinClass(classOf(84, 7), 'x', 'X', 'hash'))).toBe('This class is full.')
   })
 
-  test('[SESSION-6] the latest commands that changed it are remembered, and no more', () => {
+  test('the latest commands that changed it are remembered, and no more', () => {
     let record = classOf(0)
     for (let seq = 1; seq <= 100; seq++) record = applied(record, { author: 'host', seq })
     expect(record.applied).toHaveLength(64)
@@ -211,7 +211,7 @@ describe('the record of a class', () => {
     expect(applied(record, { author: 'host:tablet', seq: 1 }).applied.at(-1)).toBe('host:tablet 1')
   })
 
-  test('[SESSION-10] numbers of the whole cluster are chosen with the mission, and a round is played with them', () => {
+  test('numbers of the whole cluster are chosen with the mission, and a round is played with them', () => {
     const lobby = classOf(3)
     const store = { ...lobby.setUp, scenario: 'quorum-store', clusterSize: 5 }
     expect(refusal(setUp(lobby, { ...store, chosen: { read: 6 } }))).toBe('read must be a whole number from 1 to 5.')
@@ -226,7 +226,7 @@ describe('the record of a class', () => {
     ])
   })
 
-  test('[SESSION-7] the plan of the next rounds is chosen between rounds, and a round keeps the one that it began with', () => {
+  test('the plan of the next rounds is chosen between rounds, and a round keeps the one that it began with', () => {
     const plan: ChaosPlan = {
       format: PLAN_FORMAT,
       title: 'Halt',

@@ -29,7 +29,7 @@ describe('names', () => {
     ['a tower with joiners in it', `ب${'\u064e\u200d'.repeat(30)}`, 'ب\u064e\u200d\u064e\u064e'],
     ['marks on nothing', '\u0301Ada \u0301', 'Ada'],
     ['a lone half of a pair', 'Ada\ud800', 'Ada'],
-  ])('[NAME-1] %s', (_what, raw, name) => {
+  ])('%s', (_what, raw, name) => {
     expect(cleaned(raw)).toBe(name)
   })
 
@@ -42,14 +42,14 @@ describe('names', () => {
     ['twenty-one characters', 'x'.repeat(21)],
     ['emoji joined without end', '😀\u200d'.repeat(100)],
     ['a page of text', 'x'.repeat(100_000)],
-  ])('[NAME-2] refused: %s', (_what, raw) => {
+  ])('refused: %s', (_what, raw) => {
     expect(cleanName(raw)).toEqual({
       ok: false,
       reason: expect.stringMatching(/^A name (needs at least one letter|has at most 20 characters)\.$/) as string,
     })
   })
 
-  test('[NAME-3] whatever comes in, what comes out is clean, fits, and stays as it is', () => {
+  test('whatever comes in, what comes out is clean, fits, and stays as it is', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'binary', maxLength: 30 }), fc.string({ unit: 'grapheme', maxLength: 30 })),
@@ -81,7 +81,7 @@ describe('names', () => {
     ['Yoruba', 'Ọ\u0300ṣun', 4],
     ['joined emoji', '👩🏽\u200d💻🏳\ufe0f\u200d🌈👨\u200d👩\u200d👧\u200d👦', 3],
     ['flags and keys', '🇪🇸1\ufe0f\u20e3🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}', 3],
-  ])('[NAME-7] %s stays as it was written', (_script, name, length) => {
+  ])('%s stays as it was written', (_script, name, length) => {
     expect([cleaned(name), charactersOf(name).length]).toEqual([name, length])
   })
 
@@ -97,16 +97,16 @@ describe('names', () => {
     ['Mia', 'Mi\u0307a'],
     ['Zoë', 'Zo\u0451'],
     ['رضا', 'ر\u200cضا'],
-  ])('[NAME-8] beside %s, its double %s gets a number', (first, second) => {
+  ])('beside %s, its double %s gets a number', (first, second) => {
     expect(distinctName(second, [first])).toBe(`${second} 2`)
   })
 
-  test('[NAME-9] names that a reader tells apart get none', () => {
+  test('names that a reader tells apart get none', () => {
     const names = ['Jose', 'José', 'Ada', 'Ада', 'Eli', 'Ell', 'ကျော်', 'ကျေ', '王', '玉']
     expect(names.map((name, at) => distinctName(name, names.slice(0, at)))).toEqual(names)
   })
 
-  test('[NAME-4] no two names are the same, however long and however many', () => {
+  test('no two names are the same, however long and however many', () => {
     const taken: string[] = []
     for (let n = 0; n < 84; n++)
       taken.push(distinctName(n % 2 === 0 ? 'Maximilian Alexander' : 'MAXIMILIAN ALEXANDER', taken))
@@ -115,14 +115,14 @@ describe('names', () => {
     expect(taken.slice(0, 3)).toEqual(['Maximilian Alexander', 'MAXIMILIAN ALEXAND 2', 'Maximilian Alexand 3'])
   })
 
-  test.each(['en', 'es'] as const)('[NAME-5] proposed names (%s) and names of clusters are names', language => {
+  test.each(['en', 'es'] as const)('proposed names (%s) and names of clusters are names', language => {
     const proposed = Array.from({ length: 576 }, (_, n) => proposeName(n, language))
     expect(new Set(proposed).size).toBe(576)
     for (const name of [...proposed, ...CLUSTER_NAMES]) expect(cleaned(name)).toBe(name)
     expect(proposeName(-1.5, language)).toBe(proposeName(1, language))
   })
 
-  test('[NAME-6] a page in Spanish proposes Spanish names, and none of them is English', () => {
+  test('a page in Spanish proposes Spanish names, and none of them is English', () => {
     const english = new Set(Array.from({ length: 576 }, (_, n) => proposeName(n).split(' ')).flat())
     // Some words are the same in both.
     const shared = new Set(

@@ -39,26 +39,26 @@ const playing = (): ClassRecord =>
 const seats = (record: ClassRecord, round = 1) => seatingOf(record, round)?.clusters
 
 describe('who sat where', () => {
-  test("[SEATS-1] is noted as the round begins, and a bot's seat is nobody's", () => {
+  test("is noted as the round begins, and a bot's seat is nobody's", () => {
     expect(seats(playing())).toEqual([['ann', 'bob', null]])
   })
 
-  test('[SEATS-2] a latecomer is noted in the seat that they take', () => {
+  test('a latecomer is noted in the seat that they take', () => {
     expect(seats(join(playing(), 'cyd'))).toEqual([['ann', 'bob', 'cyd']])
   })
 
-  test('[SEATS-3] of two students who change seats each is noted where they end, and of two after one another the last', () => {
+  test('of two students who change seats each is noted where they end, and of two after one another the last', () => {
     expect(seats(must(moveStudent(playing(), 'ann', { cluster: 0, seat: 1 })))).toEqual([['bob', 'ann', null]])
     const freed = must(removeStudent(playing(), 'ann'))
     expect(seats(join(freed, 'cyd'))).toEqual([['cyd', 'bob', null]])
   })
 
-  test('[SEATS-4] who left their seat for an empty one had both, and who was removed is still the one who played', () => {
+  test('who left their seat for an empty one had both, and who was removed is still the one who played', () => {
     expect(seats(must(moveStudent(playing(), 'ann', { cluster: 0, seat: 2 })))).toEqual([['ann', 'bob', 'ann']])
     expect(seats(must(removeStudent(playing(), 'ann')))).toEqual([['ann', 'bob', null]])
   })
 
-  test('[SEATS-5] what happens to seats between rounds changes no round that was played', () => {
+  test('what happens to seats between rounds changes no round that was played', () => {
     const over = must(debrief(playing()))
     for (const later of [
       join(over, 'cyd'),
@@ -70,7 +70,7 @@ describe('who sat where', () => {
     expect([seats(second, 1), seats(second, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
   })
 
-  test('[SEATS-6] the latest rounds are remembered in full, and those before them packed: a term loses none', () => {
+  test('the latest rounds are remembered in full, and those before them packed: a term loses none', () => {
     let record = started(must(moveStudent(must(debrief(playing())), 'ann', { cluster: 0, seat: 2 })))
     for (let round = 3; round <= SEATINGS_KEPT_MAX + 2; round++) record = started(must(debrief(record)))
     expect(record.seatings).toHaveLength(SEATINGS_KEPT_MAX)
@@ -81,7 +81,7 @@ describe('who sat where', () => {
     expect([seats(later, 1), later.earlierSeatings?.students]).toEqual([[[null, 'bob', null]], ['bob']])
   })
 
-  test('[SEATS-6] packed rounds have an end too', () => {
+  test('packed rounds have an end too', () => {
     const rounds = Array.from({ length: EARLIER_SEATINGS_MAX }, (_, at) => ({ round: -1 - at, clusters: [[0]] }))
     let record: ClassRecord = { ...playing(), earlierSeatings: { students: ['bob'], rounds } }
     for (let round = 2; round <= SEATINGS_KEPT_MAX + 1; round++) record = started(must(debrief(record)))
@@ -92,7 +92,7 @@ describe('who sat where', () => {
     ])
   })
 
-  test('[SEATS-7] a record from before this was noted is read, and a change in its round begins to note', () => {
+  test('a record from before this was noted is read, and a change in its round begins to note', () => {
     const { seatings: _none, ...old } = playing()
     expect(seatingOf(old, 1)).toBeNull()
     expect(seats(join(old, 'cyd'))).toEqual([['ann', 'bob', 'cyd']])
@@ -116,15 +116,15 @@ describe('the rare role', () => {
     })
   }
 
-  test('[TURN-1] goes round the students of each cluster, and passes the bots by', () => {
+  test('goes round the students of each cluster, and passes the bots by', () => {
     expect(banks(classOf(['a', 'b', 'c', 'd', 'e'], 4), 4)).toEqual(['a b', 'c d', 'e b', 'a d'])
   })
 
-  test('[TURN-2] is a lone student’s every other round', () => {
+  test('is a lone student’s every other round', () => {
     expect(banks(classOf(['a'], 3), 4)).toEqual(['a', 'bot', 'a', 'bot'])
   })
 
-  test('[TURN-3] goes by who has had it, not by the seat, and other missions between do not count', () => {
+  test('goes by who has had it, not by the seat, and other missions between do not count', () => {
     const swapped = (record: ClassRecord): ClassRecord =>
       must(moveStudent(record, 'a', { cluster: 0, seat: record.round % 3 }))
     const other = (record: ClassRecord): ClassRecord =>
@@ -133,7 +133,7 @@ describe('the rare role', () => {
       expect(banks(classOf(['a', 'b', 'c'], 3), 3, between).toSorted()).toEqual(['a', 'b', 'c'])
   })
 
-  test('[TURN-4] leaves no trace in a round without roles', () => {
+  test('leaves no trace in a round without roles', () => {
     expect(JSON.stringify([playing(), headersOf(playing().playing!)])).not.toContain('turn')
   })
 })

@@ -80,7 +80,7 @@ describe('a ShiViz log', () => {
     ],
   ]
   test.each(recordings)(
-    "[SHIVIZ-1] of a recording, %s, parses with ShiViz's default expression and obeys its rules for clocks",
+    "of a recording, %s, parses with ShiViz's default expression and obeys its rules for clocks",
     (_name, recorded) => {
       const { facts, recording, endMs, damage } = replay(recorded())
       const mission = scenarios[recording.header.scenario] as Scenario

@@ -64,7 +64,7 @@ const FUTURES = draws({ test: 1, soak: 20 })
 describe.each(ids)('a fork of %s', id => {
   const scenario = scenarios[id]!
 
-  test(`[FORK-1] with nothing changed, at ${TIMES} times of a round, is the round itself`, () => {
+  test(`with nothing changed, at ${TIMES} times of a round, is the round itself`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++) {
       const round = roundOf(id, 'good', seed)
       expect(round.recording.entries.some(entry => entry.t === 'input' && entry.input.kind === 'act')).toBe(true)
@@ -78,7 +78,7 @@ describe.each(ids)('a fork of %s', id => {
     }
   })
 
-  test('[FORK-1] a decision that a fork loses is found: the round is another', () => {
+  test('a decision that a fork loses is found: the round is another', () => {
     const round = roundOf(id, 'good', 1)
     const origin = originOf(scenario, round, 0)
     const forked = runFork(origin, { atMs: 0, changes: [] })
@@ -87,7 +87,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(again.digest).not.toBe(round.digest)
   })
 
-  test('[FORK-2] has the same past to the fact, is the same each time, and replays to what it was', () => {
+  test('has the same past to the fact, is the same each time, and replays to what it was', () => {
     const round = roundOf(id, 'good', 4)
     const atMs = 120_000
     const changes: Change[] = [{ kind: 'play', seat: 1, belief: Object.keys(scenario.misconceptions)[0] ?? null }]
@@ -100,7 +100,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(one.again.facts.slice(-one.facts.length)).toEqual(one.facts)
   })
 
-  test('[FORK-3] without one fault: it is not there, and every draw that it does not touch stays', () => {
+  test('without one fault: it is not there, and every draw that it does not touch stays', () => {
     const round = roundOf(id, 'good', 5)
     const inputs = inputsOf(round.recording)
     const no = inputs.findIndex(input => input.kind === 'fault')
@@ -122,7 +122,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(same.length / shared.length).toBeGreaterThan(0.8)
   })
 
-  test('[FORK-4] in the middle of a fault, without it: it ends at the fork', () => {
+  test('in the middle of a fault, without it: it ends at the fork', () => {
     const round = roundOf(id, 'good', 5)
     const inputs = inputsOf(round.recording)
     const started = round.facts.find(fact => fact.kind === 'fault-started')
@@ -138,7 +138,7 @@ describe.each(ids)('a fork of %s', id => {
     ).toEqual([atMs])
   })
 
-  test('[FORK-5] a decision that is withdrawn is not taken by anybody; the rest is played by the good rules, and each input stays or is listed', () => {
+  test('a decision that is withdrawn is not taken by anybody; the rest is played by the good rules, and each input stays or is listed', () => {
     const round = roundOf(id, 'good', 6)
     const inputs = inputsOf(round.recording)
     const acts = inputs.flatMap((input, no) => (input.kind === 'act' ? [{ input, no }] : []))
@@ -173,7 +173,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(refused(again.facts)).toBeLessThanOrEqual(refused(round.facts))
   })
 
-  test('[FORK-6] another seed from the fork on: another future of the same past, the same for the same seed', () => {
+  test('another seed from the fork on: another future of the same past, the same for the same seed', () => {
     const round = roundOf(id, 'good', 7)
     const atMs = 100_000
     const [one, again, other] = [11, 11, 12].map(luck => fork(scenario, round, atMs, [], luck))
@@ -184,7 +184,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(one!.again.facts.slice(0, past.length)).toEqual(past)
   })
 
-  test('[FORK-11] from each checkpoint of a fork the rest is what it was', () => {
+  test('from each checkpoint of a fork the rest is what it was', () => {
     const round = roundOf(id, 'good', 7)
     const { again } = fork(
       scenario,
@@ -209,7 +209,7 @@ describe.each(ids)('a fork of %s', id => {
     }
   })
 
-  test('[FORK-7] good rules in every seat from the fork on, in other futures: no safety breaks', () => {
+  test('good rules in every seat from the fork on, in other futures: no safety breaks', () => {
     const round = roundOf(id, 'good', 8)
     const atMs = 60_000
     const changes: Change[] = round.recording.header.nodes.map((_, seat) => ({ kind: 'play', seat, belief: null }))
@@ -224,7 +224,7 @@ describe.each(ids)('a fork of %s', id => {
   })
 })
 
-test('[FORK-12] what a student answers later is left alone until then, also by rules that look at all that waits', () => {
+test('what a student answers later is left alone until then, also by rules that look at all that waits', () => {
   const scenario = scenarios['logical-clocks']!
   const SEEDS = draws({ test: 3, soak: 12 })
   let left = 0
@@ -251,7 +251,7 @@ test('[FORK-12] what a student answers later is left alone until then, also by r
   expect(left).toBeGreaterThan(8 * SEEDS)
 })
 
-test('[FORK-8] a peer that is given a wrong idea at the fork breaks what that idea breaks', () => {
+test('a peer that is given a wrong idea at the fork breaks what that idea breaks', () => {
   const scenario = scenarios['election']!
   const broken = new Set<string>()
   for (let seed = 1; seed <= 20 && !broken.has('one-vote'); seed++) {
@@ -265,7 +265,7 @@ test('[FORK-8] a peer that is given a wrong idea at the fork breaks what that id
   expect(broken).toContain('one-vote')
 })
 
-test('[FORK-9] another decision in place of one: it is done at that time, by the student', () => {
+test('another decision in place of one: it is done at that time, by the student', () => {
   const scenario = scenarios['election']!
   const round = roundOf('election', 'good', 3)
   const inputs = inputsOf(round.recording)
@@ -291,7 +291,7 @@ test('[FORK-9] another decision in place of one: it is done at that time, by the
   })
 })
 
-test('[FORK-10] a fork that cannot be says why', () => {
+test('a fork that cannot be says why', () => {
   const scenario = scenarios['election']!
   const round = roundOf('election', 'good', 3)
   const inputs = inputsOf(round.recording)

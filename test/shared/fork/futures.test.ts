@@ -18,7 +18,7 @@ const numbers = (to: number): number[] => Array.from({ length: to }, (_, at) => 
 describe.each(Object.keys(engineMissions))('futures of %s', id => {
   const scenario = scenarios[id]!
 
-  test('[FUT-1] future n is the same whoever plays it: from a checkpoint near or far, alone or among others, with a digest or without', () => {
+  test('future n is the same whoever plays it: from a checkpoint near or far, alone or among others, with a digest or without', () => {
     const played = replay(play(scenario, { seed: 5, level: 'L1', who: 'good' }).recording)
     const atMs = 150_000
     const plan = { atMs, changes: [] }
@@ -40,7 +40,7 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
     }
   })
 
-  test('[FUT-2] with good rules no future breaks safety, at any of several times', () => {
+  test('with good rules no future breaks safety, at any of several times', () => {
     const played = round(id, 'good', 3)
     const safe = Object.keys(scenario.claims).filter(claim => scenario.claims[claim]!.severity !== 'liveness')
     for (const atMs of firstOf([90_000, 239_000, 0, 40_000, 150_000], 2)) {
@@ -50,7 +50,7 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
   })
 })
 
-test('[FUT-3] what was broken before the fork stays broken in all futures; a cure before it helps', () => {
+test('what was broken before the fork stays broken in all futures; a cure before it helps', () => {
   const scenario = scenarios['quorum-store']!
   const played = round('quorum-store', 'last-clock-wins', 36)
   const first = played.breaches.find(({ claim }) => claim === 'linearizable')!
@@ -77,7 +77,7 @@ test('[FUT-3] what was broken before the fork stays broken in all futures; a cur
   expect(sharesAt(0, false).claims['linearizable'] ?? 0).toBe(0)
 })
 
-test('[FUT-4] the point of no return is where the share goes to 95 and stays', () => {
+test('the point of no return is where the share goes to 95 and stays', () => {
   const curve = (...percents: number[]) =>
     pointOfNoReturn(percents.map((percent, at) => ({ atMs: at * 1_000, percent })))
   expect(curve(0, 20, 94.9, 95, 100)).toBe(3_000)
@@ -87,6 +87,6 @@ test('[FUT-4] the point of no return is where the share goes to 95 and stays', (
   expect(curve()).toBeNull()
 })
 
-test('[FUT-5] shares count each future once, and each claim as often as it breaks', () => {
+test('shares count each future once, and each claim as often as it breaks', () => {
   expect([['a'], [], ['a', 'b']].reduce(counted, NO_SHARES)).toEqual({ of: 3, any: 2, claims: { a: 2, b: 1 } })
 })

@@ -51,7 +51,7 @@ const valueOf = (scenario: Scenario, sim: Simulation, { name, action }: Dial): n
 describe.each(Object.keys(scenarios))('numbers of %s', id => {
   const scenario = missionOf(id)
 
-  test('[BY-HAND-1] there are some, and each stays where a student put it: for minutes in which every rule runs, through a crash and a power cut', () => {
+  test('there are some, and each stays where a student put it: for minutes in which every rule runs, through a crash and a power cut', () => {
     const ids = dials(scenario, atL3(scenario)).map(dial => dial.id)
     expect(ids).not.toEqual([])
     for (const one of ids) {
@@ -86,7 +86,7 @@ describe('a number that a rule sets too', () => {
   ] as const
 
   test.each(cases)(
-    "[BY-HAND-2] of %s (%s) is the rule's until a student takes it, and again once they hand it back",
+    "of %s (%s) is the rule's until a student takes it, and again once they hand it back",
     (id, name, wanted) => {
       const scenario = missionOf(id)
       const sim = atL3(scenario)
@@ -104,7 +104,7 @@ describe('a number that a rule sets too', () => {
     },
   )
 
-  test('[BY-HAND-3] is set for one peer alone: the timeouts of the others go on following their gaps', () => {
+  test('is set for one peer alone: the timeouts of the others go on following their gaps', () => {
     const scenario = missionOf('heartbeat')
     const sim = atL3(scenario)
     const dial = dials(scenario, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Dial
@@ -119,7 +119,7 @@ describe('a number that a rule sets too', () => {
   })
 })
 
-test('[BY-HAND-4] logical-clocks: who sends again more often has it everywhere sooner, and pays with messages', () => {
+test('logical-clocks: who sends again more often has it everywhere sooner, and pays with messages', () => {
   const scenario = missionOf('logical-clocks')
   const after = (repeatMs: number): { [figure: string]: number | null } => {
     const folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' }))

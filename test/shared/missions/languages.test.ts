@@ -68,7 +68,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
   const english = scenarios[id]!
   const spanish = inSpanish[id]!
 
-  test('[LANGUAGE-1] is the same mission: the same seed gives the same history to the digest', () => {
+  test('is the same mission: the same seed gives the same history to the digest', () => {
     for (let seed = 1; seed <= draws({ test: 1, soak: 3 }); seed++) {
       const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' } as const
       const digestOf = (mission: Scenario): string => playRound(mission, plan, () => undefined).sim.digest()
@@ -76,7 +76,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
     }
   })
 
-  test('[LANGUAGE-2] says nothing in English that a student reads in a long round', () => {
+  test('says nothing in English that a student reads in a long round', () => {
     const { header, entries } = recordRound(english, {
       seed: 5,
       nodes: 5,
@@ -109,7 +109,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
     expect([...same]).toEqual([])
   })
 
-  test('[LANGUAGE-3] has every text of the lesson, the rules, the alarms and the figures', () => {
+  test('has every text of the lesson, the rules, the alarms and the figures', () => {
     const inWords = (text: Timed, mission: Scenario): string => saidAt(text, mission, 'L0')
     const all = (mission: Scenario): string[] => [
       mission.title,
@@ -137,7 +137,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
     expect(heads(spanish).filter(head => heads(english).includes(head))).toEqual([])
   })
 
-  test('[LANGUAGE-5] says what each claim promises and what would have prevented its breach', () => {
+  test('says what each claim promises and what would have prevented its breach', () => {
     expect(Object.keys(spanish.claims)).toEqual(Object.keys(english.claims))
     for (const [claim, { words, prevention, sentence }] of Object.entries(english.claims)) {
       const there = spanish.claims[claim]!

@@ -9,7 +9,7 @@ const answer = (n: number, question: string, given: string, seat = 0): Entry =>
   entry({ kind: 'prediction', atMs: 500, seat, n, question, answer: given, confidence: 70 })
 
 describe('what people typed into a recording', () => {
-  test('[WORDS-1] a question and its answers are numbers, and who thought the same still does', () => {
+  test('a question and its answers are numbers, and who thought the same still does', () => {
     const strip = withoutTypedWords()
     const stripped = [
       answer(3, 'Will Ada lead?', 'Ada'),
@@ -25,13 +25,13 @@ describe('what people typed into a recording', () => {
     ])
   })
 
-  test('[WORDS-2] a note is gone, its moment stays', () => {
+  test('a note is gone, its moment stays', () => {
     expect(withoutTypedWords()(entry({ kind: 'bookmark', atMs: 900, text: 'Ada hesitates' }))).toEqual(
       entry({ kind: 'bookmark', atMs: 900, text: '' }),
     )
   })
 
-  test('[WORDS-3] what nobody typed comes back as it is', () => {
+  test('what nobody typed comes back as it is', () => {
     const entries = [
       answer(CRASH_QUESTIONS_FROM + 1, 'A has crashed. Which of these will be kept?', 'term'),
       entry({ kind: 'bookmark', atMs: 1, text: '' }),

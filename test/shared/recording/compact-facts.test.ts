@@ -17,7 +17,7 @@ function roundOf(scenario: Scenario, minutes: number, chaos: 'none' | 'monkey'):
 }
 
 test.each(Object.entries(engineMissions))(
-  '[PACKED-1] facts of %s come out of their packing as they went in, all at once or piece by piece; whole ones stay as they are',
+  'facts of %s come out of their packing as they went in, all at once or piece by piece; whole ones stay as they are',
   (_id, scenario) => {
     const facts = roundOf(scenario, 6, 'monkey')
     const sent = JSON.parse(JSON.stringify(packedAll(facts))) as PackedFact[]
@@ -29,7 +29,7 @@ test.each(Object.entries(engineMissions))(
   },
 )
 
-test('[PACKED-2] a fact costs as much at the end of a long round as at its beginning, though a book grows all the while', () => {
+test('a fact costs as much at the end of a long round as at its beginning, though a book grows all the while', () => {
   const facts = roundOf(scenarios['logical-clocks'] as Scenario, draws({ test: 20, soak: 50 }), 'none')
   const third = Math.floor(facts.length / 3)
   const bytes = (some: readonly PackedFact[]): number => JSON.stringify(some).length / some.length

@@ -3,7 +3,7 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { entryCheck } from '#shared/recording/validate.ts'
 import { scenarios } from '#shared/missions/index.ts'
 
-test("[ENDED-1] a click that reached the disk after the end is no damage; an end of the file before the round's own is", () => {
+test("a click that reached the disk after the end is no damage; an end of the file before the round's own is", () => {
   const { header } = recordRound(scenarios['election']!, {
     seed: 1,
     nodes: 3,

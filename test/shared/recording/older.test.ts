@@ -51,19 +51,19 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-test('[OLDER-5] one whose mission plays otherwise today is not vouched for', () => {
+test('one whose mission plays otherwise today is not vouched for', () => {
   Object.assign(scenarios, { election })
   expect(isVouched(replay(opened(eager)))).toBe(false)
 })
 
-test('[OLDER-1] one without refusals replays to its very digest', () => {
+test('one without refusals replays to its very digest', () => {
   const replayed = replay(opened(eager))
   expect(replayed.version).toBe('other')
   expect(isVouched(replayed)).toBe(true)
   expect(replayed.breaches.length).toBeGreaterThan(0)
 })
 
-test('[OLDER-2] refusals are told in the language of whoever looks when it is played again, and as they were kept from its facts', () => {
+test('refusals are told in the language of whoever looks when it is played again, and as they were kept from its facts', () => {
   const recording = opened(refusedInSpanish)
   const again = replay(recording)
   // What happened is the same; that a refusal was a sentence is all that the digest holds against it.
@@ -93,7 +93,7 @@ test('[OLDER-2] refusals are told in the language of whoever looks when it is pl
   for (const fact of shown.facts) expect(factWords(fact, missionOf(recording.header))).toMatch(/\.$/)
 })
 
-test('[OLDER-3] the replay page shows it from the facts that its server kept, and plays it again where there are none', async () => {
+test('the replay page shows it from the facts that its server kept, and plays it again where there are none', async () => {
   const load = async (facts: string | null): Promise<Loading> => {
     vi.stubGlobal('fetch', async (url: string) =>
       url.endsWith('/facts')
@@ -111,7 +111,7 @@ test('[OLDER-3] the replay page shows it from the facts that its server kept, an
   expect(await load(null)).toMatchObject({ state: 'ready', round: { replayed: { fromCache: false, damage: null } } })
 })
 
-test('[OLDER-4] `netsplit replay` plays it, and says which version made it', () => {
+test('`netsplit replay` plays it, and says which version made it', () => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-older-'))
   try {
     const said = [eager, refusedInSpanish].map((text, at) => {

@@ -77,7 +77,7 @@ const recorded = (mission: Scenario, inputs: readonly Input[]) =>
   recordInputs(mission, SEED, settingsOf(mission), inputs)
 
 test.each(Object.entries(engineMissions))(
-  '[REFUSE-1] %s: refused clicks recorded in Spanish replay in English to the same digest, and the other way round',
+  '%s: refused clicks recorded in Spanish replay in English to the same digest, and the other way round',
   (id, english) => {
     const spanish = inSpanish[id] as Scenario
     const { inputs, refused } = reckless(spanish)
@@ -92,7 +92,7 @@ test.each(Object.entries(engineMissions))(
   },
 )
 
-test('[REFUSE-2] a refusal that is reworded changes no digest; one that held its sentence would', () => {
+test('a refusal that is reworded changes no digest; one that held its sentence would', () => {
   const mission = scenarios['election'] as Scenario
   const { inputs } = reckless(mission)
   const before = recorded(mission, inputs)

@@ -34,7 +34,7 @@ const csv = (all: readonly Named[], words = english): string => files(all, words
 describe('a report as a table', () => {
   const rows = readCsv(csv([{ report, about: about('instructor') }]))
 
-  test('[REPORT-15] is three files, each one table with a heading as wide as its rows', () => {
+  test('is three files, each one table with a heading as wide as its rows', () => {
     const parts = files([{ report, about: about('instructor') }]).map(file => readCsv(file))
     expect(parts.map(part => part[0]?.[0])).toEqual(REPORT_TABLES.map(() => '\ufeffCluster'))
     for (const [head, ...body] of parts) {
@@ -58,7 +58,7 @@ describe('a report as a table', () => {
     expect(csv([{ report, about: null }]).startsWith('\ufeff')).toBe(true)
   })
 
-  test('[REPORT-16] no cell is carried out: names that students typed are text, whatever they begin with', () => {
+  test('no cell is carried out: names that students typed are text, whatever they begin with', () => {
     const names = rows.flatMap(row => row).filter(cell => ATTACKS.some(attack => cell.includes(attack.trim().slice(1))))
     expect(names).toHaveLength(ATTACKS.length)
     for (const name of names) expect(name.startsWith("'")).toBe(true)
@@ -106,11 +106,11 @@ describe('a report as a table', () => {
     )
   })
 
-  test('[REPORT-16] no name turns into a date', () => {
+  test('no name turns into a date', () => {
     expect(csv([{ report, about: about('instructor', ['Jan 2']) }])).toContain(",A,'Jan 2,")
   })
 
-  test('[REPORT-17] has a row for each cluster, and one for all of them together; Spanish has the same shape', () => {
+  test('has a row for each cluster, and one for all of them together; Spanish has the same shape', () => {
     const both = [
       { report, about: null },
       { report: { ...report, cluster: 'Osprey' }, about: null },
@@ -133,7 +133,7 @@ describe('whose name stands in a report', () => {
     ['link with names', NAMES],
     ['student', [null, 'Bo', null, null, null]],
     ['anyone', [null, null, null, null, null]],
-  ] as const)('[REPORT-18] %s reads %j, whatever the server told', (viewer, read) => {
+  ] as const)('%s reads %j, whatever the server told', (viewer, read) => {
     const told = about(viewer, NAMES)
     const named = { report, about: told }
     expect(report.nodes.map(node => nameOf(told, node))).toEqual(read)
@@ -141,7 +141,7 @@ describe('whose name stands in a report', () => {
       for (const [at, name] of NAMES.entries()) expect(text.includes(name)).toBe(read[at] !== null)
   })
 
-  test('[REPORT-18] nobody told: no name, and no column or field for it', () => {
+  test('nobody told: no name, and no column or field for it', () => {
     expect(namedSeats({ report, about: null }).map(({ name, own }) => [name, own])).toEqual(
       report.nodes.map(() => [null, false]),
     )
@@ -149,7 +149,7 @@ describe('whose name stands in a report', () => {
     expect(JSON.parse(reportJson({ report, about: null }))).toEqual(report)
   })
 
-  test('[REPORT-19] a student reads of their own decisions alone, in the views, the table, CSV and JSON; the figures of the cluster stay', () => {
+  test('a student reads of their own decisions alone, in the views, the table, CSV and JSON; the figures of the cluster stay', () => {
     const judged = {
       ...report,
       seats: report.seats.map((seat, at) => ({

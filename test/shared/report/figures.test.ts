@@ -44,7 +44,7 @@ describe.each(rounds)(
     } = replayed
     const { figures, seats } = report
 
-    test('[REPORT-1] requests, latencies and errors', () => {
+    test('requests, latencies and errors', () => {
       const { answered, refused, timeout, unreachable, open } = fates(facts)
       const asked = answered + refused + timeout + unreachable + open
       const served = facts.flatMap(fact => (fact.kind === 'replied' && !turnsAway(fact.reply) ? fact : []))
@@ -77,7 +77,7 @@ describe.each(rounds)(
       }
     })
 
-    test('[REPORT-2] queues and replication lag', () => {
+    test('queues and replication lag', () => {
       const near = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
       const queues = header.nodes.map(node => overTime(near(node), endMs, soFar => waitingAt(node, soFar)))
       const mean = (all: { mean: number }[]): number => all.reduce((sum, one) => sum + one.mean, 0) / all.length
@@ -100,7 +100,7 @@ describe.each(rounds)(
       }
     })
 
-    test('[REPORT-3] missed heartbeats, time up and running', () => {
+    test('missed heartbeats, time up and running', () => {
       const beats = Object.values(scenarios[id]!.messages).some(({ family }) => family === 'beat')
       expect(seats.map(({ missedBeats }) => missedBeats)).toEqual(
         header.nodes.map(node => (beats ? longestMissed(node, replayed) : null)),
@@ -121,7 +121,7 @@ describe.each(rounds)(
       expect(figures.upShare).toBeCloseTo(seats.reduce((sum, { upShare }) => sum + upShare, 0) / seats.length, 9)
     })
 
-    test('[REPORT-4] clocks as they truly were, and the time in which nobody led', () => {
+    test('clocks as they truly were, and the time in which nobody led', () => {
       const seen = looked(replayed, 250)
       // Whole ms are rounded for each clock.
       expect(Math.abs(figures.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
@@ -146,14 +146,14 @@ describe.each(rounds)(
   },
 )
 
-test('[REPORT-1] a report that does not see one customer give up is found', () => {
+test('a report that does not see one customer give up is found', () => {
   const { replayed } = made('election', 'monkey', 4)
   const lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
   const { errors } = reportOf({ ...replayed, facts: replayed.facts.toSpliced(lost, 1) }, scenarios['election']!).figures
   expect(errors.timeout).not.toBe(fates(replayed.facts).timeout)
 })
 
-test('[REPORT-1] an answer is wrong once for each breach that names one, however long ago it was given', () => {
+test('an answer is wrong once for each breach that names one, however long ago it was given', () => {
   const scenario = scenarios['quorum-store']!
   const replayed = replay(
     recordRound(scenario, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
@@ -210,7 +210,7 @@ describe('what chance seldom brings', () => {
     return { replayed, report: reportOf(replayed, scenario) }
   }
 
-  test('[REPORT-3] a node that crashes while it is paused begins anew, and runs', () => {
+  test('a node that crashes while it is paused begins anew, and runs', () => {
     const { replayed, report } = planned('election', [
       { do: 'fault', atMs: 40_000, type: 'pause', params: { nodes: ['B'] }, durationMs: 20_000 },
       { do: 'fault', atMs: 50_000, type: 'crash', params: { nodes: ['B'] }, durationMs: 20_000 },
@@ -227,7 +227,7 @@ describe('what chance seldom brings', () => {
     expect([report.seats[1]?.upShare, report.seats[1]?.runningShare]).toEqual([130 / 150, 120 / 150])
   })
 
-  test('[REPORT-4] a clock that is furthest off just before it is bent back', () => {
+  test('a clock that is furthest off just before it is bent back', () => {
     const { replayed, report } = planned('quorum-store', [
       {
         do: 'fault',
@@ -246,7 +246,7 @@ describe('what chance seldom brings', () => {
   })
 })
 
-test('[REPORT-1] nearest rank is exact where floating point is not', () => {
+test('nearest rank is exact where floating point is not', () => {
   const thousand = Array.from({ length: 1_000 }, (_, at) => at + 1)
   expect([50, 95, 99, 99.9].map(percent => nearestRank(thousand, percent))).toEqual([500, 950, 990, 999])
   expect([50, 99.9].map(percent => nearestRank([7], percent))).toEqual([7, 7])

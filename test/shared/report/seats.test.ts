@@ -36,7 +36,7 @@ describe('a report of each seat', () => {
   const report = reportOf(replayed, mission)
   const [own, other] = report.seats
 
-  test('[REPORT-5] who played it and when; a bot that stood in makes it both', () => {
+  test('who played it and when; a bot that stood in makes it both', () => {
     expect(own?.spans).toEqual([
       { playedBy: 'student', fromMs: 0, toMs: 40_000 },
       { playedBy: 'bot', fromMs: 40_000, toMs: 70_000 },
@@ -46,7 +46,7 @@ describe('a report of each seat', () => {
     expect(other?.spans).toEqual([{ playedBy: 'bot', fromMs: 0, toMs: 180_000 }])
   })
 
-  test('[REPORT-6] decisions by hand and by rules, and how good they were, as the class was told', () => {
+  test('decisions by hand and by rules, and how good they were, as the class was told', () => {
     const acted = replayed.facts.filter(fact => fact.kind === 'acted' && fact.node === 'A')
     expect([own?.decided, own?.byRule]).toEqual([
       acted.filter(fact => fact.kind === 'acted' && fact.rule === null).length,
@@ -67,7 +67,7 @@ describe('a report of each seat', () => {
     })
   })
 
-  test('[REPORT-7] letters: each that came once, and each that was handled while it lay there', () => {
+  test('letters: each that came once, and each that was handled while it lay there', () => {
     for (const seat of report.seats) {
       let inbox: number[] = []
       let received = 0
@@ -88,7 +88,7 @@ describe('a report of each seat', () => {
     expect(own?.letters.handled).toBeGreaterThan(5)
   })
 
-  test('[REPORT-8] a breach stands at each node whose own doing is in its witness, and at no other', () => {
+  test('a breach stands at each node whose own doing is in its witness, and at no other', () => {
     const wrong = reportOf(
       replay(recordRound(mission, { seed: 17, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
       mission,
@@ -123,13 +123,13 @@ describe('a report of each seat', () => {
     expect(wrong.breaches[0]?.witness).toEqual(expect.arrayContaining([...(wrong.seats[1]?.breaches[0]?.did ?? [-1])]))
   })
 
-  test('[REPORT-9] from kept facts all is the same but the quality of decisions, which nobody can know', () => {
+  test('from kept facts all is the same but the quality of decisions, which nobody can know', () => {
     const kept = reportOf(fromCache(replayed.recording, null, replayed.facts), mission)
     expect(kept).toEqual({ ...report, factsOnly: true, seats: report.seats.map(seat => ({ ...seat, quality: null })) })
     expect(linesOf([kept])['quality']).toBe('only the facts were kept')
   })
 
-  test('[REPORT-10] a damaged recording: what precedes the damage, and the damage is named', () => {
+  test('a damaged recording: what precedes the damage, and the damage is named', () => {
     const text = encodeRecording(played.recording).split('\n')
     const cut = readRecording([...text.slice(0, 20), 'x', ''].join('\n'))
     if (!cut.ok) throw new Error(cut.error)
@@ -144,7 +144,7 @@ describe('a report of each seat', () => {
 describe('figures of a whole class', () => {
   const reports = [botRound(1), botRound(2), botRound(3, 'election', 5)]
 
-  test('[REPORT-11] percentiles are over all answers together, sums are sums, and means weigh time', () => {
+  test('percentiles are over all answers together, sums are sums, and means weigh time', () => {
     const together = classOf(reports)
     const tookMs = reports.flatMap(({ figures }) => figures.customers?.tookMs ?? [])
     for (const percent of [50, 95, 99, 99.9] as const)
@@ -173,13 +173,13 @@ describe('figures of a whole class', () => {
     ])
   })
 
-  test('[REPORT-11] of one cluster they are its own', () => {
+  test('of one cluster they are its own', () => {
     const [{ figures } = { figures: null }] = reports
     expect({ ...classOf(reports.slice(0, 1)), score: figures?.score }).toEqual(figures)
   })
 })
 
-test('[REPORT-26] the share answered in time is the one that the score tells: whom nobody could serve does not count, and is told apart', () => {
+test('the share answered in time is the one that the score tells: whom nobody could serve does not count, and is told apart', () => {
   const reports = [botRound(1), botRound(2), botRound(3)]
   const lines = linesOf(reports)
   for (const report of reports)
@@ -196,7 +196,7 @@ test('[REPORT-26] the share answered in time is the one that the score tells: wh
   })
 })
 
-test('[REPORT-12] what a mission does not have says so, and no figure says nothing', () => {
+test('what a mission does not have says so, and no figure says nothing', () => {
   const heartbeat = botRound(1, 'heartbeat')
   const clocks = botRound(1, 'logical-clocks')
   expect(linesOf([heartbeat])).toMatchObject({
@@ -217,7 +217,7 @@ test('[REPORT-12] what a mission does not have says so, and no figure says nothi
     }
 })
 
-test('[REPORT-25] how soon each node answered stands among its figures; one that answered nobody says so', () => {
+test('how soon each node answered stands among its figures; one that answered nobody says so', () => {
   const report = botRound(1)
   const [seat] = report.seats
   if (seat === undefined) throw new Error('no seat')
@@ -239,7 +239,7 @@ test('[REPORT-25] how soon each node answered stands among its figures; one that
   ).toBe('no customers in this mission')
 })
 
-test('[REPORT-13] values read as people write them, and what is not all is never 100%', () => {
+test('values read as people write them, and what is not all is never 100%', () => {
   const texts = [
     [587, 'ms'],
     [15_423, 'ms'],
@@ -264,7 +264,7 @@ test('[REPORT-13] values read as people write them, and what is not all is never
   ])
 })
 
-test('[REPORT-14] the JSON keeps its shape: whoever reads it relies on it', () => {
+test('the JSON keeps its shape: whoever reads it relies on it', () => {
   const shape = (value: unknown): unknown =>
     Array.isArray(value)
       ? [shape(value[0])]

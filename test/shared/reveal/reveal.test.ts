@@ -65,13 +65,13 @@ describe('bets', () => {
     ['Cut off', cutA],
     ['Slow', fault(10_000, 'pause', { nodes: ['B'] })],
     ['Slow', fault(10_000, 'hold', { from: ['B'], to: ['A'] })],
-  ])('[BET-1] a silence is settled as "%s" by the moment of the question, however late the answer', (right, cause) => {
+  ])('a silence is settled as "%s" by the moment of the question, however late the answer', (right, cause) => {
     expect(revealed(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
       { askedMs: 20_000, outcome: { right, isWon: right === 'Dead' } },
     ])
   })
 
-  test('[BET-2] a bet changes no fact; an unknown one is left out, and one about a time after the end stays open', () => {
+  test('a bet changes no fact; an unknown one is left out, and one about a time after the end stays open', () => {
     const bets = [
       bet(1_000, { bet: 'constructor' }),
       bet(2_000, { bet: 'term', answer: 2 }),
@@ -85,7 +85,7 @@ describe('bets', () => {
 })
 
 describe('what was believed, and what was', () => {
-  test('[REVEAL-1] a node that was cut off alone is told so, with the messages that the cut lost', () => {
+  test('a node that was cut off alone is told so, with the messages that the cut lost', () => {
     const { worst, last } = revealed(heartbeat, 70_000, cutA)
     const lost = replay(recorded(heartbeat, 70_000, cutA)).facts.filter(
       ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
@@ -95,12 +95,12 @@ describe('what was believed, and what was', () => {
     expect(headlineOf(last)).toEqual(['It was as you thought.'])
   })
 
-  test('[REVEAL-2] only the peer about which the node was wrong differs', () => {
+  test('only the peer about which the node was wrong differs', () => {
     const { last } = revealed(heartbeat, 15_000, crashB)
     expect(last.peers.filter(({ differs }) => differs).map(({ id }) => id)).toEqual(['B'])
   })
 
-  test('[REVEAL-3] a decision is judged by what was known and by what was, and pays for its own breach', () => {
+  test('a decision is judged by what was known and by what was, and pays for its own breach', () => {
     const decided = (...round: Parameters<typeof recorded>) =>
       revealed(...round).moments.find(({ kind }) => kind === 'decision')
     expect(decided(heartbeat, 30_000, crashB, suspectB(26_000))).toMatchObject({ verdict: 'good', cost: 0 })
@@ -116,7 +116,7 @@ describe('what was believed, and what was', () => {
     })
   })
 
-  test('[REVEAL-4] a latecomer answers neither for the decisions nor for the bets of the student before', () => {
+  test('a latecomer answers neither for the decisions nor for the bets of the student before', () => {
     const { moments, bets } = revealed(
       heartbeat,
       30_000,
@@ -128,20 +128,20 @@ describe('what was believed, and what was', () => {
     expect([moments.filter(isDoubtful), bets]).toEqual([[], []])
   })
 
-  test('[REVEAL-5] a fault that was healed by hand lasts as long in the next try', () => {
+  test('a fault that was healed by hand lasts as long in the next try', () => {
     expect(revealed(heartbeat, 30_000, cutA, { kind: 'heal', atMs: 17_000, id: 'partition' }).faults).toMatchObject([
       { atMs: 10_000, durationMs: 7_000, params: { side: ['A'] } },
     ])
   })
 
-  test('[REVEAL-9] a cluster below par is shown where it fell behind; one within luck is not', () => {
+  test('a cluster below par is shown where it fell behind; one within luck is not', () => {
     const reveal = revealed(election, 300_000)
     const course = reveal.earned.course.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
     expect(slumps(reveal, { low: Infinity, course })).toMatchObject([{ atMs: 120_000, untilMs: 180_000, points: 12 }])
     expect(slumps(reveal, { low: 0, course })).toEqual([])
   })
 
-  test('[REVEAL-6] the wall shows a breach of any cluster; else the time without a leader; else the blindest node', () => {
+  test('the wall shows a breach of any cluster; else the time without a leader; else the blindest node', () => {
     const shown = (scenario: Scenario, ...all: Recording[]) => runThrough(highlightSteps(scenario, all))
     const calm = recorded(heartbeat, 30_000, cutA)
     expect(shown(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
@@ -156,7 +156,7 @@ describe('what was believed, and what was', () => {
 })
 
 describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
-  test.each(['L1', 'L2'] as const)('[PACE-1] at %s no seat waits for more than 40 s, or 20 s at first', level => {
+  test.each(['L1', 'L2'] as const)('at %s no seat waits for more than 40 s, or 20 s at first', level => {
     for (const things of sit(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).things) {
       const gaps = gapsOf(things, 300_000)
       expect(gaps[0]).toBeLessThanOrEqual(20_000)
@@ -164,16 +164,13 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     }
   })
 
-  test.each(firstOf([1, 4], 1))(
-    '[REVEAL-7] seed %i: a student who plays well has three moments, and is blamed for none',
-    seed => {
-      const { moments } = runThrough(revealSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
-      expect(chiefMoments(moments)).toHaveLength(3)
-      expect(moments.filter(isDoubtful)).toEqual([])
-    },
-  )
+  test.each(firstOf([1, 4], 1))('seed %i: a student who plays well has three moments, and is blamed for none', seed => {
+    const { moments } = runThrough(revealSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
+    expect(chiefMoments(moments)).toHaveLength(3)
+    expect(moments.filter(isDoubtful)).toEqual([])
+  })
 
-  test('[REVEAL-8] the costs of all moments are what the cluster paid, and the dearest slip is shown', async () => {
+  test('the costs of all moments are what the cluster paid, and the dearest slip is shown', async () => {
     const { recording } = sit(mission, { seed: 4, seats: [4], slips: thresholds.mistakePercent(id) })
     const spanish = await missions[id]!.es()
     const { moments, earned, bets } = runThrough(revealSteps(spanish, recording, 4))
@@ -184,7 +181,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     expect(JSON.stringify([bets, moments.map(one => momentWords(one, spanish))])).not.toMatch(/undefined|NaN/)
   })
 
-  test('[BET-3] every bet is settled with any numbers, even where all nodes have crashed; so is a round of no length', () => {
+  test('every bet is settled with any numbers, even where all nodes have crashed; so is a round of no length', () => {
     const all = Object.keys(mission.bets!).flatMap(name =>
       [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
     )
@@ -194,7 +191,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   })
 
   test.each(firstOf([1, 2], 1))(
-    '[CLUE-1] seed %i: the peer with the wrong idea leaves two clues, and no other peer leaves one',
+    'seed %i: the peer with the wrong idea leaves two clues, and no other peer leaves one',
     first => {
       const choice = dealt({ mission, seed: first, level: 'L2', nodes: 5, minutes: 3, chaos: true, hidden: true })!
       const { node, belief } = hiddenOf(undealtOf(choice))!
@@ -214,7 +211,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   )
 })
 
-test('[CLUE-2] a round in which no idea can show is not dealt', () => {
+test('a round in which no idea can show is not dealt', () => {
   expect(
     dealt({ mission: election, seed: 1, level: 'L2', nodes: 3, minutes: 0.25, chaos: false, hidden: true }),
   ).toBeNull()

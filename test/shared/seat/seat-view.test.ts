@@ -47,7 +47,7 @@ class Seat implements SeatPage {
 }
 
 for (const [id, mission] of Object.entries(engineMissions)) {
-  test(`[SEAT-VIEW-1] ${id}: what a page made of its patches is what its node is, whatever happens to it`, () => {
+  test(`${id}: what a page made of its patches is what its node is, whatever happens to it`, () => {
     let compared = 0
     for (const seed of SEEDS) {
       const { settings, inputs } = playWild(mission, seed, {

@@ -32,7 +32,7 @@ const kinds = (clusters: readonly ClusterSeen[], idle: readonly IdleSeat[], atMs
   needsOf(election, 'L2', clusters, idle, () => atMs).map(({ cluster, kind }) => `${cluster} ${kind}`)
 
 describe('which cluster needs the instructor', () => {
-  test('[ATTENTION-2] first where nobody leads, then idle students, then two leaders, then what broke', () => {
+  test('first where nobody leads, then idle students, then two leaders, then what broke', () => {
     const clusters = [
       clusterOf(0, ['A'], 0, [95_000]),
       clusterOf(1, ['A', 'B'], 80_000),
@@ -50,7 +50,7 @@ describe('which cluster needs the instructor', () => {
     ])
   })
 
-  test('[ATTENTION-3] nobody leads: a reason after ten seconds where students let things wait, else only when it lasts longer than in good play', () => {
+  test('nobody leads: a reason after ten seconds where students let things wait, else only when it lasts longer than in good play', () => {
     const clusters = [clusterOf(0, [], 60_000)]
     expect(kinds(clusters, [], 99_000)).toEqual([])
     expect(kinds(clusters, [], 101_000)).toEqual(['0 stuck'])
@@ -58,20 +58,20 @@ describe('which cluster needs the instructor', () => {
     expect(kinds(clusters, [idleAt(0, 1, 10_000)], 70_000)).toEqual(['0 stuck'])
   })
 
-  test('[ATTENTION-4] one student who thinks for a while is no reason; who does so for half a minute is', () => {
+  test('one student who thinks for a while is no reason; who does so for half a minute is', () => {
     const clusters = [clusterOf(0, ['A'], 0)]
     expect(kinds(clusters, [idleAt(0, 1, 25_000)], 100_000)).toEqual([])
     expect(kinds(clusters, [idleAt(0, 1, 30_000)], 100_000)).toEqual(['0 idle'])
   })
 
-  test('[ATTENTION-5] what broke is news for half a minute, and a cluster that has ended needs nobody', () => {
+  test('what broke is news for half a minute, and a cluster that has ended needs nobody', () => {
     expect(kinds([clusterOf(0, ['A'], 0, [70_001])], [], 100_000)).toEqual(['0 breach'])
     expect(kinds([clusterOf(0, ['A'], 0, [70_000])], [], 100_000)).toEqual([])
     expect(kinds([{ ...clusterOf(0, [], 0), ended: true }], [], 100_000)).toEqual([])
   })
 })
 
-test('[ATTENTION-6] students for whom bots stand in hide nothing else, and come last', () => {
+test('students for whom bots stand in hide nothing else, and come last', () => {
   const stoodIn = [0, 1].map(seat => ({ ...idleAt(0, seat, 200_000), isStoodIn: true }))
   expect(kinds([clusterOf(0, ['A', 'B'], 0)], stoodIn, 100_000)).toEqual(['0 leaders'])
   expect(kinds([clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0, [95_000])], stoodIn, 100_000)).toEqual([
@@ -81,7 +81,7 @@ test('[ATTENTION-6] students for whom bots stand in hide nothing else, and come 
   expect(kinds([clusterOf(0, ['A'], 0)], stoodIn.slice(1), 100_000)).toEqual([])
 })
 
-test('[ATTENTION-7] two students who are gone are a reason, one is none', () => {
+test('two students who are gone are a reason, one is none', () => {
   const clusters = [clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0)]
   expect(needsOf(election, 'L2', clusters, [], () => 100_000, [1, 2])).toMatchObject([{ cluster: 1, kind: 'away' }])
 })

@@ -18,7 +18,7 @@ import { countedInFigure8, mission } from '../../../shared/missions/replicated-l
 
 const figure8 = mission.positions?.['figure-8'] as Position
 
-test('[POSITION-23] a plan that waits is told from the time of its step until the milestone, and first where somebody is idle', () => {
+test('a plan that waits is told from the time of its step until the milestone, and first where somebody is idle', () => {
   const clusterOf = (cluster: number, isReached: boolean) =>
     ({
       cluster,
@@ -35,20 +35,20 @@ test('[POSITION-23] a plan that waits is told from the time of its step until th
   expect(told(60_000)).toEqual(['2 held-up', '0 awaits'])
 })
 
-test('[POSITION-24] every milestone has its sentence', () => {
+test('every milestone has its sentence', () => {
   const milestones = Object.values(scenarios)
     .flatMap(({ positions = {} }) => Object.values(positions))
     .flatMap(position => Object.keys(position.milestones ?? {}))
   expect(Object.keys(texts.attention.milestones)).toEqual(expect.arrayContaining(milestones))
 })
 
-test('[POSITION-25] logs stand side by side at the end of the longest, so that no held entry looks missing', () => {
+test('logs stand side by side at the end of the longest, so that no held entry looks missing', () => {
   const badge = (...places: number[]) => ({ held: places.map(place => [place, 1, false]) }) as unknown as Badge
   expect(heldPlaces([badge(1), badge(8, 9, 10), badge(7, 8, 9), badge()])).toEqual([8, 9, 10])
   expect(heldPlaces([badge(), badge()])).toEqual([])
 })
 
-test('[POSITION-26] the debrief of Figure 8 points at the early commit, not at its symptoms', () => {
+test('the debrief of Figure 8 points at the early commit, not at its symptoms', () => {
   const { facts } = replay(countedInFigure8().recording)
   const breaches = facts.flatMap(fact => (fact.kind === 'breached' ? { atMs: fact.atMs, witness: fact.because } : []))
   const commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
@@ -56,7 +56,7 @@ test('[POSITION-26] the debrief of Figure 8 points at the early commit, not at i
   expect(firstCause(breaches, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)
 })
 
-test('[POSITION-27] a fault from some nodes to the same is told as one among them', () => {
+test('a fault from some nodes to the same is told as one among them', () => {
   const among = ['B', 'C', 'D']
   expect(wordsOf(registry['one-way'] as Fault, { from: among, to: among })).toBe('B C D, each to each')
 })

@@ -75,7 +75,7 @@ const charts: { round: Round; chart: Chart }[] = rounds.flatMap(round => [
 ])
 
 describe('what a window shows', () => {
-  test('[DIAGRAM-1] the tree finds the stretches that a look at each one finds, in order, and stops when told to', () => {
+  test('the tree finds the stretches that a look at each one finds, in order, and stops when told to', () => {
     const draw = drawn(7)
     for (let run = 0; run < 200; run++) {
       const all = Array.from({ length: Math.floor(draw() * 40) }, () => {
@@ -105,7 +105,7 @@ describe('what a window shows', () => {
     }
   })
 
-  test('[DIAGRAM-2] lines, events and flags of a window are those of the whole round that lie in it, whatever the filter', () => {
+  test('lines, events and flags of a window are those of the whole round that lie in it, whatever the filter', () => {
     for (const { round, chart } of charts) {
       const draw = drawn(round.replayed.facts.length)
       const { facts } = round.replayed
@@ -141,7 +141,7 @@ describe('what a window shows', () => {
     }
   })
 
-  test('[DIAGRAM-3] with more lines than can be told apart there are none, and the density counts each event once', () => {
+  test('with more lines than can be told apart there are none, and the density counts each event once', () => {
     for (const { chart } of charts) {
       const view = whole(chart.axis)
       const all = chart.lines(view, NO_FILTER, Infinity)?.length ?? 0
@@ -157,7 +157,7 @@ describe('what a window shows', () => {
     expect(LINES_MAX).toBeLessThanOrEqual(2_000)
   })
 
-  test('[DIAGRAM-4] the nearest fact of a lane is nearer than all others', () => {
+  test('the nearest fact of a lane is nearer than all others', () => {
     for (const { round, chart } of charts) {
       const draw = drawn(3)
       for (let run = 0; run < 50; run++) {
@@ -173,7 +173,7 @@ describe('what a window shows', () => {
 })
 
 describe('what became of a message', () => {
-  test('[DIAGRAM-5] every copy that was sent is there once, ends as its facts say, and is late for the reasons that are given', () => {
+  test('every copy that was sent is there once, ends as its facts say, and is late for the reasons that are given', () => {
     const seen = { delivered: 0, late: 0, lost: 0, open: 0, again: 0 }
     for (const round of rounds) {
       const { facts, recording } = round.replayed
@@ -229,7 +229,7 @@ describe('what became of a message', () => {
     expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([])
   })
 
-  test('[DIAGRAM-6] who was crashed or stood still is so until the very next fact about it', () => {
+  test('who was crashed or stood still is so until the very next fact about it', () => {
     const down = rounds.flatMap(round => downOf(round.replayed.facts).map(one => ({ one, round })))
     expect(new Set(down.map(({ one }) => one.kind)).size).toBe(2)
     for (const { one, round } of down) {
@@ -243,7 +243,7 @@ describe('what became of a message', () => {
     }
   })
 
-  test('[DIAGRAM-7] a cut lies between the lanes that it parts, and only there', () => {
+  test('a cut lies between the lanes that it parts, and only there', () => {
     const part = (left: string, right: string) => ({
       key: 'f',
       fromMs: 10,
@@ -264,7 +264,7 @@ describe('what became of a message', () => {
 })
 
 describe('logical time', () => {
-  test('[DIAGRAM-8] every cause is left of its effect, and no fact is farther right than its longest chain of causes', () => {
+  test('every cause is left of its effect, and no fact is farther right than its longest chain of causes', () => {
     for (const {
       replayed: { facts },
     } of rounds) {
@@ -278,7 +278,7 @@ describe('logical time', () => {
     }
   })
 
-  test('[DIAGRAM-9] every message goes to the right, and every node from left to right', () => {
+  test('every message goes to the right, and every node from left to right', () => {
     for (const { round, chart } of charts.filter(one => one.chart.axis.kind === 'logical')) {
       const lines = chart.lines(whole(chart.axis), NO_FILTER, Infinity) ?? []
       expect(lines.filter(one => one.to <= one.from)).toEqual([])
@@ -305,7 +305,7 @@ describe('causal past and future', () => {
     return found
   }
 
-  test('[DIAGRAM-10] the lit facts are those that a walk along the causes reaches, also from a fact that no node lived through', () => {
+  test('the lit facts are those that a walk along the causes reaches, also from a fact that no node lived through', () => {
     for (const {
       replayed: {
         facts,
@@ -352,7 +352,7 @@ describe('searching', () => {
   const { facts } = round.replayed
   const texts = runThrough(searchTexts(facts, round.scenario))
 
-  test('[DIAGRAM-11] all words of a query must be said of a fact: its sentence, its message, its kind, its command', () => {
+  test('all words of a query must be said of a fact: its sentence, its message, its kind, its command', () => {
     expect(matching(texts, '  ')).toEqual([])
     for (const fact of facts.filter((_, n) => n % 97 === 0)) {
       const words = factWords(fact, round.scenario)
@@ -371,7 +371,7 @@ describe('searching', () => {
     )
   })
 
-  test('[DIAGRAM-12] Enter goes on and round the end, Shift and Enter back', () => {
+  test('Enter goes on and round the end, Shift and Enter back', () => {
     expect([
       matchBeside([3, 8], 3, 1),
       matchBeside([3, 8], 8, 1),
@@ -383,7 +383,7 @@ describe('searching', () => {
 })
 
 describe('the window', () => {
-  test('[DIAGRAM-13] a breach is shown from before its first fact until after its last, or the end of a long stretch', () => {
+  test('a breach is shown from before its first fact until after its last, or the end of a long stretch', () => {
     const walks = rounds.flatMap(round => round.breaches.map(walk => ({ round, walk })))
     expect(walks.length).toBeGreaterThan(0)
     for (const { round, walk } of walks) {
@@ -398,7 +398,7 @@ describe('the window', () => {
     }
   })
 
-  test('[DIAGRAM-14] it stays within the round, zooms round a point that stays, and turns whole pages after a cursor', () => {
+  test('it stays within the round, zooms round a point that stays, and turns whole pages after a cursor', () => {
     const { axis } = chartOf(rounds[0] as Round, 'true')
     const draw = drawn(9)
     let stayed = 0

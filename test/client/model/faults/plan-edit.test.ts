@@ -42,9 +42,9 @@ describe('what is to come is changed', () => {
     endMs,
   )
 
-  test('[PLAN-1] steps of all plans stand in the order of their times; what is over is no part of it', () =>
+  test('steps of all plans stand in the order of their times; what is over is no part of it', () =>
     expect(times(coming)).toEqual([70_000, 90_000, 200_000]))
-  test('[PLAN-2] a step is moved, past others too, but neither before now nor out of the round', () => {
+  test('a step is moved, past others too, but neither before now nor out of the round', () => {
     const key = coming[0]!.key
     expect(times(moved(coming, key, 1_000, 40_000, endMs))).toEqual([71_000, 90_000, 200_000])
     const late = moved(coming, key, 30_000, 40_000, endMs)
@@ -53,13 +53,13 @@ describe('what is to come is changed', () => {
     expect(times(moved(coming, coming[2]!.key, 900_000, 40_000, endMs))[2]).toBe(599_000)
     expect(moved(coming, 'nothing', 1_000, 0, endMs)).toEqual(coming)
   })
-  test('[PLAN-3] a step is taken away, another one added where it belongs', () => {
+  test('a step is taken away, another one added where it belongs', () => {
     expect(times(without(coming, coming[1]!.key))).toEqual([70_000, 200_000])
     expect(times(withAdded(coming, cut(0, { type: 'pause', params: { nodes: ['any'] } }), 80_000.2))).toEqual([
       70_000, 80_001, 90_000, 200_000,
     ])
   })
-  test("[PLAN-14] however long the round, what is shown of its plan can be changed and sent: it fits into one plan, a monkey's too", () => {
+  test("however long the round, what is shown of its plan can be changed and sent: it fits into one plan, a monkey's too", () => {
     for (const mission of Object.values(scenarios)) {
       const nodes = mission.nodes.max
       for (const steps of [
@@ -76,7 +76,7 @@ describe('what is to come is changed', () => {
       }
     }
   })
-  test('[PLAN-4] as a plan it is sound, begins now, and does the same at the same times', () => {
+  test('as a plan it is sound, begins now, and does the same at the same times', () => {
     const rest = restOf('Rest', coming, [], 50_000)
     expect(readPlan(rest, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: rest })
     expect(rest.steps.map(({ atMs }) => atMs)).toEqual([20_000, 40_000, 150_000])
@@ -86,7 +86,7 @@ describe('what is to come is changed', () => {
     expect(restOf('Rest', coming, [], 75_000).steps[0]!.atMs).toBe(0)
   })
 
-  test('[PLAN-5] who waits for another keeps waiting for it; where that has begun, the wait becomes the time at which it ends', () => {
+  test('who waits for another keeps waiting for it; where that has begun, the wait becomes the time at which it ends', () => {
     const waiting = [
       begun(
         [
@@ -154,7 +154,7 @@ describe('what is to come is changed', () => {
     endMs,
   )
 
-  test('[PLAN-11] a step that waits for a condition is not lost past its time, until it begins; others are over at their time', () => {
+  test('a step that waits for a condition is not lost past its time, until it begins; others are over at their time', () => {
     expect(times(waits)).toEqual([30_000, 70_000, 90_000])
     expect(times(stillToCome(waits, [], 80_000, 40_000))).toEqual([30_000, 90_000])
     expect(times(stillToCome(waits, [began('w', 45_000)], 80_000, 40_000))).toEqual([90_000])
@@ -165,12 +165,12 @@ describe('what is to come is changed', () => {
       30_000, 70_000, 90_000,
     ])
   })
-  test('[PLAN-12] what began while a change rested is not sent to begin once more; what is due and has not begun is', () => {
+  test('what began while a change rested is not sent to begin once more; what is due and has not begun is', () => {
     const plain = waits[1]!
     expect(times(notBegun(waits, [began('plan1', 70_000)], 69_900))).toEqual([30_000, 90_000])
     expect(times(notBegun([{ ...plain, atMs: 69_950 }], [], 69_900))).toEqual([69_950])
   })
-  test('[PLAN-13] names stay from plan to plan, and are never those that a halt has by its place', () => {
+  test('names stay from plan to plan, and are never those that a halt has by its place', () => {
     const rest = restOf('Rest', waits, [], 40_000)
     const again = comingOf([{ name: 'p5', fromMs: 40_000, steps: rest.steps, seed: null }], [], 50_000, endMs)
     expect(again.map(({ id }) => id).slice(0, 2)).toEqual(['w', 'plan1'])
@@ -191,7 +191,7 @@ describe('what is to come is changed', () => {
 })
 
 describe('a plan in a link', () => {
-  test('[PLAN-6] is the same plan when it is opened', async () => {
+  test('is the same plan when it is opened', async () => {
     for (const one of [
       plan([cut(1_000), { do: 'halt', atMs: 90_000 }]),
       plan([], 'Ñandú "1" & <b>'),
@@ -202,7 +202,7 @@ describe('a plan in a link', () => {
       expect(await planInFragment(fragment ?? '')).toEqual({ ok: true, plan: one })
     }
   })
-  test('[PLAN-7] one that is too long is none', async () => {
+  test('one that is too long is none', async () => {
     const long = plan(
       Array.from({ length: 40 }, (_, n) =>
         cut(n, {
@@ -212,7 +212,7 @@ describe('a plan in a link', () => {
     )
     expect(await planFragment(long)).toBeNull()
   })
-  test('[PLAN-8] what carries no plan is no plan, what carries a broken one is refused in words, and nothing throws', async () => {
+  test('what carries no plan is no plan, what carries a broken one is refused in words, and nothing throws', async () => {
     for (const none of ['', '#', '#ABC234', '#ABC234.secret', 'plan=x']) expect(await planInFragment(none)).toBeNull()
     const whole = (await planFragment(plan([cut(1_000)]))) ?? ''
     for (const broken of [
@@ -230,7 +230,7 @@ describe('a plan in a link', () => {
       error: { code: 'other-format', found: { code: 'value', text: '"netsplit-plan/9"' } },
     })
   })
-  test('[PLAN-9] a small link that would swell to anything is left alone', async () => {
+  test('a small link that would swell to anything is left alone', async () => {
     const bomb = await planFragment({ ...plan([]), title: ' '.repeat(60_000) })
     expect(bomb).not.toBeNull()
     expect(await planInFragment(bomb ?? '')).toMatchObject({ ok: false })

@@ -22,7 +22,7 @@ const ran = (type: string, startedMs: number, endedMs: number | null, id = 'plan
 
 describe('the runbook beside a plan', () => {
   test.each(Object.entries(scenarios))(
-    "[RUNBOOK-1] %s: what an entry asks for and the mission's own plan does is not left to the instructor",
+    "%s: what an entry asks for and the mission's own plan does is not left to the instructor",
     (_, mission) => {
       const own = mission.lesson.runbook.filter(({ does }) => does !== undefined)
       expect(own.length).toBeGreaterThan(0)
@@ -40,7 +40,7 @@ describe('the runbook beside a plan', () => {
     },
   )
 
-  test("[RUNBOOK-2] it comes, it acts now, it was done; by hand it is done at once; halted, it is the instructor's again", () => {
+  test("it comes, it acts now, it was done; by hand it is done at once; halted, it is the instructor's again", () => {
     const plan = planned(heartbeat.chaos)
     expect(already(runbook, crash, [], plan, 60_000)).toEqual({ how: 'comes', atMs: crash.atMs })
     expect(already(runbook, crash, [ran('crash', 70_000, null)], [], 71_000)).toEqual({ how: 'now', atMs: 70_000 })
@@ -54,7 +54,7 @@ describe('the runbook beside a plan', () => {
     expect(already(runbook, crash, [], [], 75_000)).toBeNull()
   })
 
-  test('[RUNBOOK-3] another fault, and the same one at another time, count for nothing', () => {
+  test('another fault, and the same one at another time, count for nothing', () => {
     expect(
       already(
         runbook,
@@ -70,7 +70,7 @@ describe('the runbook beside a plan', () => {
     expect(already(runbook, entryAt(0), [ran('latency', 0, null)], planned(heartbeat.chaos), 0)).toBeNull()
   })
 
-  test('[RUNBOOK-5] a plan that waits for a leader keeps the runbook waiting, and what it says comes as late as the fault', () => {
+  test('a plan that waits for a leader keeps the runbook waiting, and what it says comes as late as the fault', () => {
     const { lesson, chaos } = scenarios['election'] as Scenario
     const times = (...given: [Parameters<typeof already>[2], Parameters<typeof already>[3], number]) =>
       dueIn(lesson.runbook, 300_000, ...given).map(({ atMs }) => atMs)
@@ -88,7 +88,7 @@ describe('the runbook beside a plan', () => {
     expect(already(lesson.runbook, lesson.runbook[1]!, late, planned(chaos.slice(1)), 93_000)?.how).toBe('now')
   })
 
-  test('[RUNBOOK-6] in a round of three minutes nothing is asked for after its end', () => {
+  test('in a round of three minutes nothing is asked for after its end', () => {
     for (const { lesson, chaos } of Object.values(scenarios)) {
       const due = dueIn(lesson.runbook, 180_000, [], planned(chaos), 0)
       expect(due.length).toBeGreaterThan(1)
@@ -96,7 +96,7 @@ describe('the runbook beside a plan', () => {
     }
   })
 
-  test('[RUNBOOK-4] what comes next is one whole sentence', () => {
+  test('what comes next is one whole sentence', () => {
     for (const { lesson } of Object.values(scenarios))
       for (const { say } of lesson.runbook) {
         expect(say.startsWith(firstSentence(say))).toBe(true)
@@ -119,7 +119,7 @@ describe('the runbook beside a plan with drawn times and several faults of a sor
   const cut = (atMs: number, id?: string) => ran('partition', atMs, atMs + 20_000, id)
   const timesOf = (due: readonly Due[]) => due.map(({ atMs }) => atMs)
 
-  test('[RUNBOOK-7] an entry is about the first fault from its time on, not one just before it or a later one', () => {
+  test('an entry is about the first fault from its time on, not one just before it or a later one', () => {
     expect(already(book, book[0]!, [], cuts(15_000, 44_000, 70_000), 0)).toEqual({ how: 'comes', atMs: 44_000 })
     expect(already(book, book[0]!, [cut(15_000)], cuts(44_000), 20_000)).toEqual({ how: 'comes', atMs: 44_000 })
     expect(already(book, book[0]!, [cut(15_000), cut(44_000), cut(120_000)], [], 121_000)).toEqual({
@@ -130,17 +130,17 @@ describe('the runbook beside a plan with drawn times and several faults of a sor
     expect(already(book, book[0]!, [cut(15_000)], [], 20_000)).toEqual({ how: 'now', atMs: 15_000 })
   })
 
-  test('[RUNBOOK-8] with the first cut taken off the plan, the second does not bring the first entry back', () => {
+  test('with the first cut taken off the plan, the second does not bring the first entry back', () => {
     expect(timesOf(dueIn(book, 300_000, [cut(200_000)], [], 201_000))).toEqual([40_000, 80_000, 200_000, 235_000])
   })
 
-  test("[RUNBOOK-9] a cut by hand before the plan's does not have the plan's healed too early", () => {
+  test("a cut by hand before the plan's does not have the plan's healed too early", () => {
     const due = dueIn(book, 300_000, [cut(20_000, 'h3'), cut(50_000)], cuts(195_000), 51_000)
     expect(timesOf(due)).toEqual([50_000, 90_000, 195_000, 230_000])
   })
 
   test.each(Object.entries(scenarios))(
-    '[RUNBOOK-10] %s: all through a round an entry is due at the time that its fault drew',
+    '%s: all through a round an entry is due at the time that its fault drew',
     (_, mission) => {
       const entries = mission.lesson.runbook
       for (let seed = 1; seed <= 20; seed++) {
@@ -160,13 +160,13 @@ describe('the runbook beside a plan with drawn times and several faults of a sor
     },
   )
 
-  test('[RUNBOOK-11] a short round does not ask for a fault that the plan leaves out for lack of time', () => {
+  test('a short round does not ask for a fault that the plan leaves out for lack of time', () => {
     expect(timesOf(dueIn(book, 214_000, [], cuts(40_000), 0))).toEqual([40_000, 80_000])
     expect(timesOf(dueIn(book, 215_000, [], cuts(40_000, 205_000), 0))).toEqual([40_000, 80_000, 205_000])
   })
 })
 
-test('[LEGEND-1] a legend has the families of its mission, and no others', () => {
+test('a legend has the families of its mission, and no others', () => {
   const families = Object.fromEntries(Object.entries(scenarios).map(([id, mission]) => [id, familiesOf(mission)]))
   expect(families).toMatchObject({
     heartbeat: ['beat'],
@@ -176,7 +176,7 @@ test('[LEGEND-1] a legend has the families of its mission, and no others', () =>
   })
 })
 
-test('[FIGURE-1] a key is its figure by place and by character, and no other key has one', () => {
+test('a key is its figure by place and by character, and no other key has one', () => {
   expect(figureOf({ code: 'Digit2', key: 'é' })).toBe(2)
   expect(figureOf({ code: 'Numpad7', key: '7' })).toBe(7)
   expect(figureOf({ code: '', key: '9' })).toBe(9)

@@ -13,19 +13,19 @@ const piece = (student: string, firstAtMs: number, markedOf: number | null = nul
   mark: markedOf === null ? null : { level: 'minimum', line: '', of: markedOf, atMs: 1 },
 })
 
-test('[MARKING-1] a pile is one sheet at one occasion, in the order of first hand-ins', () => {
+test('a pile is one sheet at one occasion, in the order of first hand-ins', () => {
   const round: HandedPiece = { ...piece('ada', 0), item: { kind: 'round', name: 'explain', occasion: 'h1' } }
   const piles = pilesOf([piece('cy', 3, null, 'r2'), piece('ada', 2), round, piece('ben', 1)])
   expect(piles.map(({ pieces }) => pieces.map(({ student }) => student))).toEqual([['ben', 'ada'], ['cy']])
 })
 
-test('[MARKING-2] the next sheet is the next that waits, a changed one too, round the end, and never the same', () => {
+test('the next sheet is the next that waits, a changed one too, round the end, and never the same', () => {
   const pieces = [piece('ada', 1, 1), piece('ben', 2, 2), piece('cy', 3)]
   expect([null, 'ada', 'cy'].map(after => nextWaiting(pieces, after)?.student)).toEqual(['ada', 'cy', 'ada'])
   expect(nextWaiting(pieces.slice(1), 'cy')).toBeNull()
 })
 
-test('[MARKING-3] a correction shows at once and waits for what it corrects; a mark that is not kept is told', async () => {
+test('a correction shows at once and waits for what it corrects; a mark that is not kept is told', async () => {
   const outbox = new Outbox()
   const ada = piece('ada', 1)
   const answers: ((told: Asked<Marked>) => void)[] = []

@@ -48,7 +48,7 @@ function storage(refuses = false): Keeping & { held: Map<string, string> } {
 }
 
 describe('moments of a round', () => {
-  test('[MOMENT-1] what a class was asked stands with its answers, the last of each student, and nobody is named', () => {
+  test('what a class was asked stands with its answers, the last of each student, and nobody is named', () => {
     const recording = recordingOf([
       prediction(9_000, 0, 1, 'D leads', 90),
       prediction(9_000, 1, 1, 'nobody', 40),
@@ -67,7 +67,7 @@ describe('moments of a round', () => {
     expect([askedIn(recordingOf([])), recordedBookmarks(recordingOf([]))]).toEqual([[], []])
   })
 
-  test('[MOMENT-2] a mark is set, and taken away by a second press nearby; there is room for a hundred', () => {
+  test('a mark is set, and taken away by a second press nearby; there is room for a hundred', () => {
     const once = toggledBookmark([], 5_000)
     expect(once).toEqual([{ atMs: 5_000, text: '', own: true }])
     expect(toggledBookmark(once ?? [], 5_400)).toEqual([])
@@ -83,7 +83,7 @@ describe('moments of a round', () => {
     ]).toEqual([90, 5, null, null])
   })
 
-  test("[MOMENT-3] marks are kept by the round's digest; a browser that keeps nothing says so, and nonsense is no mark", () => {
+  test("marks are kept by the round's digest; a browser that keeps nothing says so, and nonsense is no mark", () => {
     const kept = storage()
     const marks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), own: true }]
     expect(keepBookmarks('d1', marks, kept)).toBe(true)
@@ -101,7 +101,7 @@ describe('moments of a round', () => {
     }
   })
 
-  test('[MOMENT-5] own marks are written into the file that is saved, and read from it again; the digests stay, and without marks so does every byte', () => {
+  test('own marks are written into the file that is saved, and read from it again; the digests stay, and without marks so does every byte', () => {
     const recording = recordingOf([{ kind: 'bookmark', atMs: 12_000, text: '' }, prediction(30_000, 2, 1, 'yes', 100)])
     const text = encodeRecording(recording)
     const { endMs, digest } = replay(recording)
@@ -129,7 +129,7 @@ describe('moments of a round', () => {
     expect(allBookmarks(recordedBookmarks(read.recording), own)).toEqual(own)
   })
 
-  test('[MOMENT-6] a damaged recording is saved with its damage, and the marks before it', () => {
+  test('a damaged recording is saved with its damage, and the marks before it', () => {
     const recording = recordingOf(Array.from({ length: 14 }, (_, n) => prediction(n * 4_000, 0, n + 1, 'yes', 50)))
     const lines = encodeRecording(recording).split('\n')
     const text = [...lines.slice(0, 12), 'x', ...lines.slice(13)].join('\n')
@@ -149,7 +149,7 @@ describe('moments of a round', () => {
     ])
   })
 
-  test('[MOMENT-7] a note on a mark of the recording is an own mark in its place; taken away, the recorded one is back', () => {
+  test('a note on a mark of the recording is an own mark in its place; taken away, the recorded one is back', () => {
     const recorded: Bookmark = { atMs: 5_000, text: '', own: false }
     const own = notedBookmark([], recorded, 'Who leads?') ?? []
     expect(allBookmarks([recorded], own)).toEqual([{ atMs: 5_000, text: 'Who leads?', own: true }])
@@ -164,7 +164,7 @@ describe('moments of a round', () => {
     ).toBeNull()
   })
 
-  test('[MOMENT-4] every fact of a stretch is in one bar, and the parts of a long round follow each other without a gap', () => {
+  test('every fact of a stretch is in one bar, and the parts of a long round follow each other without a gap', () => {
     const { facts, endMs } = replay(recordingOf([]))
     for (const columns of [1, 7, 200])
       expect(activityOf(facts, 0, endMs, columns).reduce((sum, one) => sum + one, 0)).toBe(facts.length)

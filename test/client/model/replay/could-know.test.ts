@@ -30,7 +30,7 @@ describe.each([
   const knowledge = new Knowledge(facts, nodes)
   const about = (node: string, fact: FactNo) => newsOf(knowledge, facts, nodes, node, fact)!
 
-  test('[NEWS-1] of a breach a node could know once it could know every fact that shows it, and else it is said of how many it could: by reachability', () => {
+  test('of a breach a node could know once it could know every fact that shows it, and else it is said of how many it could: by reachability', () => {
     const kinds = round.breaches.slice(0, 4).flatMap(({ n, steps }) =>
       nodes.map(node => {
         const witness = steps.map(({ fact }) => fact.n)
@@ -57,7 +57,7 @@ describe.each([
     expect(kinds).toContain('all')
   }, 60_000)
 
-  test('[NEWS-2] what happened at the node is its own; what happened outside all of them nobody could know; the rest came by a way, or never', () => {
+  test('what happened at the node is its own; what happened outside all of them nobody could know; the rest came by a way, or never', () => {
     const seen = new Map<string, number>()
     for (const fact of facts.filter(({ n, kind }) => n % 7 === 0 && kind !== 'breached'))
       for (const node of nodes) {
@@ -73,7 +73,7 @@ describe.each([
     expect(newsOf(knowledge, facts, nodes, 'A', -1)).toBeNull()
   })
 
-  test('[NEWS-3] on the diagram the way lies from fact to fact without a gap, from left to right, on either axis', () => {
+  test('on the diagram the way lies from fact to fact without a gap, from left to right, on either axis', () => {
     let changes = 0
     for (const axis of ['true', 'logical'] as const) {
       const chart = chartOf(round, axis)

@@ -40,7 +40,7 @@ function knownTo({ replayed: { facts } }: Round, node: string, until: FactNo): S
 const MOMENTS = draws({ test: 15, soak: 200 })
 
 test.each(Object.keys(engineMissions))(
-  `[KNOWN-1] %s: lit is what the node's causal past shows, found by walking it, at ${MOMENTS} moments`,
+  `%s: lit is what the node's causal past shows, found by walking it, at ${MOMENTS} moments`,
   id => {
     const round = roundOf(id, 7)
     const {

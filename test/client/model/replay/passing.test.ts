@@ -28,7 +28,7 @@ describe('what a node sees of packets', () => {
   seen.add(facts)
 
   test.each(['A', 'B', 'C', 'D', 'E'])(
-    "[EYES-1] %s sees its own leave and others' arrive, and nothing that it cannot know",
+    "%s sees its own leave and others' arrive, and nothing that it cannot know",
     node => {
       const sent = facts.filter(fact => fact.kind === 'sent' && fact.node === node)
       const came = facts.filter(fact => fact.kind === 'delivered' && fact.node === node)
@@ -50,7 +50,7 @@ describe('what a node sees of packets', () => {
     },
   )
 
-  test('[EYES-2] a lost, a doubled and a delivered message leave alike, once each', () => {
+  test('a lost, a doubled and a delivered message leave alike, once each', () => {
     const look = {
       from: 'A',
       to: 'B',
@@ -109,12 +109,12 @@ describe("the stage through a node's eyes", () => {
     ...over,
   })
 
-  test("[EYES-3] the own clock shows what its student's screen shows, runs on, and stands while the node does", () => {
+  test("the own clock shows what its student's screen shows, runs on, and stands while the node does", () => {
     expect(clockOf(cluster, eyes, known(), 61_000)).toBe(clockAt(trueClock(1_500), 61_000))
     expect(clockOf(cluster, eyes, known({ frozen: true }), 61_000)).toBe(55_000)
   })
 
-  test("[EYES-4] no cut, no true state and no other's clock is in the picture", () => {
+  test("no cut, no true state and no other's clock is in the picture", () => {
     const scene = seenScene(cluster, eyes, known(), election, 60_000, () => false)
     expect(scene.viewport).toBe('student')
     expect(scene.cuts).toEqual([])
@@ -123,7 +123,7 @@ describe("the stage through a node's eyes", () => {
     expect(scene.nodes.find(({ own }) => own)?.id).toBe(known().self.id)
   })
 
-  test('[EYES-5] what was said of another node is not shown for this one', () => {
+  test('what was said of another node is not shown for this one', () => {
     hearLooked({ cluster: 0, seat: 1, snapshot: known() })
     expect(knownTo(eyes)).toBeNull()
     hearLooked({ cluster: 0, seat: 0, snapshot: known() })
@@ -133,7 +133,7 @@ describe("the stage through a node's eyes", () => {
 })
 
 describe('where on the stage', () => {
-  test('[PLACE-1] every fact of a round has a place among its nodes and links', () => {
+  test('every fact of a round has a place among its nodes and links', () => {
     for (const fact of facts) {
       const { nodes, links } = placeOf(fact)
       for (const id of [...nodes, ...links.flat()]) expect(ids).toContain(id)
@@ -147,7 +147,7 @@ describe('where on the stage', () => {
     expect(new Set(facts.map(({ kind }) => kind)).size).toBeGreaterThan(12)
   })
 
-  test('[BLAST-1] a node at either end of a touched link is touched, and no other', () => {
+  test('a node at either end of a touched link is touched, and no other', () => {
     expect([...touchedBy(registry['partition']!, { side: ['A'] }, ids)].toSorted()).toEqual(ids)
     expect([...touchedBy(registry['crash']!, { nodes: ['B', 'D'] }, ids)].toSorted()).toEqual(['B', 'D'])
     expect(

@@ -41,14 +41,14 @@ function found(more: readonly Input[], scenario: Scenario = election) {
 }
 
 describe('what was foreseen of a crash', () => {
-  test('[FORESEEN-1] the last answer counts, is judged by what the node knew, and is no question to the class', () => {
+  test('the last answer counts, is judged by what the node knew, and is no question to the class', () => {
     const { all, asked } = found([crash, said(22_000, 'Term', 50), said(23_000, 'Timeout', 95)])
     expect(all).toEqual([{ atMs: 23_000, node: 'A', asks: 'gone', answer: 'Timeout', right: true, surePercent: 95 }])
     expect(asked).toEqual([])
     expect(found([crash, said(22_000, 'Term', 50)]).all).toMatchObject([{ answer: 'Term', right: false }])
   })
 
-  test('[FORESEEN-2] a replay in Spanish has it in Spanish; what nobody asked stays as it was written, and is not judged', () => {
+  test('a replay in Spanish has it in Spanish; what nobody asked stays as it was written, and is not judged', () => {
     expect(found([crash, said(22_000, 'Term', 50)], inSpanish['election']).all).toMatchObject([
       { answer: 'Mandato', right: false },
     ])
@@ -57,7 +57,7 @@ describe('what was foreseen of a crash', () => {
     expect(found([said(10_000, 'Term', 50)]).all).toMatchObject([{ asks: null, answer: 'Term', right: null }])
   })
 
-  test('[FORESEEN-3] whoever practises alone has it in the recording too, while the node is down and not otherwise', async () => {
+  test('whoever practises alone has it in the recording too, while the node is down and not otherwise', async () => {
     const settings = settingsFor(election, 7, 3, 60_000, 'L2', ['student', 'bot', 'bot'])
     const link = localLink(
       { scenario: election, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },

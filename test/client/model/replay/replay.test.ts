@@ -72,7 +72,7 @@ describe('the cursor on the facts', () => {
     expect([...own].sort((a, b) => a - b)).toEqual(own)
   })
 
-  test('[WALK-1] a key a step: from the breach to the first fact that shows it, through all of them in order, to the breach again; back from there to the first and no farther', () => {
+  test('a key a step: from the breach to the first fact that shows it, through all of them in order, to the breach again; back from there to the first and no farther', () => {
     expect(round.breaches.length).toBeGreaterThan(0)
     for (const breach of round.breaches) {
       const stops = [...breach.steps.map(({ fact }) => fact.n), breach.n]

@@ -27,7 +27,7 @@ const beside = (other: Round) => {
 }
 
 describe('another cluster beside the round', () => {
-  test('[COMPARE-1] with the same luck both are the same until students decide otherwise: the first fact and the first decision that differ', () => {
+  test('with the same luck both are the same until students decide otherwise: the first fact and the first decision that differ', () => {
     const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
     const { firstDifference, decision, title, fork } = beside(other)
     expect([title, fork]).toEqual(['Otter, with the same luck', null])
@@ -49,7 +49,7 @@ describe('another cluster beside the round', () => {
     expect(decision?.node).toBe('A')
   })
 
-  test('[COMPARE-2] the same round is the same; other luck is said; another mission or size is refused in a sentence', () => {
+  test('the same round is the same; other luck is said; another mission or size is refused in a sentence', () => {
     expect(beside(roundOf(heron.replayed.recording, 'Otter'))).toMatchObject({ firstDifference: null, decision: null })
     expect(beside(roundOf(play(election, { seed: 6, level: 'L1', who: 'good' }).recording, 'Otter')).title).toBe(
       'Otter, with other luck',
@@ -64,7 +64,7 @@ describe('another cluster beside the round', () => {
     })
   })
 
-  test('[COMPARE-3] the main figures of both stand side by side as their own reports have them, and each claim once, with its first breach', () => {
+  test('the main figures of both stand side by side as their own reports have them, and each claim once, with its first breach', () => {
     const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
     const rows = runThrough(figuresBeside(heron, other))
     const rowOf = (key: string) => rows.find(row => row.key === key)?.values
@@ -89,7 +89,7 @@ describe('another cluster beside the round', () => {
     expect(other.breaches.length).toBeGreaterThan(first.length)
   })
 
-  test('[COMPARE-4] clusters have their own names; where they have one, it is said which is which', () => {
+  test('clusters have their own names; where they have one, it is said which is which', () => {
     const other = (cluster: string): Round => roundOf(heron.replayed.recording, cluster)
     expect(namesOf(heron, other('Otter'))).toEqual(['Heron', 'Otter'])
     expect(new Set(namesOf(heron, other('Heron'))).size).toBe(2)

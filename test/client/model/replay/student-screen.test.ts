@@ -185,7 +185,7 @@ describe("a student's screen in the replay", () => {
       [8, 'L2'],
       [21, 'L3'],
     ] as const satisfies readonly (readonly [number, Level])[]) {
-      test(`[EYES-1] ${id}, seed ${seed}, ${level}: at any time it is the one that the student had, through pauses, crashes and bent clocks`, () => {
+      test(`${id}, seed ${seed}, ${level}: at any time it is the one that the student had, through pauses, crashes and bent clocks`, () => {
         const { recording } = play(scenario, { seed, level, who: 'good', minutes: 3, chaos: seed !== 8, more: DOWN })
         const replayed = replay(recording)
         const atMs = timesOf(seed, replayed.endMs)
@@ -196,7 +196,7 @@ describe("a student's screen in the replay", () => {
     }
   }
 
-  test('[EYES-2] the comparison finds a packet too many, a clock that is off, and an answer that was forgotten', () => {
+  test('the comparison finds a packet too many, a clock that is off, and an answer that was forgotten', () => {
     const scenario = scenarios['logical-clocks']!
     const { recording } = play(scenario, { seed: 8, level: 'L2', who: 'good', minutes: 3, more: DOWN })
     const replayed = replay(recording)

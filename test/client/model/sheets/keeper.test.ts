@@ -77,7 +77,7 @@ async function pass(keeper: SheetKeeper, ms: number): Promise<void> {
 }
 
 describe('a sheet that is typed in', () => {
-  test('[KEEPER-1] is in the browser at once, on the server in one write, and then there alone', async () => {
+  test('is in the browser at once, on the server in one write, and then there alone', async () => {
     const slot = browser()
     const keeper = open(slot)
     expect(keeper.kept.value).toBe('untouched')
@@ -87,13 +87,13 @@ describe('a sheet that is typed in', () => {
     expect([keeper.kept.value, slot.read(), onServer(), server.writes]).toEqual(['server', null, saying('abc'), 1])
   })
 
-  test('[KEEPER-2] keeps what was given, on another laptop too, whatever has been played since', async () => {
+  test('keeps what was given, on another laptop too, whatever has been played since', async () => {
     await type(open(), 'begun')
     const later = { ...beginWork('explain'), given: { kind: 'shards', nodes: 3, ranges: 10, unserved: [] } }
     expect(open(browser(), later).work.value).toEqual(saying('begun'))
   })
 
-  test('[KEEPER-3] says where it is while the line is down, and arrives by itself afterwards', async () => {
+  test('says where it is while the line is down, and arrives by itself afterwards', async () => {
     const [keeper, forgetful] = [open(), open(browser(false))]
     server.line = 'deaf'
     await type(forgetful, 'lost')
@@ -105,7 +105,7 @@ describe('a sheet that is typed in', () => {
     expect([keeper.kept.value, onServer()]).toEqual(['server', saying('offline')])
   })
 
-  test('[KEEPER-4] is not called saved while a later keystroke is not', async () => {
+  test('is not called saved while a later keystroke is not', async () => {
     const keeper = open()
     vi.stubGlobal('fetch', (path: string, sent: { body: string }) => {
       keeper.change(saying('ab'))
@@ -118,7 +118,7 @@ describe('a sheet that is typed in', () => {
   test.each([
     ['own', 'old laptop'],
     ['rival', 'new laptop'],
-  ] as const)('[KEEPER-5] an older draft overwrites nothing until the student has chosen: %s', async (which, text) => {
+  ] as const)('an older draft overwrites nothing until the student has chosen: %s', async (which, text) => {
     const slot = browser()
     server.line = 'deaf'
     await type(open(slot), 'old laptop')
@@ -141,7 +141,7 @@ describe('a sheet that is typed in', () => {
     ])
   })
 
-  test('[KEEPER-6] of two open pages, one that was typed in is asked, and one that was not follows', async () => {
+  test('of two open pages, one that was typed in is asked, and one that was not follows', async () => {
     const [first, second, idle] = [open(), open(), open()]
     await type(first, 'first')
     await type(second, 'second')
@@ -149,7 +149,7 @@ describe('a sheet that is typed in', () => {
     expect([second.rival.value, idle.work.value, onServer()]).toEqual(['first', 'first', 'first'].map(saying))
   })
 
-  test("[KEEPER-7] an own write whose answer was lost is not taken for another laptop's after a reload", async () => {
+  test("an own write whose answer was lost is not taken for another laptop's after a reload", async () => {
     const slot = browser()
     const keeper = open(slot)
     server.line = 'mute'
@@ -162,7 +162,7 @@ describe('a sheet that is typed in', () => {
     expect([reloaded.rival.value, onServer()]).toEqual([null, saying('ab')])
   })
 
-  test('[KEEPER-8] is handed in with its last keystroke, and again after a change', async () => {
+  test('is handed in with its last keystroke, and again after a change', async () => {
     const keeper = open()
     keeper.change(saying('one'))
     await keeper.hand()
@@ -173,7 +173,7 @@ describe('a sheet that is typed in', () => {
     expect([keeper.head.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(saying('two'))])
   })
 
-  test('[KEEPER-9] without a class stays in the browser; what somebody else wrote there counts as nothing', () => {
+  test('without a class stays in the browser; what somebody else wrote there counts as nothing', () => {
     const slot = browser()
     const alone = () => new SheetKeeper(beginWork('explain'), slot, null)
     alone().change(saying('mine'))
@@ -183,7 +183,7 @@ describe('a sheet that is typed in', () => {
   })
 })
 
-test('[KEEPER-10] an address without a round means the sheet that was begun, until it is handed in and can be filled anew', () => {
+test('an address without a round means the sheet that was begun, until it is handed in and can be filled anew', () => {
   const begun = ownHead(pieceOf('ana', item, null))
   const handed = { ...begun, handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null } } as const
   const meant = (pieces: (typeof begun)[], scenario: string) =>

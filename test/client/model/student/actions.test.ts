@@ -223,7 +223,7 @@ describe('what the screen offers', () => {
     expect([hotLetter(right), right.tickets.find(ticket => ticket.hot)?.request.n]).toEqual([null, 1])
   })
 
-  test('[VERB-4] with enough votes Lead is yellow and keeps its number; standing anew is warned of', () => {
+  test('with enough votes Lead is yellow and keeps its number; standing anew is warned of', () => {
     const self = selfWith([{ from: 'B', kind: 'vote', term: 1, atMs: 59_000 }])
     Object.assign(self.memory, { role: 'candidate', votes: ['A', 'C', 'D'] })
     const counting = deskOf(mission, self, 'L1', none, null)
@@ -234,7 +234,7 @@ describe('what the screen offers', () => {
     expect(counted.dock.find(({ id }) => id === 'stand')?.warning).toContain('enough votes')
   })
 
-  test('[VERB-5] a leader without a lease is warned before it stamps, and the hint tells of the lease', () => {
+  test('a leader without a lease is warned before it stamps, and the hint tells of the lease', () => {
     const self = withRequests(selfWith([]), 1)
     const desk = (): Desk => deskOf(mission, self, 'L2', none, null)
     Object.assign(self.memory, { role: 'leader', ledAtMs: 50_000 })

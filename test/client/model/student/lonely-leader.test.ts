@@ -9,7 +9,7 @@ import type { StageNode } from '#client/stage/scene.ts'
 
 const mission = scenarios['election'] as Scenario
 
-test('[LONELY-1] the light shrinks round a leader that is cut off, and its ring burns down with its lease', () => {
+test('the light shrinks round a leader that is cut off, and its ring burns down with its lease', () => {
   const plan = { seed: 5, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' } as const
   const sim = start({ scenario: mission, faults, sink: () => undefined }, plan.seed, botSettings(mission, plan))
   const seen = (seat: number): StageNode[] => {

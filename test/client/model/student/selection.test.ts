@@ -50,7 +50,7 @@ const does = (key: Choice, action: Action): boolean =>
   Object.entries(action).every(([name, value]) => key.action[name] === value)
 
 describe.each(Object.entries(engineMissions))('%s', (_, scenario) => {
-  test(`[VERB-1] of ${PRESSES} presses just after a change none does what its key did not say, and no verb moves`, async () => {
+  test(`of ${PRESSES} presses just after a change none does what its key did not say, and no verb moves`, async () => {
     const wrong: string[] = []
     let presses = 0
     let done = 0
@@ -90,7 +90,7 @@ describe.each(Object.entries(engineMissions))('%s', (_, scenario) => {
 const heartbeat = scenarios['heartbeat']!
 const keyOf = (desk: Desk, verb: string): Choice => desk.dock.find(key => key.id === verb)!
 
-test('[VERB-2] a warning about B does not count for C', () => {
+test('a warning about B does not count for C', () => {
   const { hands, sent, show } = seated(heartbeat, 'L2', 1)
   hands.aim('B')
   hands.press(keyOf(show(10_000), 'suspect'))
@@ -101,7 +101,7 @@ test('[VERB-2] a warning about B does not count for C', () => {
   expect(sent).toEqual([{ kind: 'suspect', peer: 'C' }])
 })
 
-test("[VERB-3] a press for the node does not answer the instructor's question, and a late answer does not act", () => {
+test("a press for the node does not answer the instructor's question, and a late answer does not act", () => {
   const { hands, sent, show } = seated(heartbeat, 'L0', 1)
   const beat = keyOf(show(1_000), 'beat').number!
   show(2_000, 'question')
@@ -112,7 +112,7 @@ test("[VERB-3] a press for the node does not answer the instructor's question, a
   expect(sent).toEqual([])
 })
 
-test('[VERB-6] at L0 a heartbeat that is due is named until it is sent', () => {
+test('at L0 a heartbeat that is due is named until it is sent', () => {
   const { hands, show } = seated(heartbeat, 'L0', 1)
   const due = show(1_000)
   expect(nowLine(due, 0)).toMatchObject({ seen: [`It is time: ${keyOf(due, 'beat').label}.`], verbs: ['beat'] })
@@ -120,7 +120,7 @@ test('[VERB-6] at L0 a heartbeat that is due is named until it is sent', () => {
   expect([2_000, 13_000].map(atMs => nowLine(show(atMs), 0).verbs)).toEqual([[], ['beat']])
 })
 
-test('[VERB-7] Suspect is yellow only for the peer that the sentence names; a double click suspects one', async () => {
+test('Suspect is yellow only for the peer that the sentence names; a double click suspects one', async () => {
   const { sim, hands, sent, show } = seated(heartbeat, 'L2', 1)
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['B', 'C'] }, durationMs: 30_000 })
   hands.press(keyOf(show(25_000), 'suspect'))
@@ -132,7 +132,7 @@ test('[VERB-7] Suspect is yellow only for the peer that the sentence names; a do
   expect(nowLine(show(26_000), 0).verbs).toEqual([])
 })
 
-test('[VERB-8] who hammers on a key through a pause and its end acts once', async () => {
+test('who hammers on a key through a pause and its end acts once', async () => {
   const { sim, hands, sent, show } = seated(scenarios['election']!, 'L2', 1)
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'pause', params: { nodes: ['A'] }, durationMs: 3_000 })
   for (let atMs = 1_000; atMs < 3_000 + STEADY_MS; atMs += 100) {

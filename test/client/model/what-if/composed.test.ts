@@ -36,7 +36,7 @@ const pause = (node: string, durationMs: number) =>
   addedFault(round, { type: 'pause', fault: faults['pause']!, params: { nodes: [node] }, durationMs }, FROM_MS)
 
 describe('a what-if that is put together', () => {
-  test('[COMPOSE-1] a fault that is added begins at the fork, wherever that is, and is there in the new history', () => {
+  test('a fault that is added begins at the fork, wherever that is, and is there in the new history', () => {
     const added = pause('B', 20_000)
     for (const atMs of [FROM_MS, 30_000, 250_000]) {
       const branch = runThrough(branchSteps(round, added, atMs))!
@@ -50,7 +50,7 @@ describe('a what-if that is put together', () => {
     )
   })
 
-  test('[COMPOSE-2] two changes are one alternative, and what is about the same seat takes the place of what was there', () => {
+  test('two changes are one alternative, and what is about the same seat takes the place of what was there', () => {
     const parts = [pause('C', 10_000), otherPlayer(round, 'D', null), otherPlayer(round, 'D', 'eager')].reduce(
       withPart,
       [],
@@ -74,14 +74,14 @@ describe('a what-if that is put together', () => {
     expect(withPart([pause('C', 10_000)], { ...pause('C', 30_000) })).toHaveLength(1)
   })
 
-  test('[COMPOSE-3] what cannot be is refused in a sentence', () => {
+  test('what cannot be is refused in a sentence', () => {
     expect(refusalOf(round, pause('B', 20_000), FROM_MS)).toBeNull()
     expect(refusalOf(round, pause('Z', 20_000), FROM_MS)).toMatch(/./)
     expect(refusalOf(round, otherPlayer(round, 'A', 'flat-earth'), FROM_MS)).toMatch(/flat-earth/)
     expect(refusalOf(round, pause('B', 20_000), 200_000)).toMatch(/before the fork/)
   })
 
-  test('[COMPOSE-4] decisions are those that students took from then on, in order, each with what else could have been', () => {
+  test('decisions are those that students took from then on, in order, each with what else could have been', () => {
     const taken = inputsOf(replayed.recording).flatMap((input, no) =>
       input.kind === 'act' && input.atMs >= FROM_MS ? [no] : [],
     )
@@ -93,7 +93,7 @@ describe('a what-if that is put together', () => {
     }
   })
 
-  test('[COMPOSE-5] a saved history says what it is, replays to its digest, and can be forked again', () => {
+  test('a saved history says what it is, replays to its digest, and can be forked again', () => {
     const branch = runThrough(branchSteps(round, pause('B', 20_000), FROM_MS))!
     const text = encodeRecording(savedFork(branch.round.replayed, FROM_MS, branch.fork?.label ?? ''))
     const read = readRecording(text)
@@ -123,7 +123,7 @@ describe('a what-if that is put together', () => {
     )
   })
 
-  test('[COMPOSE-6] any of the recorded faults is taken away, several together too, and what else was put together stays', () => {
+  test('any of the recorded faults is taken away, several together too, and what else was put together stays', () => {
     const recorded = faultsFrom(round, FROM_MS)
     const inputs = inputsOf(replayed.recording)
     const seat = otherPlayer(round, 'D', null)
@@ -189,7 +189,7 @@ describe('the same decision with other values', () => {
       { timeoutMs: 40_000 },
       'A: Change timeout (40 s), not Change timeout (20 s)',
     ],
-  ])('[REDECIDE-1] %s: %j can be %j, and the node then has it', (mission, action, values, label) => {
+  ])('%s: %j can be %j, and the node then has it', (mission, action, values, label) => {
     const { own, decision, open, atMs } = decided(mission, action)
     const { kind, ...recorded } = action
     const other = decidedAs(decision, open, values)
@@ -207,7 +207,7 @@ describe('the same decision with other values', () => {
     expect(decidedAs(decision, open, open.values).key).not.toBe(other.key)
   })
 
-  test('[REDECIDE-2] values are refused in the words that the student would have read, and what was done is no other decision', () => {
+  test('values are refused in the words that the student would have read, and what was done is no other decision', () => {
     const { own, decision } = decided('quorum-store', { kind: 'set-quorum', read: 3, write: 3 })
     const refusalOf = refuserAt(own, decision.input)
     expect(refusalOf({ kind: 'set-quorum', read: 3, write: 3 })).toBe('That is what was done.')
@@ -216,7 +216,7 @@ describe('the same decision with other values', () => {
     expect(refusalOf({ kind: 'no-such' })).toBe('There is no such action.')
   })
 
-  test('[REDECIDE-3] each decision finds the cluster as it was then: what was done would not have been refused, also in the millisecond in which its message came', () => {
+  test('each decision finds the cluster as it was then: what was done would not have been refused, also in the millisecond in which its message came', () => {
     const acts = inputsOf(replayed.recording).flatMap((input, no) => (input.kind === 'act' ? [{ input, no }] : []))
     const refused = new Set(replayed.facts.flatMap(fact => (fact.kind === 'refused' ? [fact.atMs] : [])))
     const checked = acts.filter(({ input }) => !refused.has(input.atMs)).slice(0, 60)
@@ -228,7 +228,7 @@ describe('the same decision with other values', () => {
       ])
   })
 
-  test('[REDECIDE-4] another action about the same request that asks for a value is there too, such as to whom a customer is sent on', () => {
+  test('another action about the same request that asks for a value is there too, such as to whom a customer is sent on', () => {
     const asked = replay(play(election, { seed: 5, level: 'L1', who: 'idle' }).recording).facts.find(
       fact => fact.kind === 'requested' && fact.node === 'A',
     )!

@@ -97,7 +97,7 @@ const settle = (): Promise<void> =>
     setTimeout(done, 0)
   })
 
-test('[WHATIF-1] the shares at a time are those that the futures themselves have', async () => {
+test('the shares at a time are those that the futures themselves have', async () => {
   const atMs = 200_000
   const futures = futuresOf(originOf(election, replayed, atMs), { atMs, changes: [] })
   const hands = [new FakeHand(futures), new FakeHand(futures)]
@@ -114,7 +114,7 @@ test('[WHATIF-1] the shares at a time are those that the futures themselves have
   expect(percentOf(expected, 'one-vote')).toBe(expected.claims['one-vote'])
 })
 
-test("[WHATIF-2] a rough answer to what is chosen goes first, then the curve's shape from coarse to fine, then the rest at the cursor; a cursor that moved on is forgotten", async () => {
+test("a rough answer to what is chosen goes first, then the curve's shape from coarse to fine, then the rest at the cursor; a cursor that moved on is forgotten", async () => {
   const hand = new FakeHand()
   const whatIf = new WhatIf(round, new Crew(replayed, [hand]))
   const alternatives = at(200_000)
@@ -147,7 +147,7 @@ test("[WHATIF-2] a rough answer to what is chosen goes first, then the curve's s
   expect(whatIf.shares.value.size).toBe(0)
 })
 
-test('[WHATIF-3] the curve can be stopped, and says how far it is; a worker that fails says why; the end ends all hands', async () => {
+test('the curve can be stopped, and says how far it is; a worker that fails says why; the end ends all hands', async () => {
   const hand = new FakeHand(() => ['one-vote'])
   const whatIf = new WhatIf(round, new Crew(replayed, [hand]))
   const [asPlayed] = at(0)
@@ -174,12 +174,12 @@ test('[WHATIF-3] the curve can be stopped, and says how far it is; a worker that
   expect(hand.ended).toBe(true)
 })
 
-test('[WHATIF-4] coarse to fine is each time once, and halves the gaps', () => {
+test('coarse to fine is each time once, and halves the gaps', () => {
   expect(coarseToFine(8)).toEqual([0, 4, 2, 6, 1, 5, 3, 7])
   expect(coarseToFine(CURVE_TIMES).toSorted((a, b) => a - b)).toEqual(Array.from({ length: CURVE_TIMES }, (_, n) => n))
 })
 
-test('[WHATIF-5] what to weigh at a time: as played, faults that act or come, the next decision not taken or taken otherwise, good rules; each can be forked', () => {
+test('what to weigh at a time: as played, faults that act or come, the next decision not taken or taken otherwise, good rules; each can be forked', () => {
   const fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!
   const one = grantingOne()
   const its = cursorOf(one.round.replayed)
@@ -213,7 +213,7 @@ test('[WHATIF-5] what to weigh at a time: as played, faults that act or come, th
   ).toBeNull()
 })
 
-test('[WHATIF-6] another history beside the round: one past, the first difference, what has no place, and no double vote where it is not cast', () => {
+test('another history beside the round: one past, the first difference, what has no place, and no double vote where it is not cast', () => {
   const breach = round.breaches.find(({ claim }) => claim === 'one-vote')!
   const second = breach.steps.at(-1)!.fact
   const no = inputsOf(replayed.recording).findLastIndex(
@@ -249,7 +249,7 @@ test('[WHATIF-6] another history beside the round: one past, the first differenc
   })
 })
 
-test('[WHATIF-7] the first difference is what first happens otherwise, whatever was changed: before it all that happened is the same, and it is no change itself', () => {
+test('the first difference is what first happens otherwise, whatever was changed: before it all that happened is the same, and it is no change itself', () => {
   const changes = new Set([
     'seat-changed',
     'level-changed',
@@ -294,7 +294,7 @@ test('[WHATIF-7] the first difference is what first happens otherwise, whatever 
   expect(changesFirst).toBeGreaterThan(2)
 })
 
-test('[WHATIF-7] after a stop the curve goes on where it was: no future is counted twice or left out, however the hands took turns', async () => {
+test('after a stop the curve goes on where it was: no future is counted twice or left out, however the hands took turns', async () => {
   const broken = (n: number): string[] => [...(n % 3 === 0 ? ['one-vote'] : []), ...(n % 7 === 0 ? ['one-leader'] : [])]
   const hands = [new FakeHand(broken), new FakeHand(broken), new FakeHand(broken)]
   const whatIf = new WhatIf(round, new Crew(replayed, hands))
@@ -329,7 +329,7 @@ test('[WHATIF-7] after a stop the curve goes on where it was: no future is count
   expect([whatIf.done.value, whatIf.stopped.value]).toEqual([0, false])
 }, 20_000)
 
-test('[WHATIF-8] each claim that some future breaks can be asked about, with a share of its own', () => {
+test('each claim that some future breaks can be asked about, with a share of its own', () => {
   const shares = [['one-vote'], ['one-vote', 'one-leader'], []].reduce(counted, NO_SHARES)
   const others = [['parcels-once']].reduce(counted, NO_SHARES)
   expect([...claimsIn([shares, others, NO_SHARES])]).toEqual(['one-vote', 'one-leader', 'parcels-once'])
@@ -338,7 +338,7 @@ test('[WHATIF-8] each claim that some future breaks can be asked about, with a s
   ])
 })
 
-test('[WHATIF-12] what differs is said from the futures: the claim whose share changes most, and when two of one luck part', () => {
+test('what differs is said from the futures: the claim whose share changes most, and when two of one luck part', () => {
   const asPlayed = { of: 100, any: 53, claims: { 'one-vote': 50, 'steps-down': 8 } }
   const other = { of: 100, any: 96, claims: { 'one-vote': 55, 'steps-down': 90 } }
   expect(claimsDiffer(asPlayed, other)).toEqual([{ claim: 'steps-down', asPlayed: 8, other: 90 }])

@@ -19,7 +19,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
   }
   const end = (host: Page, student: Page): Promise<Page> => endMission(at, host, student)
 
-  test('[MISSION-1] heartbeat: who suspects too soon is warned, and does it; the judge says so; a heartbeat takes it back', async () => {
+  test('heartbeat: who suspects too soon is warned, and does it; the judge says so; a heartbeat takes it back', async () => {
     const {
       host,
       students: [ada, bo],
@@ -79,7 +79,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
       .waitFor()
   })
 
-  test('[MISSION-2] quorum-store: a request is asked for, stored or read, and answered, by its own keys', async () => {
+  test('quorum-store: a request is asked for, stored or read, and answered, by its own keys', async () => {
     const { host, students } = await begin('quorum-store', 'L2')
     await host.getByRole('radio', { name: '2x' }).click()
     // Whichever of the two is asked first; customers may ask the bots for a while.
@@ -111,7 +111,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
     expect(await replay.locator('body').innerText()).not.toContain('undefined')
   })
   test(
-    '[MISSION-3] logical-clocks: operations are stamped, a question is answered by one press, and the judge tells right from wrong',
+    'logical-clocks: operations are stamped, a question is answered by one press, and the judge tells right from wrong',
     { timeout: 240_000 },
     async () => {
       const {

@@ -31,7 +31,7 @@ async function press(page: Page, label: RegExp): Promise<void> {
 describe.skipIf(needs('chromium'))('cap', () => {
   const at = site('cap', () => ({ newSeed: () => SEED }))
 
-  test('[CAP-CLASS] two students in a cut read the prices of their class on the keys, and pay them in the end', async () => {
+  test('two students in a cut read the prices of their class on the keys, and pay them in the end', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const ann = await at.visit(`/play?code=${code}#name=Ann`)

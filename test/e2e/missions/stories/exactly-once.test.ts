@@ -8,7 +8,7 @@ import { site } from '../../browser.ts'
 describe.skipIf(needs('chromium'))('exactly-once in a class', () => {
   const at = site('exactly-once', () => ({ newSeed: () => 1 }))
 
-  test('[ONCE-CLASS-1] a till hears nothing and makes up a key, the bank books it, and then they change roles', async () => {
+  test('a till hears nothing and makes up a key, the bank books it, and then they change roles', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))

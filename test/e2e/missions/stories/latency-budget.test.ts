@@ -40,7 +40,7 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
     await done(host.command({ kind: 'pause' }))
   }
 
-  test('[LATENCY-E1] at L2 both students ask the other peer and answer whole, by their keys, and the fog lifts', async () => {
+  test('at L2 both students ask the other peer and answer whole, by their keys, and the fog lifts', async () => {
     const { host, ada, bo } = await begin('L2')
     const count = (holds: (fact: Fact) => boolean): number => factsOf(host, 0).filter(holds).length
     const byHand = (kind: string): number =>
@@ -74,7 +74,7 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
     for (const page of [ada, bo]) await page.locator('.reveal-story').waitFor()
   })
 
-  test('[LATENCY-E2] at L3 both see the histogram of their cluster, which begins anew when one moves a slider', async () => {
+  test('at L3 both see the histogram of their cluster, which begins anew when one moves a slider', async () => {
     const { host, ada, bo } = await begin('L3')
     const summary = (page: Page) => page.locator('.drawing svg').getAttribute('aria-label')
     const answers = (): number => factsOf(host, 0).filter(({ kind }) => kind === 'replied').length

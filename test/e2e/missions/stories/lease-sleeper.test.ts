@@ -6,7 +6,7 @@ import { grantedInClass, press } from './lease-class.ts'
 describe.skipIf(needs('chromium'))('the holder that sleeps, in a class', () => {
   const at = site('lease-sleeper', () => ({ newSeed: () => 1 }))
 
-  test('[LEASE-CLASS-2] wakes after its lease and writes, and both are told so afterwards', async () => {
+  test('wakes after its lease and writes, and both are told so afterwards', async () => {
     const { lock, worker, command, runTo } = await grantedInClass(at)
     await runTo(worker, /Work done\./)
     await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 35_000 })

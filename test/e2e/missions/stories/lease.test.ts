@@ -6,7 +6,7 @@ import { grantedInClass, press } from './lease-class.ts'
 describe.skipIf(needs('chromium'))('lease in a class', () => {
   const at = site('lease', () => ({ newSeed: () => 22 }))
 
-  test('[LEASE-CLASS-1] the lock grants twice, and the file stops the holder who is still sure of it', async () => {
+  test('the lock grants twice, and the file stops the holder who is still sure of it', async () => {
     const { lock, worker, command, runTo } = await grantedInClass(at)
     await command({ kind: 'halt', cluster: 0 })
     await runTo(lock, /D asks for the lock/)

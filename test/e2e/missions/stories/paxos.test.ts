@@ -8,7 +8,7 @@ import { site } from '../../browser.ts'
 describe.skipIf(needs('chromium'))('paxos in a class', () => {
   const at = site('paxos', () => ({ newSeed: () => 6 }))
 
-  test('[PAXOS-CLASS-1] a proposer passes over the reported gate, an acceptor rightly accepts, and the reveal says who erred', async () => {
+  test('a proposer passes over the reported gate, an acceptor rightly accepts, and the reveal says who erred', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))

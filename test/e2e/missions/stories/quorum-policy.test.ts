@@ -10,7 +10,7 @@ describe.skipIf(needs('chromium'))('a class sets its quorums and watches', () =>
   /** How long the next customer may be in coming, who alone moves what a write takes. */
   const CUSTOMER_MS = 60_000
 
-  test('[POLICY-E1] quorum-store: W is moved by keyboard, the node has it, and the figures move', async () => {
+  test('quorum-store: W is moved by keyboard, the node has it, and the figures move', async () => {
     const {
       host,
       students: [ada, bo],

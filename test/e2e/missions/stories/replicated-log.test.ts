@@ -8,7 +8,7 @@ import { site } from '../../browser.ts'
 describe.skipIf(needs('chromium'))('replicated-log in a class', () => {
   const at = site('replicated-log', () => ({ newSeed: () => 1 }))
 
-  test('[LOG-CLASS-1] one student is elected, the other takes its entry, and only then is there a majority', async () => {
+  test('one student is elected, the other takes its entry, and only then is there a majority', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))

@@ -17,7 +17,7 @@ describe.skipIf(needs('chromium'))('a class plays sharding', () => {
     await expect.poll(isShown, { timeout: 60_000, interval: STEADY_MS }).toBe(true)
   }
 
-  test('[SHARD-20] B gives a range to A in two presses, A takes it over, and the end says what a copy would have changed', async () => {
+  test('B gives a range to A in two presses, A takes it over, and the end says what a copy would have changed', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const pages = [await at.visit(`/play?code=${code}#name=Ada`), await at.visit(`/play?code=${code}#name=Bo`)]

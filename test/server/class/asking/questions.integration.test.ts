@@ -26,7 +26,7 @@ describe('freeze and ask', () => {
     await served.stop()
   })
 
-  test("[ASK-1] the world stands still, answers count once each, and nobody sees the others' before it is closed", async () => {
+  test("the world stands still, answers count once each, and nobody sees the others' before it is closed", async () => {
     const { host, students } = await classOf(served.url, 3)
     const [ann, bob, cyd] = students as [TestPage, TestPage, TestPage]
     await startRound(host, 3)
@@ -68,7 +68,7 @@ describe('freeze and ask', () => {
     expect(host.lobby.paused).toBe(false)
   })
 
-  test('[ASK-2] the recording holds who answered what', async () => {
+  test('the recording holds who answered what', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     await done(host.command({ kind: 'ask', text: 'What will B answer?', options: ['blue', 'nothing'] }))
@@ -87,7 +87,7 @@ describe('freeze and ask', () => {
     expect(lastQuestion(students[0]!)).toBeNull()
   })
 
-  test('[ASK-4] after a round the class is asked too, with a seat or without, until the next briefing', async () => {
+  test('after a round the class is asked too, with a seat or without, until the next briefing', async () => {
     const { host, students, opened } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     await startRound(host, 3)
@@ -110,7 +110,7 @@ describe('freeze and ask', () => {
     await until('the question to be gone', () => [host, ...students].every(one => lastQuestion(one) === null))
   })
 
-  test('[ASK-7] what a student foresees of their own crash is in the recording, under a number of its own; of another crash they are asked anew, and nobody hears of it', async () => {
+  test('what a student foresees of their own crash is in the recording, under a number of its own; of another crash they are asked anew, and nobody hears of it', async () => {
     const { host, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     await startRound(host, 3)
@@ -162,7 +162,7 @@ describe('freeze and ask, killed', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  test('[ASK-3] question and answers are there after a kill, and may be changed', async () => {
+  test('question and answers are there after a kill, and may be changed', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
@@ -184,7 +184,7 @@ describe('freeze and ask, killed', () => {
     expect(lastQuestion(host2)?.answered).toBe(1)
   })
 
-  test('[ASK-5] so are those of a debrief', async () => {
+  test('so are those of a debrief', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })

@@ -45,7 +45,7 @@ const lastQuestion = (page: TestPage) => page.all('question').at(-1)?.question
 const counts = (tally: readonly { count: number }[] | null | undefined) => tally?.map(({ count }) => count)
 
 test.each(['lobby', 'round'])(
-  '[VOTE-6] in the %s neither votes nor the answer reach a student or the wall before their key, through a second vote and a restart',
+  'in the %s neither votes nor the answer reach a student or the wall before their key, through a second vote and a restart',
   async phase => {
     const { opened, host, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
@@ -91,7 +91,7 @@ test.each(['lobby', 'round'])(
   },
 )
 
-test('[SURVEY-10] each student counts once, over a restart too; nobody is told sums or answers early, and the disk has no token', async () => {
+test('each student counts once, over a restart too; nobody is told sums or answers early, and the disk has no token', async () => {
   const { opened, host, students } = await classOf(served.url, 5)
   const [ann] = students as [TestPage]
   const { token } = await ann.first('welcome')

@@ -33,7 +33,7 @@ const taken = (record: ClassRecord, time: SurveyTime, all: readonly (readonly nu
 const empty = newClass('Class')
 
 describe('the questions before and after', () => {
-  test('[SURVEY-1] the key names the right answers', () => {
+  test('the key names the right answers', () => {
     expect(SURVEY_QUESTIONS.map((id, at) => words[id].options[RIGHT_OPTIONS[at]!])).toEqual([
       'Only that nothing arrived.',
       'Nothing: no cut, no choice.',
@@ -46,7 +46,7 @@ describe('the questions before and after', () => {
     ])
   })
 
-  test('[SURVEY-2] each of the 24 orders comes from as many draws, and "I do not know" is last', () => {
+  test('each of the 24 orders comes from as many draws, and "I do not know" is last', () => {
     const orders = Array.from({ length: 24 }, (_, n) => {
       const draws = [0, (n % 2) / 2, ((Math.floor(n / 2) % 3) + 0.5) / 3, Math.floor(n / 6) / 4]
       return shuffledOptions(() => draws.shift()!).join('')
@@ -55,14 +55,14 @@ describe('the questions before and after', () => {
     for (const order of orders) expect(order).toMatch(/^(?!.*(.).*\1)[0-3]{4}4$/)
   })
 
-  test('[SURVEY-3] the record is the same, whoever gave which answers and in whichever order', () => {
+  test('the record is the same, whoever gave which answers and in whichever order', () => {
     const open = must(openSurvey(empty, 'before'))
     const both = (...given: [string, readonly number[]][]) =>
       given.reduce((so, [receipt, choices]) => must(answerSurvey(so, 'before', receipt, choices)), open)
     expect(both(['a', nearly], ['b', unknowing])).toEqual(both(['b', nearly], ['a', unknowing]))
   })
 
-  test('[SURVEY-4] a receipt counts once, also after the end; bad answers and too many count not at all', () => {
+  test('a receipt counts once, also after the end; bad answers and too many count not at all', () => {
     const open = answered(empty, 'before', [nearly])
     const closed = must(closeSurvey(open, 'before'))
     expect(must(answerSurvey(open, 'before', 'r0', unknowing))).toBe(open)
@@ -75,7 +75,7 @@ describe('the questions before and after', () => {
     expect(refusal(answerSurvey(full, 'before', 'new', nearly))).toMatch(/^Too many/)
   })
 
-  test('[SURVEY-5] sums are told only of five or more, once they can change no more', () => {
+  test('sums are told only of five or more, once they can change no more', () => {
     const five = answered(empty, 'before', times(5, nearly))
     const four = taken(empty, 'before', times(4, nearly))
     const shown = must(closeSurvey(five, 'before'))
@@ -87,7 +87,7 @@ describe('the questions before and after', () => {
     expect(sittingsOf(must(openSurvey(four, 'before'))).before).toMatchObject({ open: true, answered: 4 })
   })
 
-  test('[SURVEY-6] the right answers are told when the second time is closed, and then nothing opens again', () => {
+  test('the right answers are told when the second time is closed, and then nothing opens again', () => {
     const first = taken(empty, 'before', [nearly])
     const second = answered(first, 'after', [nearly])
     const over = must(closeSurvey(second, 'after'))
@@ -102,7 +102,7 @@ describe('the questions before and after', () => {
 })
 
 describe('what the sums say', () => {
-  test('[SURVEY-7] shares are compared, so a class that halves has learnt nothing by it', () => {
+  test('shares are compared, so a class that halves has learnt nothing by it', () => {
     const before = taken(empty, 'before', [...times(10, nearly), ...times(10, unknowing)])
     const same = resultsOf(sittingsOf(taken(before, 'after', [...times(5, nearly), ...times(5, unknowing)])))
     const better = resultsOf(sittingsOf(taken(before, 'after', [...times(4, RIGHT_OPTIONS), unknowing])))
@@ -120,7 +120,7 @@ describe('what the sums say', () => {
     expect(resultsOf(sittingsOf(empty))).toBeNull()
   })
 
-  test('[SURVEY-8] a class that knew everything has no gain, and one that got worse has less than none', () => {
+  test('a class that knew everything has no gain, and one that got worse has less than none', () => {
     expect(gainOf({ count: 40, of: 40 }, { count: 30, of: 48 })).toBeNull()
     expect(gainOf({ count: 20, of: 40 }, { count: 12, of: 48 })).toBe(-0.5)
   })
@@ -131,7 +131,7 @@ describe('what the sums say', () => {
     [4, 5, 'came'],
     [20, 10, 'shrank'],
     [20, 11, 'stayed'],
-  ])('[SURVEY-9] chosen by %i of 40 and then by %i: %s', (before, after, fate) => {
+  ])('chosen by %i of 40 and then by %i: %s', (before, after, fate) => {
     expect(fateOf({ count: before, of: 40 }, { count: after, of: 40 })).toBe(fate)
   })
 })

@@ -20,21 +20,21 @@ describe('a question with a right answer', () => {
   const right = { option: 1, why: 'It has the lease.' }
   const asked = must(ask(newClass('Class'), question))
 
-  test('[VOTE-1] the right answer is one of the answers, and is not shown before there is one', () => {
+  test('the right answer is one of the answers, and is not shown before there is one', () => {
     const wrong = { option: 2, why: '' }
     expect(refusal(ask(newClass('Class'), { ...question, right: wrong }))).toMatch(/one of the answers/)
     expect(refusal(markAnswer(asked, wrong))).toMatch(/one of the answers/)
     expect(refusal(closeQuestion(asked, 'answer'))).toBe('Mark the right answer first.')
   })
 
-  test('[VOTE-2] what was shown is not hidden again, and an answer that was taken back needs the key anew', () => {
+  test('what was shown is not hidden again, and an answer that was taken back needs the key anew', () => {
     const shown = must(closeQuestion(must(markAnswer(asked, right)), 'answer'))
     expect(must(closeQuestion(shown, 'nothing'))).toBe(shown)
     expect(must(markAnswer(must(markAnswer(shown, null)), right)).question?.shows).toBe('votes')
     expect(refusal(voteAgain(shown, {}))).toMatch(/has seen the answer/)
   })
 
-  test('[VOTE-3] a second vote begins empty, takes no late answer to the first, and is the last', () => {
+  test('a second vote begins empty, takes no late answer to the first, and is the last', () => {
     const answer = { option: 0, confidence: 75 }
     const second = must(voteAgain(must(closeQuestion(must(answerAfter(asked, 'ann', 1, answer)))), {}))
     expect(second.question).toEqual({ ...question, n: 2, open: true, answers: {}, first: { ann: answer } })
@@ -51,13 +51,13 @@ describe('a question with a right answer', () => {
     [71, 29, 1, 'show'],
     [70, 30, 2, 'explain'],
     [71, 29, 2, 'show'],
-  ])('[VOTE-4] with %i right and %i wrong in vote %i the advice is %s', (good, bad, vote, next) => {
+  ])('with %i right and %i wrong in vote %i the advice is %s', (good, bad, vote, next) => {
     const tally = [bad, good].map(count => ({ count, confidence: null }))
     expect(adviceOn({ tally, right, first: vote === 1 ? null : { tally, own: null } })?.next).toBe(next)
   })
 })
 
-test.each(Object.keys(english))('[VOTE-5] %s has its right answers beside its questions, in both languages', id => {
+test.each(Object.keys(english))('%s has its right answers beside its questions, in both languages', id => {
   const mission = scenarios[id]!
   const questions = questionsOf(mission, english)
   expect(english[id]).toHaveLength(questions.length)

@@ -81,26 +81,26 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
     answers: (await sheet.words[language]()).words.example,
   })
 
-  test('[SHEET-1] bounds every text, list and object that it takes', () => {
+  test('bounds every text, list and object that it takes', () => {
     expect(unbounded(z.toJSONSchema(sheet.givenShape, { io: 'input' }))).toEqual([])
     expect(unbounded(z.toJSONSchema(sheet.answersShape, { io: 'input' }))).toEqual([])
   })
 
-  test('[SHEET-2] begins blank, can be read back, and misses the minimum then', () => {
+  test('begins blank, can be read back, and misses the minimum then', () => {
     const work = beginWork(id)
     expect(readWork(throughJson(work))).toEqual({ ok: true, work })
     expect(isBlank(work)).toBe(true)
     expect(levelWithinReach(countsOf(work))).toBeNull()
   })
 
-  test.each(LANGUAGES)('[SHEET-3] has an example in %s that meets all that is counted', async language => {
+  test.each(LANGUAGES)('has an example in %s that meets all that is counted', async language => {
     const work = await exampleIn(language)
     expect(readWork(throughJson(work))).toEqual({ ok: true, work })
     expect(isBlank(work)).toBe(false)
     expect(markersCountsOf(work).filter(({ isMet }) => !isMet)).toEqual([])
   })
 
-  test('[SHEET-4] says every count, its title and every sentence in both languages', async () => {
+  test('says every count, its title and every sentence in both languages', async () => {
     const [english, spanish] = [(await sheet.words.en()).words, (await sheet.words.es()).words]
     const counts = [beginWork(id), await exampleIn('en')].flatMap(markersCountsOf)
     const said = (words: typeof english) =>
@@ -118,7 +118,7 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
     expect(sheetTitle(id, 'es')).not.toBe(sheetTitle(id, 'en'))
   })
 
-  test('[SHEET-5] refuses hostile content with the place of the fault, or else can count it', async () => {
+  test('refuses hostile content with the place of the fault, or else can count it', async () => {
     const example = await exampleIn('en')
     const read = HOSTILE.flatMap(replace => Array.from(withOnePart(example, replace), readWork))
     const errors = read.flatMap(one => (one.ok ? [] : [one.error]))
@@ -130,7 +130,7 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
     for (const value of withOnePart(example, () => 'x'.repeat(SHEET_CHARS_MAX))) expect(readWork(value).ok).toBe(false)
   })
 
-  test("[SHEET-6] takes its left half from bots' rounds of its missions, from any seat, and from no other round", () => {
+  test("takes its left half from bots' rounds of its missions, from any seat, and from no other round", () => {
     const fromRounds = rounds().flatMap(round =>
       [round, { ...round, facts: [] }, ...round.header.nodes.slice(-2).map(node => ({ ...round, node }))].flatMap(
         seen => {
@@ -151,22 +151,22 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
 })
 
 describe('all worksheets', () => {
-  test('[SHEET-7] each that is offered is there, once', () => {
+  test('each that is offered is there, once', () => {
     expect(sheets.map(({ id }) => id).toSorted()).toEqual(SHEET_IDS.toSorted())
   })
 
-  test('[SHEET-8] after a round, the sheets made for its mission come first', () => {
+  test('after a round, the sheets made for its mission come first', () => {
     expect(sheetsAfter('quorum-store')).toEqual(['partition-table', 'explain', 'time-budget', 'reflection'])
     expect(sheetsAfter('cap')).toEqual(['time-budget', 'reflection'])
   })
 
-  test('[SHEET-9] a level is out of reach when it, or one below it, lacks something', () => {
+  test('a level is out of reach when it, or one below it, lacks something', () => {
     const reach = (minimum: number, target: number) =>
       levelWithinReach([atLeast('a', minimum, 1, 'minimum'), atLeast('b', target, 1, 'target')])
     expect([reach(0, 1), reach(1, 0), reach(1, 1)]).toEqual([null, 'minimum', 'excellent'])
   })
 
-  test('[SHEET-10] the round of a sheet cannot be a way to another address', () => {
+  test('the round of a sheet cannot be a way to another address', () => {
     const from = { mission: 'cap', cluster: 'Heron', round: 1, node: 'A' }
     expect(readWork({ ...beginWork('explain'), from: { ...from, recording: 'abc' } }).ok).toBe(true)
     expect(readWork({ ...beginWork('explain'), from: { ...from, recording: '../host#x' } }).ok).toBe(false)

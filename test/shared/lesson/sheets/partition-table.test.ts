@@ -148,7 +148,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
 }
 
 describe('the partition table', () => {
-  test('[PARTITION-1] every row that a round could give is true at its time, and every kind is met', () => {
+  test('every row that a round could give is true at its time, and every kind is met', () => {
     const kinds = new Set<string>()
     for (const round of rounds)
       for (const state of statesOf(round)) {
@@ -162,7 +162,7 @@ describe('the partition table', () => {
     expect(KINDS.filter(kind => !kinds.has(kind))).toEqual([])
   })
 
-  test('[PARTITION-2] gives as many own states and kinds as there are, no copies twice, and examples marked as such', () => {
+  test('gives as many own states and kinds as there are, no copies twice, and examples marked as such', () => {
     for (const round of rounds) {
       const states = partitionTable.given(round)?.states ?? PRACTICE_STATES
       const own = states.filter(({ isExample }) => !isExample)
@@ -180,17 +180,17 @@ describe('the partition table', () => {
     }
   })
 
-  test('[PARTITION-3] takes nothing from a round without a cut', () => {
+  test('takes nothing from a round without a cut', () => {
     expect(partitionTable.given(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
   })
 
-  test('[PARTITION-5] two given states of one kind are two states', () => {
+  test('two given states of one kind are two states', () => {
     const states = PRACTICE_STATES.map((state): State => ({ ...state, kind: 'behind' }))
     const rows = states.map((): Row => ({ state: '', mark: 'safe', how: 'Why' }))
     expect(partitionTable.count({ states }, { rows }).map(({ have }) => have)).toEqual([4, 4])
   })
 
-  test('[PARTITION-4] counts no row without a state, no state twice, and no reason without a letter', () => {
+  test('counts no row without a state, no state twice, and no reason without a letter', () => {
     const count = (...added: Partial<Row>[]) =>
       partitionTable
         .count(partitionTable.exampleGiven, {

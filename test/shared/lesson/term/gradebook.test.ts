@@ -6,14 +6,14 @@ import { PEOPLE_MAX, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import { gradebookFor, LISTS, POINTS, rosterOf, term } from './small-term.ts'
 
 describe('the list of a platform', () => {
-  test('[TERM-13] is known by its columns; rows that are nobody are left out', () => {
+  test('is known by its columns; rows that are nobody are left out', () => {
     expect(Object.values(LISTS).map(list => rosterOf(list).platform)).toEqual(Object.keys(LISTS))
     expect(rosterOf(LISTS.canvas).people.map(({ id }) => id)).toEqual(['101', '102', '199'])
     expect(rosterOf('LastName,FirstName,ID,Section\nRuiz,Ana,7,A').people[0]?.name).toBe('Ana Ruiz')
     expect(rosterOf('Prénom,Nom,Courriel\nAna,Ruiz,a@b.fr').people[0]?.identity).toEqual(['Ana', 'Ruiz', 'a@b.fr'])
   })
 
-  test('[TERM-14] is read as Excel saves it again: semicolons or tabs, Windows-1252 or UTF-16', () => {
+  test('is read as Excel saves it again: semicolons or tabs, Windows-1252 or UTF-16', () => {
     const text = 'Vorname;Nachname;E-Mail-Adresse\r\n"Zoë ""Z""";"Müller; Dr.";z@uni.example\r\n\r\n'
     for (const bytes of [Buffer.from(text, 'latin1'), Buffer.from(`\ufeff${text.replace(/;(?! )/g, '\t')}`, 'utf16le')])
       expect(readRoster(bytes)).toMatchObject({
@@ -27,7 +27,7 @@ describe('the list of a platform', () => {
     ['Student,ID,Section\nPoints Possible,,', 'empty'],
     ['Name,Grade\nAna,"1', 'unknown'],
     [`Name,Mail\n${'Ana,a@b.c\n'.repeat(PEOPLE_MAX + 1)}`, 'too-large'],
-  ])('[TERM-15] a wrong file is refused, with the reason (%#)', (text, why) => {
+  ])('a wrong file is refused, with the reason (%#)', (text, why) => {
     expect(readRoster(Buffer.from(text))).toEqual({ ok: false, why })
   })
 })
@@ -59,13 +59,13 @@ describe('who is who', () => {
     ['Bo Ek', 'open', undefined],
     ['J', 'open', undefined],
     ['🦊', 'open', undefined],
-  ])('[TERM-16] %s: %s %s', (typed, is, name) => {
+  ])('%s: %s %s', (typed, is, name) => {
     const match = matchOf(typed)
     expect([match?.is, match?.is === 'open' ? undefined : match?.person?.name]).toEqual([is, name])
     expect(personOf(match) !== null).toBe(is === 'same')
   })
 
-  test('[TERM-17] a choice holds over a name, and is remembered by what holds no address', () => {
+  test('a choice holds over a name, and is remembered by what holds no address', () => {
     const key = people[4]?.key ?? ''
     expect(personOf(matchOf('Ana Ruiz', { s: key }))?.id).toBe('4@uni.example')
     expect(matchOf('Ana Ruiz', { s: '' })).toEqual({ is: 'chosen', person: null })
@@ -77,7 +77,7 @@ describe('who is who', () => {
 describe('the file for a gradebook', () => {
   const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Election']
 
-  test('[TERM-18] has the ids as they came, and each platform’s own way to say "no grade"', () => {
+  test('has the ids as they came, and each platform’s own way to say "no grade"', () => {
     expect(gradebookFor('moodle').split('\r\n')).toEqual([
       `Nombre,Apellido(s),Dirección de correo,Número de ID,${sheet},${homework}`,
       'José,Ñúñez,jose@uni.example,007,7.5,10',
@@ -99,7 +99,7 @@ describe('the file for a gradebook', () => {
     ])
   })
 
-  test('[TERM-19] who joined twice has one row with the better marks; no heading comes twice, or looks like an id', () => {
+  test('who joined twice has one row with the better marks; no heading comes twice, or looks like an id', () => {
     const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example')
     const key = roster.people[0]?.key ?? ''
     const matches = matchAll(term.rows, roster.people, { zoe: key, jose: key })

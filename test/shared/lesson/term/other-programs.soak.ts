@@ -95,7 +95,7 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
     ['es-MX', ',', 2058, { ...naming, language: 'es', words: spanish }],
     ['de-CH', ';', 2055, naming],
   ] as const)(
-    '[TERM-20] in %s every cell is in its column, numbers are numbers, and text stays text',
+    'in %s every cell is in its column, numbers are numbers, and text stays text',
     (locale, separator, language, words) => {
       const { careless, ...held } = opened(
         {
@@ -133,7 +133,7 @@ describe('files for gradebooks', () => {
   }
   const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Election']
 
-  test.skipIf(needs('ruby'))("[TERM-21] Canvas's, by Ruby's CSV, with which Canvas reads it (needs ruby)", () => {
+  test.skipIf(needs('ruby'))("Canvas's, by Ruby's CSV, with which Canvas reads it (needs ruby)", () => {
     const script = 'puts CSV.read(ARGV[0], encoding: "utf-8", skip_lines: /^[;, ]+$/).to_json'
     expect(readBy('canvas', 'ruby', '-rcsv', '-rjson', '-e', script)).toEqual([
       ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', sheet, homework],
@@ -143,7 +143,7 @@ describe('files for gradebooks', () => {
     ])
   })
 
-  test.skipIf(needs('php'))("[TERM-21] Moodle's, by PHP's fgetcsv, with which Moodle reads it (needs php)", () => {
+  test.skipIf(needs('php'))("Moodle's, by PHP's fgetcsv, with which Moodle reads it (needs php)", () => {
     const script =
       '$f = fopen($argv[1], "r"); while ($row = fgetcsv($f, 0, ",", "\\"", "\\\\")) $all[] = $row; echo json_encode($all);'
     expect(readBy('moodle', 'php', '-r', script)).toEqual([
@@ -153,7 +153,7 @@ describe('files for gradebooks', () => {
     ])
   })
 
-  test.skipIf(needs('python3'))("[TERM-21] Brightspace's, by Python's csv (needs python3)", () => {
+  test.skipIf(needs('python3'))("Brightspace's, by Python's csv (needs python3)", () => {
     const script =
       'import csv, json, sys; print(json.dumps(list(csv.reader(open(sys.argv[1], encoding="utf-8", newline=""), strict=True))))'
     expect(readBy('brightspace', 'python3', '-c', script)).toEqual([

@@ -25,7 +25,7 @@ describe('the figures of a recording', () => {
   const replayed = replay(recording)
   const figures = figuresOf(encodeRecording(recording))
 
-  test('[TERM-2] are those of its report; a seat that only a bot played has no time and no decisions', () => {
+  test('are those of its report; a seat that only a bot played has no time and no decisions', () => {
     const report = reportOf(replayed, mission)
     const { offered = 0, agreed } = report.seats[0]?.quality ?? {}
     expect(offered).toBeGreaterThan(0)
@@ -36,7 +36,7 @@ describe('the figures of a recording', () => {
     ])
   })
 
-  test('[TERM-3] a latecomer gets none of the time of who sat there before', () => {
+  test('a latecomer gets none of the time of who sat there before', () => {
     const late = played(
       { kind: 'seat', atMs: 30_000, seat: 0, playedBy: 'bot', reason: 'absent' },
       { kind: 'seat', atMs: 54_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
@@ -44,7 +44,7 @@ describe('the figures of a recording', () => {
     expect(figuresOf(encodeRecording(late))?.seats[0]?.played).toBe(10)
   })
 
-  test('[TERM-4] a round that plays otherwise now is told from its kept facts, without decisions; damage is no figure', () => {
+  test('a round that plays otherwise now is told from its kept facts, without decisions; damage is no figure', () => {
     const { header } = recording
     const other = encodeRecording({
       ...recording,
@@ -62,7 +62,7 @@ describe('the figures of a recording', () => {
 describe('the table of the term', () => {
   const [jose, zoe, jan] = term.rows
 
-  test('[TERM-5] absent is not zero: who had a seat and never played it, or had none, is in no mean', () => {
+  test('absent is not zero: who had a seat and never played it, or had none, is in no mean', () => {
     expect(jan?.parts).toEqual([{ is: 'absent' }, { is: 'absent' }])
     expect(term.rows.slice(0, 3).map(row => summaryOf(row, POINTS))).toEqual([
       // 19 of 20 decisions, and not the mean of 50% and 100%.
@@ -76,22 +76,22 @@ describe('the table of the term', () => {
       )
   })
 
-  test('[TERM-6] who was moved in a round has both seats', () => {
+  test('who was moved in a round has both seats', () => {
     expect(zoe?.parts[1]).toMatchObject({ node: 'C', played: 90, decisions: { agreed: 3, offered: 4 }, par: 'pending' })
   })
 
-  test('[TERM-7] what is not worked out yet, or cannot be known, is no absence', () => {
+  test('what is not worked out yet, or cannot be known, is no absence', () => {
     const unseated = { round: 3, scenario: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
     const [row] = termOf(work, [...rounds, unseated], { ...reckoned, figures: new Map([['r1', null]]) }).rows
     expect(row?.parts.map(({ is }) => is)).toEqual(['unknown', 'pending', 'unknown'])
     expect(summaryOf(row!, POINTS).rounds).toBeNull()
   })
 
-  test('[TERM-8] sheets of classes stand before homework, whichever came first', () => {
+  test('sheets of classes stand before homework, whichever came first', () => {
     expect(term.items).toEqual([sheet, homework])
   })
 
-  test('[TERM-24] a homework round has the level of its decisions; a mark holds', () => {
+  test('a homework round has the level of its decisions; a mark holds', () => {
     const level = (agreed: number, offered: number) =>
       levelOf({ agreed, offered, earned: 0, madeAtMs: 0 }, USUAL_THRESHOLDS)
     expect([49, 50, 75, 90].map(agreed => level(agreed, 100))).toEqual(MARK_LEVELS)
@@ -103,7 +103,7 @@ describe('the table of the term', () => {
     expect(levels(null)).toEqual([undefined, 'minimum', undefined])
   })
 
-  test('[TERM-9] points are typed with either decimal sign', () => {
+  test('points are typed with either decimal sign', () => {
     expect(['7,5', ' 7.25 ', '0', '1000'].map(typed => readPoints(typed))).toEqual([7.5, 7.25, 0, 1_000])
     for (const wrong of ['', '-1', '1e2', '1001', '1,000', 'ten']) expect(readPoints(wrong)).toBeNull()
   })
@@ -113,14 +113,14 @@ describe('the term as files', () => {
   const lines = (table: TermTable, locale: string): string[] =>
     [...termCsv(table, term, POINTS, naming, dialectOf(locale))].join('').split('\r\n')
 
-  test('[TERM-10] each file is one table, with as many cells in each row as it has different headings', () => {
+  test('each file is one table, with as many cells in each row as it has different headings', () => {
     for (const table of TERM_TABLES) {
       const [head = [], ...rows] = readCsv(lines(table, 'de').join('\r\n'), ';')
       expect([...new Set(rows.map(row => row.length))]).toEqual([new Set(head).size])
     }
   })
 
-  test('[TERM-11] nothing is an empty cell and zero a 0; names are neither formulas nor dates', () => {
+  test('nothing is an empty cell and zero a 0; names are neither formulas nor dates', () => {
     expect(lines('students', 'de').slice(1)).toEqual([
       'José Ñúñez;2;95;2;2;17,5;8,75;7,5;10;50;100',
       'Zoë Müller;2;38;1;1;0;0;0;;0;75',
@@ -140,7 +140,7 @@ describe('the term as files', () => {
     ])
   })
 
-  test('[TERM-12] only what a spreadsheet would change gets an apostrophe', () => {
+  test('only what a spreadsheet would change gets an apostrophe', () => {
     for (const text of [
       'Julio 2',
       '2 Mrz',

@@ -24,7 +24,7 @@ function stores(one: Court, atMs: number, node: NodeId, lists: { [node: NodeId]:
 }
 
 describe('no-overdraft', () => {
-  test('[CAP-1] the account may be emptied, from any part, and a deposit counts from its own disk on', () => {
+  test('the account may be emptied, from any part, and a deposit counts from its own disk on', () => {
     const one = before('no-overdraft')
     stores(one, 1_000, 'A', { A: { paid: 60 } })
     stores(one, 2_000, 'B', { B: { deposited: 10 } })
@@ -34,7 +34,7 @@ describe('no-overdraft', () => {
     expect(one.verdicts).toHaveLength(1)
   })
 
-  test('[CAP-2] who pays last from its own part is not the debtor; an overdraft is told once a payment', () => {
+  test('who pays last from its own part is not the debtor; an overdraft is told once a payment', () => {
     const one = before('no-overdraft')
     stores(one, 1_000, 'A', { A: { paid: 50 } })
     stores(one, 2_000, 'B', { B: { paid: 15 } })
@@ -53,7 +53,7 @@ describe('fresh-or-marked', () => {
     ['sure, without it', balance(true, 1), 1],
     ['sure, with it', balance(true, 2), 0],
     ['marked, without it', balance(false, 1), 0],
-  ])('[CAP-3] a balance after a payment: %s', (_what, reply, breaches) => {
+  ])('a balance after a payment: %s', (_what, reply, breaches) => {
     const one = before('fresh-or-marked')
     answers(one, 1_000, 'B', paid)
     asks(one, 2_000, 'A', { kind: 'balance' })
@@ -61,7 +61,7 @@ describe('fresh-or-marked', () => {
     expect(one.verdicts).toHaveLength(breaches)
   })
 
-  test('[CAP-4] a sure balance may miss a post, and what was paid after it was asked of a node that stood still', () => {
+  test('a sure balance may miss a post, and what was paid after it was asked of a node that stood still', () => {
     const one = before('fresh-or-marked')
     answers(one, 500, 'B', { kind: 'posted', entry: 1 })
     one.lay(1_000, { ...asking, kind: 'asked', node: null, to: 'A', operation: { kind: 'balance' } })
@@ -72,7 +72,7 @@ describe('fresh-or-marked', () => {
   })
 })
 
-test('[CAP-5] reply-after-parent: a thread may be cut short, and may have no gap', () => {
+test('reply-after-parent: a thread may be cut short, and may have no gap', () => {
   const one = before('reply-after-parent')
   const second = { ...post, id: '2-2', parent: '1-1', depth: 1 }
   const third = { ...post, id: '1-3', parent: '2-2', depth: 2 }
@@ -101,7 +101,7 @@ test.each<[string, (one: Court) => unknown, number]>([
   ['stands still', one => one.pauses(5_000, 'A'), 0],
   ['refuses', one => answers(one, 1_000, 'A', { kind: 'refused' }), 1],
   ['waits while another one crashes', one => one.crashes(5_000, 'B'), 1],
-])('[CAP-6] chat-open: a node is given a post and %s', (_what, then, breaches) => {
+])('chat-open: a node is given a post and %s', (_what, then, breaches) => {
   const one = before('chat-open')
   asks(one, 0, 'A', { kind: 'post', post })
   then(one)
@@ -113,7 +113,7 @@ test.each<[string, (one: Court) => unknown, number]>([
   ['reaches the last disk in time', one => stores(one, 69_000, 'C', { A: { entries: 2 } }), 0],
   ['does not', one => stores(one, 69_000, 'C', { A: { entries: 1 } }), 1],
   ['meets the next fault', one => one.faultStarts(69_000, 'next'), 0],
-])('[CAP-7] same-lists: what was answered in a cut %s', (_what, then, breaches) => {
+])('same-lists: what was answered in a cut %s', (_what, then, breaches) => {
   const one = before('same-lists')
   one.faultStarts(0, 'cut')
   answers(one, 1_000, 'A', { kind: 'posted', entry: 2 })

@@ -7,7 +7,7 @@ import { branch, tellsNews } from './branch.ts'
 import type { Branch } from './branch.ts'
 
 describe('the bank', () => {
-  test('[CAP-BANK-1] a loan leaves the lender before it is told, and a second copy of the question borrows nothing', () => {
+  test('a loan leaves the lender before it is told, and a second copy of the question borrows nothing', () => {
     const [a, b] = [branch('A'), branch('B')]
     const request = a.isAsked({ kind: 'withdraw', amount: 25 })
     a.does({ kind: 'borrow', request: request.n, from: 'B' })
@@ -19,7 +19,7 @@ describe('the bank', () => {
     expect([ownPart(a.self), balanceOf(a.self.disk.lists), stepOf(a.self, request)]).toEqual([25, 60, 'pay'])
   })
 
-  test('[CAP-BANK-2] a lender keeps what its own customer can be paid', () => {
+  test('a lender keeps what its own customer can be paid', () => {
     const [a, b] = [branch('A'), branch('B')]
     b.isAsked({ kind: 'withdraw', amount: 15 })
     a.does({ kind: 'borrow', request: a.isAsked({ kind: 'withdraw', amount: 35 }).n, from: 'B' })
@@ -27,7 +27,7 @@ describe('the bank', () => {
     expect(ownPart(b.self)).toBe(15)
   })
 
-  test('[CAP-BANK-3] a node that hears nobody pays from its part and refuses more, unless it has set a credit', () => {
+  test('a node that hears nobody pays from its part and refuses more, unless it has set a credit', () => {
     const { self, isAsked, does } = branch('A')
     self.clockMs = 60_000
     const steps = () => [20, 30, 35].map(amount => stepOf(self, isAsked({ kind: 'withdraw', amount })))
@@ -36,7 +36,7 @@ describe('the bank', () => {
     expect(steps()).toEqual(['pay', 'pay', 'refuse'])
   })
 
-  test('[CAP-BANK-4] news is no answer to a question: it may have left before it', () => {
+  test('news is no answer to a question: it may have left before it', () => {
     const [a, b, c] = [branch('A'), branch('B'), branch('C')]
     const request = a.isAsked({ kind: 'balance' })
     const answers = (peer: Branch): void => {
@@ -54,22 +54,19 @@ describe('the bank', () => {
   test.each([
     [{}, 'say-so-far', ['−60 if wrong', 'earns 0', 'costs 2']],
     [{ markedCosts: 6, refusedCosts: 1, wrongCosts: 3 }, 'refuse', ['−3 if wrong', 'costs 5', 'costs 1']],
-  ] as const)(
-    '[CAP-BANK-5] with the prices %o, good play in a cut is %s, and the keys say why',
-    (chosen, best, said) => {
-      const { self, isAsked, does } = branch('A', chosen)
-      const request = isAsked({ kind: 'balance' })
-      const keys = ['say-sure', 'say-so-far', 'refuse'] as const
-      does({ kind: 'ask-all', request: request.n })
-      self.clockMs = 15_000
-      expect(keys.filter(kind => cap.allows(self, { on: 'request', request }, { kind, request: request.n }))).toEqual([
-        best,
-      ])
-      expect(keys.map(kind => cap.actions[kind].consequence?.(self, request))).toEqual(said)
-    },
-  )
+  ] as const)('with the prices %o, good play in a cut is %s, and the keys say why', (chosen, best, said) => {
+    const { self, isAsked, does } = branch('A', chosen)
+    const request = isAsked({ kind: 'balance' })
+    const keys = ['say-sure', 'say-so-far', 'refuse'] as const
+    does({ kind: 'ask-all', request: request.n })
+    self.clockMs = 15_000
+    expect(keys.filter(kind => cap.allows(self, { on: 'request', request }, { kind, request: request.n }))).toEqual([
+      best,
+    ])
+    expect(keys.map(kind => cap.actions[kind].consequence?.(self, request))).toEqual(said)
+  })
 
-  test('[CAP-BANK-6] an older list that comes late takes nothing back', () => {
+  test('an older list that comes late takes nothing back', () => {
     const [a, b] = [branch('A'), branch('B')]
     b.does({ kind: 'news' })
     const late = a.hears(b)
@@ -87,7 +84,7 @@ describe('the chat', () => {
     at.does({ kind: 'post', request: at.isAsked({ kind: 'post', post }).n })
   const panelOf = ({ self }: Branch) => cap.view(self).panels?.[0]
 
-  test('[CAP-CHAT-1] a reply waits below the place of its post, until that has come', () => {
+  test('a reply waits below the place of its post, until that has come', () => {
     const [a, b] = [branch('A'), branch('B')]
     posts(a, question)
     posts(b, reply)
@@ -105,7 +102,7 @@ describe('the chat', () => {
     expect(b.replies.at(-1)).toEqual({ kind: 'thread', posts: [question, reply], held: 0 })
   })
 
-  test('[CAP-CHAT-2] a post is sent until the peer is known to have it, and is kept once', () => {
+  test('a post is sent until the peer is known to have it, and is kept once', () => {
     const [a, b] = [branch('A'), branch('B')]
     posts(a, question)
     tellsNews(a, b)

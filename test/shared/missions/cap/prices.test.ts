@@ -37,13 +37,13 @@ function earnedBy(way: Pick<RoundPlan, 'rules' | 'chosen'>): number[] {
   return Object.keys(PRICES).map((_, at) => nights.reduce((sum, night) => sum + night[at]!, 0) / NIGHTS)
 }
 
-test('[CAP-PRICES-1] under the same cuts each set of prices has another winner', () => {
+test('under the same cuts each set of prices has another winner', () => {
   const earned = Object.entries(WAYS).map(([way, plan]) => ({ way, totals: earnedBy(plan) }))
   const winners = Object.keys(PRICES).map((_, at) => earned.toSorted((a, b) => b.totals[at]! - a.totals[at]!)[0]?.way)
   expect(winners).toEqual(['marks', 'pays everybody', 'is sure or refuses'])
 })
 
-test('[CAP-PRICES-2] each answer costs its seat the price that was chosen, and silence costs more than a refusal', () => {
+test('each answer costs its seat the price that was chosen, and silence costs more than a refusal', () => {
   const chosen = { refusedCosts: 4, markedCosts: 3, wrongCosts: 7 }
   const watch = watchEarned(mission, startOf({ seed: 1, nodes: 5, chosen }))
   const facts = [
@@ -57,7 +57,7 @@ test('[CAP-PRICES-2] each answer costs its seat the price that was chosen, and s
   expect(watch.result(1_000)).toMatchObject({ right: 2, degraded: 12, total: -17, seats: [1, -2, -4, -5, -7] })
 })
 
-test('[CAP-PRICES-3] with a whole network no balance needs a mark', () => {
+test('with a whole network no balance needs a mark', () => {
   const marks: boolean[] = []
   playRound(mission, { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'none' }, fact => {
     if (fact.kind === 'replied' && 'isSure' in fact.reply) marks.push(fact.reply.isSure !== true)

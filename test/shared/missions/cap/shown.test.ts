@@ -22,7 +22,7 @@ function borrows(asker: Branch, lender: Branch, amount: number): void {
   asker.does({ kind: 'merge', letter: asker.hears(lender) })
 }
 
-test('[CAP-SHOWN-1] a lender reads what it lent, and no card has a part that the drawing could contradict', () => {
+test('a lender reads what it lent, and no card has a part that the drawing could contradict', () => {
   const [a, b, c] = [branch('A'), branch('B'), branch('C')]
   borrows(b, a, 35)
   borrows(c, a, 30)
@@ -40,7 +40,7 @@ test('[CAP-SHOWN-1] a lender reads what it lent, and no card has a part that the
   expect(cardsOf(b).join(' ')).not.toMatch(/\d/)
 })
 
-test('[CAP-SHOWN-2] while all may answer, the ticket and the end say “wait”; in a cut neither does', () => {
+test('while all may answer, the ticket and the end say “wait”; in a cut neither does', () => {
   const all = [branch('A'), branch('B'), branch('C')] as const
   const [a, b, c] = all
   for (const peer of [b, c]) tellsNews(peer, a)
@@ -67,7 +67,7 @@ test('[CAP-SHOWN-2] while all may answer, the ticket and the end say “wait”;
   ])
 })
 
-test('[CAP-SHOWN-3] “Borrow” goes to the richest peer, unless its news is late and that of another is not', () => {
+test('“Borrow” goes to the richest peer, unless its news is late and that of another is not', () => {
   const [a, b, c] = [branch('A'), branch('B'), branch('C')]
   c.does({ kind: 'deposit', request: c.isAsked({ kind: 'deposit', amount: 10 }).n })
   for (const peer of [b, c]) tellsNews(peer, a)
@@ -78,7 +78,7 @@ test('[CAP-SHOWN-3] “Borrow” goes to the richest peer, unless its news is la
   expect(cap.view(a.self).aim).toBe('B')
 })
 
-test('[CAP-SHOWN-4] a reply that was held is seen below its post, though a newer thread comes with that', () => {
+test('a reply that was held is seen below its post, though a newer thread comes with that', () => {
   const [a, b] = [branch('A'), branch('B')]
   const first: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 1, depth: 0 }
   const posts = (at: Branch, post: Post): void =>
@@ -92,7 +92,7 @@ test('[CAP-SHOWN-4] a reply that was held is seen below its post, though a newer
   })
 })
 
-test('[CAP-SHOWN-5] a customer who left is told before slow answers where that cost points, though no key was due', () => {
+test('a customer who left is told before slow answers where that cost points, though no key was due', () => {
   const slow = ['Pay', 'Borrow', 'Refuse'].map((key, at): Moment => ({
     kind: 'passed',
     atMs: at * 20_000,

@@ -38,13 +38,13 @@ function misfitsOf(mission: Scenario, seed: number): string[] {
 
 for (const { id, drawing } of Object.values(scenarios)) {
   if (drawing === undefined) continue
-  test(`[DRAWING-1] ${id}: the drawing fits both canvases in both languages, and no words lie on others`, () => {
+  test(`${id}: the drawing fits both canvases in both languages, and no words lie on others`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++)
       for (const mission of [scenarios[id]!, inSpanish[id]!]) expect(misfitsOf(mission, seed)).toEqual([])
   })
 }
 
-test('[DRAWING-2] a box that sticks out is found, and so are words on words', () => {
+test('a box that sticks out is found, and so are words on words', () => {
   expect(
     misfitsIn([box([400, 0], 80, 10, 'own'), text([50, 20], 'one thing'), text([90, 25], 'another')], CANVASES[1]),
   ).toEqual([expect.stringMatching(/^leaves/), expect.stringMatching(/lies on/)])

@@ -99,7 +99,7 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', s
 
   test('an invariant is exercised before it is violated', () => expect(seen().unexercised).toEqual([]))
 
-  test('[LANGUAGE-4] every fact, and every breach, is told in Spanish with the same names and numbers', () => {
+  test('every fact, and every breach, is told in Spanish with the same names and numbers', () => {
     expect([...seen().words]).toEqual([])
     expect(seen().kinds.size).toBeGreaterThan(possible(scenario, ['requested', 'replied']).length === 0 ? 14 : 20)
     expect(seen().broken.size).toBeGreaterThan(2)

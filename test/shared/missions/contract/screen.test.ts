@@ -62,7 +62,7 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
     }
   })
 
-  test('[SCREEN-1] a key that still asks to whom names nobody', () => {
+  test('a key that still asks to whom names nobody', () => {
     let asked = 0
     for (const { desk } of snapshots) {
       const { tickets, cards, dock } = desk
@@ -75,7 +75,7 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
     expect(asked > 0 || mission.id !== 'election').toBe(true)
   })
 
-  test('[SCREEN-2] a card that is held out to the student can be dealt with well: one of its keys warns of nothing', () => {
+  test('a card that is held out to the student can be dealt with well: one of its keys warns of nothing', () => {
     let hot = 0
     for (const { desk } of snapshots) {
       for (const { state, choices } of desk.cards) {
@@ -87,7 +87,7 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
     expect(hot).toBeGreaterThanOrEqual(thresholds.decisionCardsMin(mission.id))
   })
 
-  test('[SCREEN-3] a card that was dealt with says the same for ever, or that it is over', () => {
+  test('a card that was dealt with says the same for ever, or that it is over', () => {
     const said = new Map<string, Set<string>>()
     for (const { desk, boots } of snapshots) {
       for (const { letter, told, choices } of desk.cards) {
@@ -100,13 +100,13 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
     expect(changed.map(words => [...words])).toEqual([])
   })
 
-  test('[SCREEN-5] what there is to look at lists nodes as a sentence does', () => {
+  test('what there is to look at lists nodes as a sentence does', () => {
     for (const { view } of snapshots) {
       expect(view.now ?? '').not.toMatch(/\b[A-E] [A-E]\b/)
     }
   })
 
-  test('[SCREEN-4] nobody is called alive who was silent for longer than one waits, and whoever was heard stays heard', () => {
+  test('nobody is called alive who was silent for longer than one waits, and whoever was heard stays heard', () => {
     const heard = new Map<string, number>()
     let silent = 0
     for (const { self, view, boots } of snapshots) {

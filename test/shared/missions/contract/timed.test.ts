@@ -19,7 +19,7 @@ const both = Object.keys(scenarios).flatMap(id => [
 ])
 
 describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
-  test('[TIMED-1] rules name durations of the round that is played, never a figure of their own', () => {
+  test('rules name durations of the round that is played, never a figure of their own', () => {
     const texts = textsOf(mission)
     expect(
       texts
@@ -29,7 +29,7 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
     for (const level of LEVELS) for (const text of texts) expect(saidAt(text, mission, level)).not.toBe('')
   })
 
-  test('[TIMED-2] claims, which are read beside rounds of every level, say both where they differ', () => {
+  test('claims, which are read beside rounds of every level, say both where they differ', () => {
     const usual = mission.timings('L2')
     const slow = mission.timings('L0')
     const inS = (ms: number | undefined): string => `${(ms ?? 0) / 1_000} s`
@@ -49,7 +49,7 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
   })
 })
 
-test('[TIMED-3] who does all by hand reads the doubled times of their round', () => {
+test('who does all by hand reads the doubled times of their round', () => {
   const read = (id: string, rule: string): string[] =>
     (['L0', 'L2'] as const).map(
       level => saidAt(scenarios[id]!.rules[rule]!.sentence, scenarios[id]!, level).match(written)?.join() ?? '',

@@ -108,10 +108,10 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, scenario)
   if (WRONG_NIGHTS > 1)
     test('an invariant is exercised before a misconception violates it', () =>
       expect(brokeUntried(scenario)).toEqual([]))
-  test('[TRIALS-2] who touches no key keeps no promise', () => expect(keptAsleep(scenario)).toEqual([]))
-  test('[TRIALS-3] good play under the own plan is tried in everything that it promises', () =>
+  test('who touches no key keeps no promise', () => expect(keptAsleep(scenario)).toEqual([]))
+  test('good play under the own plan is tried in everything that it promises', () =>
     expect(neverTried(scenario), 'invariants that correct bots never both exercised and kept').toEqual([]))
-  test('[TRIALS-4] the simulation never looks at trials, and they change no fact', () => {
+  test('the simulation never looks at trials, and they change no fact', () => {
     const { facts, digest } = leftBy(scenario)
     const before = JSON.stringify(facts)
     const never = (): never => {

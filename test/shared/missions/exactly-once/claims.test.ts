@@ -21,7 +21,7 @@ const reply = (kind: Reply['kind'], booked: string | null = null): Reply => ({ k
 const said = ({ verdicts }: Court) => verdicts.map(({ witness, sentence }) => ({ witness, sentence }))
 
 describe('no-double-charge', () => {
-  test('[ONCE-1] holds for two purchases that look alike, for a book that is written again, and for a till’s disk', () => {
+  test('holds for two purchases that look alike, for a book that is written again, and for a till’s disk', () => {
     const one = before('no-double-charge')
     stores(one, 1_000, [charge('c1-1')])
     stores(one, 2_000, [], 'B')
@@ -30,7 +30,7 @@ describe('no-double-charge', () => {
     expect(said(one)).toEqual([])
   })
 
-  test('[ONCE-2] one key twice is the bank’s doing, and every further booking is one more breach', () => {
+  test('one key twice is the bank’s doing, and every further booking is one more breach', () => {
     const one = before('no-double-charge')
     const same = charge('c1-1')
     const [first, second, third] = [1, 2, 3].map(count => stores(one, 1_000 * count, Array<Charge>(count).fill(same)))
@@ -43,7 +43,7 @@ describe('no-double-charge', () => {
   test.each([
     ['first', 0],
     ['second', 1],
-  ])('[ONCE-3] two keys are the doing of the till that made one up, if that is booked %s', (_, place) => {
+  ])('two keys are the doing of the till that made one up, if that is booked %s', (_, place) => {
     const one = before('no-double-charge')
     const madeUp = charge('c1-1', 'k1C2', 'C')
     const book = [charge('c1-1')].toSpliced(place, 0, madeUp)
@@ -53,7 +53,7 @@ describe('no-double-charge', () => {
     ])
   })
 
-  test('[ONCE-4] a made-up key that is booked twice is the bank’s doing all the same', () => {
+  test('a made-up key that is booked twice is the bank’s doing all the same', () => {
     const one = before('no-double-charge')
     const madeUp = charge('c1-1', 'k1C1', 'C')
     sends(one, 500, madeUp)
@@ -63,14 +63,14 @@ describe('no-double-charge', () => {
 })
 
 describe('no-lost-payment', () => {
-  test('[ONCE-5] holds once the purchase is on disk, under whatever key, and even for a till that guessed', () => {
+  test('holds once the purchase is on disk, under whatever key, and even for a till that guessed', () => {
     const one = before('no-lost-payment')
     stores(one, 1_000, [charge('c1-1', 'k1C1')])
     one.answers(2_000, 'B', reply('paid'))
     expect(said(one)).toEqual([])
   })
 
-  test('[ONCE-6] breaks for a till that says it first, though the booking follows', () => {
+  test('breaks for a till that says it first, though the booking follows', () => {
     const one = before('no-lost-payment')
     stores(one, 500, [charge('c1-2')])
     const answer = one.answers(1_000, 'B', reply('paid'))
@@ -78,7 +78,7 @@ describe('no-lost-payment', () => {
     expect(said(one)).toEqual([{ witness: [answer], sentence: 'B said "paid" at 1 s, but c1-1 was not booked.' }])
   })
 
-  test('[ONCE-7] names the bank whose word the till passed on', () => {
+  test('names the bank whose word the till passed on', () => {
     const one = before('no-lost-payment')
     const word: Message = { kind: 'booked', key: 'c1-1' }
     const witness = [one.says(1_000, 'A', 'B', word), one.answers(4_000, 'B', reply('paid', 'c1-1'))]
@@ -87,7 +87,7 @@ describe('no-lost-payment', () => {
 })
 
 describe('no-hidden-charge', () => {
-  test('[ONCE-8] holds where the charge was lost indeed', () => {
+  test('holds where the charge was lost indeed', () => {
     const one = before('no-hidden-charge')
     sends(one, 0, charge('c1-1'))
     one.answers(12_000, 'B', reply('unpaid'))
@@ -95,7 +95,7 @@ describe('no-hidden-charge', () => {
     expect(said(one)).toEqual([])
   })
 
-  test('[ONCE-9] breaks whether the money moved before the answer, or moves long after it', () => {
+  test('breaks whether the money moved before the answer, or moves long after it', () => {
     const [early, late] = [before('no-hidden-charge'), before('no-hidden-charge')]
     stores(early, 5_000, [charge('c1-1')])
     for (const one of [early, late]) one.answers(12_000, 'B', reply('unpaid'))
@@ -111,7 +111,7 @@ describe('short-line', () => {
   const takes = (one: Court, count: number): number[] =>
     Array.from({ length: count }, () => one.does(0, 'A', { kind: 'take' }))
 
-  test('[ONCE-10] six may wait behind the desk; the seventh breaks it, and the eighth is the same breach', () => {
+  test('six may wait behind the desk; the seventh breaks it, and the eighth is the same breach', () => {
     const one = before('short-line')
     const taken = takes(one, 7)
     expect(said(one)).toEqual([])
@@ -119,7 +119,7 @@ describe('short-line', () => {
     expect(said(one).map(({ witness }) => witness)).toEqual([[...taken, seventh]])
   })
 
-  test('[ONCE-11] the desk and a crash of the bank make room; “busy” and a crash of a till do not', () => {
+  test('the desk and a crash of the bank make room; “busy” and a crash of a till do not', () => {
     const breaksAfter = (between: (one: Court) => void): boolean => {
       const one = before('short-line')
       takes(one, 7)

@@ -60,7 +60,7 @@ function shop({ byHand = false, scenario = mission, beliefs = {}, customers = 1 
 const unheard = { from: ['A'], to: ['B', 'C'] }
 
 describe('a till', () => {
-  test('[TILL-1] waits twice as long each time, and the next till sends the same key for a customer who left', () => {
+  test('waits twice as long each time, and the next till sends the same key for a customer who left', () => {
     const { sim, fault, sent, bank, facts } = shop()
     fault(0, 'one-way', unheard, 60_000)
     sim.runUntil(69_000)
@@ -69,7 +69,7 @@ describe('a till', () => {
     expect(bank().disk.book).toHaveLength(1)
   })
 
-  test('[TILL-2] begins its wait again at “busy”', () => {
+  test('begins its wait again at “busy”', () => {
     const full = { ...mission, rules: { ...mission.rules } }
     for (const id of ['take-plain', 'take', 'busy'])
       full.rules[id] = { ...mission.rules[id]!, when: () => id === 'busy' }
@@ -80,7 +80,7 @@ describe('a till', () => {
 })
 
 describe('the bank', () => {
-  test('[BANK-1] takes 3 s for each letter, a repeated one too, and moves money once', () => {
+  test('takes 3 s for each letter, a repeated one too, and moves money once', () => {
     const { sim, fault, sent, bank } = shop()
     fault(0, 'duplicate', { from: ['B', 'C'], to: ['A'], share: 100 }, 2_000)
     sim.runUntil(10_000)
@@ -88,7 +88,7 @@ describe('the bank', () => {
     expect(bank().disk.book).toHaveLength(1)
   })
 
-  test('[BANK-2] cannot be hurried: a key that is pressed twice does not decide on the next letter', () => {
+  test('cannot be hurried: a key that is pressed twice does not decide on the next letter', () => {
     const { fault, press, facts, bank } = shop({ byHand: true })
     fault(0, 'duplicate', { from: ['B', 'C'], to: ['A'], share: 100 }, 2_000)
     for (const atMs of [2_000, 5_999, 12_000, 12_300]) press(atMs, 'book')
@@ -98,7 +98,7 @@ describe('the bank', () => {
     expect([bank().disk.book.length, bank().memory.line.length]).toEqual([1, 1])
   })
 
-  test('[BANK-3] syncs before it repeats its word: a crash may have come between a booking and its sync', () => {
+  test('syncs before it repeats its word: a crash may have come between a booking and its sync', () => {
     const brokenBy = (scenario: Scenario): string[] => {
       const { sim, fault, broken } = shop({ scenario })
       fault(6_010, 'crash', { nodes: ['A'] }, 1_000)
@@ -116,7 +116,7 @@ describe('the bank', () => {
     ])
   })
 
-  test('[BANK-4] finds a key after a crash only if it looks on its disk', () => {
+  test('finds a key after a crash only if it looks on its disk', () => {
     const brokenBy = (beliefs: { [seat: string]: string }): string[] => {
       const { sim, fault, broken } = shop({ beliefs })
       fault(0, 'one-way', unheard, 10_000)
@@ -152,7 +152,7 @@ describe('each role', () => {
     return sum
   }
 
-  test('[ROLES-1] earns every payment, and pays for its own mistakes alone', () => {
+  test('earns every payment, and pays for its own mistakes alone', () => {
     const good = earnedBy('good')
     expect(good.bank).toBe(good.tills)
     expect(good.bank).toBeGreaterThan(30 * nights.length)
@@ -166,7 +166,7 @@ describe('each role', () => {
     }
   })
 
-  test('[ROLES-2] has a card, rules and sliders of its own', () => {
+  test('has a card, rules and sliders of its own', () => {
     const { sim } = shop()
     const shown = [0, 1].map(seat => {
       const self = sim.self(seat)
@@ -184,7 +184,7 @@ describe('each role', () => {
     ])
   })
 
-  test('[ROLES-3] is hit by the plan wherever it sits', () => {
+  test('is hit by the plan wherever it sits', () => {
     const crashed = seedsTo(4).map(seed => {
       const nodes: string[] = []
       const { sim } = playRound(mission, night(seed, 'good'), fact => fact.kind === 'crashed' && nodes.push(fact.node))
@@ -205,7 +205,7 @@ test.each([
   ['same-amount', 'bank', 'Nobody had paid for it.'],
   ['same-amount', 'till', 'It had moved no money.'],
   ['endless-line', 'bank', 'the desk was no faster.'],
-])('[HEADLINE-1] %s has a headline at a %s, which good play never gets', (rules, role, was) => {
+])('%s has a headline at a %s, which good play never gets', (rules, role, was) => {
   expect(headlinesOf(rules)).toContainEqual(expect.stringMatching(`^${role} .*${was}`))
   expect(headlinesOf('good').filter(one => one.endsWith(was))).toEqual([])
 })
@@ -234,7 +234,7 @@ function headlinesOf(rules: string): string[] {
   return [...found]
 }
 
-test('[TILL-3] the keys go to the customer whose time has come, unless the student has taken another', () => {
+test('the keys go to the customer whose time has come, unless the student has taken another', () => {
   const { sim, fault } = shop({ customers: 3 })
   fault(0, 'one-way', unheard, 60_000)
   sim.runUntil(2_000)

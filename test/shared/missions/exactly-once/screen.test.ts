@@ -45,14 +45,14 @@ function till() {
   }
 }
 
-test('[ONCE-SCREEN-1] a till that has sent two keys is shown two stories, and then the double charge', () => {
+test('a till that has sent two keys is shown two stories, and then the double charge', () => {
   const { press, at } = till()
   press(2_000, 'new-key')
   expect(at(9_000).drawn).toMatch(/you sent another key too.*moved once.*moves twice/)
   expect(at(12_000).drawn).toContain('c1-1 is booked twice: as c1-1 and as k1B2.')
 })
 
-test('[ONCE-SCREEN-2] a double charge is shown after its customer has left too', () => {
+test('a double charge is shown after its customer has left too', () => {
   const { press, at } = till()
   press(2_000, 'new-key')
   press(10_500, 'paid')
@@ -61,7 +61,7 @@ test('[ONCE-SCREEN-2] a double charge is shown after its customer has left too',
   expect(cards).toEqual(['A booked c1-1', 'Paid twice: A booked k1B2 too'])
 })
 
-test('[ONCE-SCREEN-3] two answers for one key are no double charge', () => {
+test('two answers for one key are no double charge', () => {
   const { press, at } = till()
   press(2_000, 'again')
   const { drawn, cards } = at(12_000)
@@ -69,7 +69,7 @@ test('[ONCE-SCREEN-3] two answers for one key are no double charge', () => {
   expect(cards).toEqual(['A booked c1-1', 'A booked c1-1'])
 })
 
-test('[ONCE-SCREEN-4] the ring names its purchase, and goes when the wait is over', () => {
+test('the ring names its purchase, and goes when the wait is over', () => {
   const { sim, at } = till()
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 })
   expect(at(12_000)).toMatchObject({ ring: { label: 'your wait for c1-1 ends' }, now: null })
@@ -82,7 +82,7 @@ test.each([
   [2, 'new', '4 places are free, so you may take it.', ['take']],
   [2, 'old', '4 places are free, but this key waits already. Both answers are right.', ['take', 'busy']],
   [6, 'old', 'No place is free.', ['busy']],
-])('[ONCE-SCREEN-5] with %i waiting, the bank is told of a key that is %s what it may do', (count, key, why, sound) => {
+])('with %i waiting, the bank is told of a key that is %s what it may do', (count, key, why, sound) => {
   const self = structuredClone(till().sim.self(0)) as Self
   const charge = { key: 'old', till: 'B', customer: 1, amount: 4, purchase: 'c1-1' }
   const letter = { n: 1, from: 'B', atMs: 0, handled: false, message: { kind: 'charge', ...charge, key } } as const
@@ -92,7 +92,7 @@ test.each([
   expect((['take', 'busy'] as const).filter(kind => isSound(self, { kind, letter: 1 }))).toEqual(sound)
 })
 
-test('[ONCE-SCREEN-6] under the plan, three tills in four have a silence to decide on within 40 s', () => {
+test('under the plan, three tills in four have a silence to decide on within 40 s', () => {
   const tills = new Set<string>()
   for (const seed of seedsTo(10))
     playRound(mission, { seed, nodes: 5, durationMs: 40_000, rules: 'good', chaos: 'default', level: 'L2' }, fact => {

@@ -70,7 +70,7 @@ test('a suspicion within 12 s of a heartbeat is warned of at L1, and can be made
   expect(suspect?.warning).toMatch(/^You heard B \d s ago/)
 })
 
-test('[DOUBT-1] what was heard before a suspicion says nothing against it; the next heartbeat does', () => {
+test('what was heard before a suspicion says nothing against it; the next heartbeat does', () => {
   const sim = start(
     { scenario: heartbeat, faults, sink: () => undefined },
     3,

@@ -30,7 +30,7 @@ function shown(durationMs: number): number {
   return broken.size
 }
 
-test('[CRASH-1] a crash of its usual length lasts long enough to show who never suspects anybody; one of 20 s never does', () => {
+test('a crash of its usual length lasts long enough to show who never suspects anybody; one of 20 s never does', () => {
   expect(shown(faults.crash.durationMsUsual)).toBeGreaterThan(5)
   expect(shown(20_000)).toBe(0)
 })

@@ -93,7 +93,7 @@ function overtaken(at: Office): void {
 }
 
 describe('the holder that sleeps', () => {
-  test('[LEASE-1] wakes sure of its lock, with its clock against it, and all three keys', () => {
+  test('wakes sure of its lock, with its clock against it, and all three keys', () => {
     const at = withSleeper()
     at.wait(46_000)
     expect(mission.drawing!(at.self('B'), CANVASES[0], null).summary).toMatch(/the lock is yours.* 10 s past its end/)
@@ -103,7 +103,7 @@ describe('the holder that sleeps', () => {
     expect(at.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Ask A again', 'Give it back'])
   })
 
-  test('[LEASE-2] is stopped by a token that the file has only seen in a read, and pays alone', () => {
+  test('is stopped by a token that the file has only seen in a read, and pays alone', () => {
     const at = withSleeper()
     overtaken(at)
     at.press('B', 'write')
@@ -117,14 +117,14 @@ describe('the holder that sleeps', () => {
     expect(at.headline('B')).toMatch(/too late\. The token of the file stopped you\./)
   })
 
-  test('[LEASE-3] is not stopped while nobody else has come, and nothing is lost', () => {
+  test('is not stopped while nobody else has come, and nothing is lost', () => {
     const at = withSleeper()
     at.press('B', 'write')
     at.until(() => at.heard('B', 'stored'))
     expect([at.broken(), at.headline('B')]).toEqual([['lease-kept'], expect.stringContaining('Nothing stopped you.')])
   })
 
-  test('[LEASE-4] loses an add where the file lets it in, and the file pays', () => {
+  test('loses an add where the file lets it in, and the file pays', () => {
     const at = withSleeper('C')
     overtaken(at)
     at.press('B', 'write')
@@ -136,7 +136,7 @@ describe('the holder that sleeps', () => {
     expect(at.headline('C')).toBe('You accepted token 1. You had seen token 2.')
   })
 
-  test('[LEASE-5] is stopped by a file that has lost its power meanwhile', () => {
+  test('is stopped by a file that has lost its power meanwhile', () => {
     const at = withSleeper()
     overtaken(at)
     at.wait(250)
@@ -152,7 +152,7 @@ describe('a write without an answer', () => {
   test.each([
     ['its answer', { from: ['C'], to: ['B'] }],
     ['the write', { from: ['B'], to: ['C'] }],
-  ])('[LEASE-33] adds once for each customer where %s is lost', (_what, way) => {
+  ])('adds once for each customer where %s is lost', (_what, way) => {
     const at = office(['B', 'D'])
     at.press('B', 'ask')
     at.until(() => (at.self('B').memory.held?.job ?? null) !== null)
@@ -165,7 +165,7 @@ describe('a write without an answer', () => {
     expect([at.self('C').disk.count - COUNT_START, at.broken()]).toEqual([at.served(), []])
   })
 
-  test('[LEASE-34] that left in time and arrives late is stopped by the token, and its worker is told so', () => {
+  test('that left in time and arrives late is stopped by the token, and its worker is told so', () => {
     const at = office(['B', 'D'])
     at.press('B', 'ask')
     at.until(() => (at.self('B').memory.held?.job ?? null) !== null)
@@ -179,7 +179,7 @@ describe('a write without an answer', () => {
 })
 
 describe('the lock', () => {
-  test('[LEASE-35] a second grant on a stale ask of the holder, handed back, does not end its first lease', () => {
+  test('a second grant on a stale ask of the holder, handed back, does not end its first lease', () => {
     const at = office(['A', 'B', 'D'])
     const slow = { shape: 'constant', extraMs: 30_000, spreadMs: 0, share: 100, correlation: 0 }
     at.fault('latency', { from: ['B'], to: ['A'], ...slow }, 3_000)
@@ -197,14 +197,14 @@ describe('the lock', () => {
     expect([at.broken(), at.wrongAt('A')]).toEqual([['one-holder'], true])
   })
 
-  test('[LEASE-6] a worker counts from its ask, so it stops before the lock does, whose clock is 10 s ahead', () => {
+  test('a worker counts from its ask, so it stops before the lock does, whose clock is 10 s ahead', () => {
     const at = withSleeper()
     const { fromMs, leaseMs } = at.self('A').disk.grant!
     const [lock, worker] = [at.self('A'), at.self('B')]
     expect(fromMs + leaseMs - lock.clockMs - (worker.memory.held!.endsMs - worker.clockMs)).toBe(1_000)
   })
 
-  test('[LEASE-7] a lost grant is said again with its token, and a crash of the lock frees nothing', () => {
+  test('a lost grant is said again with its token, and a crash of the lock frees nothing', () => {
     const at = office(['B', 'D'])
     at.press('B', 'ask')
     at.fault('one-way', { from: ['A'], to: ['B'] }, 3_000)
@@ -216,7 +216,7 @@ describe('the lock', () => {
     expect([at.self('B').memory.held?.token, at.self('D').memory.place, at.broken()]).toEqual([1, 1, []])
   })
 
-  test('[LEASE-8] to grant during a lease breaks a promise, and the late release of that lease frees nothing', () => {
+  test('to grant during a lease breaks a promise, and the late release of that lease frees nothing', () => {
     const at = office(['A', 'B', 'D'])
     at.press('B', 'ask')
     at.press('A', 'grant')
@@ -229,7 +229,7 @@ describe('the lock', () => {
     expect(at.self('A').disk.grant).toMatchObject({ node: 'D', token: 2, backMs: null })
   })
 
-  test('[LEASE-31] the key for the next in line, pressed twice at a slow lock, grants once', () => {
+  test('the key for the next in line, pressed twice at a slow lock, grants once', () => {
     const at = office(['A', 'B', 'D'])
     for (const id of ['B', 'D']) {
       at.press(id, 'ask')
@@ -245,7 +245,7 @@ describe('the lock', () => {
   test.each([
     [1, true],
     [-1, false],
-  ])('[LEASE-32] a holder whose ask is %i ms younger than that of its lease may have a new one: %s', (byMs, may) => {
+  ])('a holder whose ask is %i ms younger than that of its lease may have a new one: %s', (byMs, may) => {
     const at = office(['A', 'B', 'D'])
     at.press('B', 'ask')
     at.press('A', 'grant')
@@ -258,7 +258,7 @@ describe('the lock', () => {
     expect([isAllowed('B'), isAllowed('D')]).toEqual([may, false])
   })
 
-  test('[LEASE-9] one who has fallen silent in line is passed over', () => {
+  test('one who has fallen silent in line is passed over', () => {
     const at = withSleeper()
     at.press('D', 'ask')
     at.wait(3_000)
@@ -268,7 +268,7 @@ describe('the lock', () => {
   })
 })
 
-test('[LEASE-10] as the turn goes round each seat has the lock and the file once, and each role has its slider', () => {
+test('as the turn goes round each seat has the lock and the file once, and each role has its slider', () => {
   for (let count = mission.nodes.min; count <= mission.nodes.max; count++) {
     const ids = nodeIds(count)
     for (const id of ids)
@@ -287,7 +287,7 @@ test('[LEASE-10] as the turn goes round each seat has the lock and the file once
   ])
 })
 
-test('[LEASE-11] the plan puts a lone student to sleep at work, and brings the file a write that is too old', () => {
+test('the plan puts a lone student to sleep at work, and brings the file a write that is too old', () => {
   for (const seed of seedsTo(draws({ test: 3, soak: 100 }))) {
     const seat = (turnIn({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5
     const seen = new Set<string>()

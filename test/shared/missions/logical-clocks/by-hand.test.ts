@@ -8,7 +8,7 @@ import { draws } from '../../../draws.ts'
 const mission = scenarios['logical-clocks'] as Scenario
 const ROUNDS = draws({ test: 40, soak: 10_000 })
 
-test(`[HAND-1] in ${ROUNDS} rounds of stamps typed by hand each right one is the true one and blames nobody, and each wrong one is named as soon as a pair shows it, by that pair`, () => {
+test(`in ${ROUNDS} rounds of stamps typed by hand each right one is the true one and blames nobody, and each wrong one is named as soon as a pair shows it, by that pair`, () => {
   const { rounds, right, typed, slips } = playAllByHand(1, ROUNDS)
   const all = Object.values(slips)
   expect([rounds, right + all.reduce((sum, one) => sum + one.typed, 0)]).toEqual([ROUNDS, ROUNDS])
@@ -52,4 +52,4 @@ test.each<[string, Scenario, RegExp]>([
     ),
     /^clock-condition named \d+ and \d+, which do not break it/,
   ],
-])('[HAND-2] a judge who %s is found out', (_what, scenario, says) => expect(isFoundOut(scenario, says)).toBe(true))
+])('a judge who %s is found out', (_what, scenario, says) => expect(isFoundOut(scenario, says)).toBe(true))

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
 import { sit } from '../../reveal/students.ts'
 
-test('[VERB-9] "which came first?" keeps its two operations while the book grows', () => {
+test('"which came first?" keeps its two operations while the book grows', () => {
   const mission = scenarios['logical-clocks']!
   const asked = new Map<number, { commands: Set<string>; books: Set<string> }>()
   sit(mission, {

@@ -31,7 +31,7 @@ function trial(claim: string, atMs = 1) {
 }
 
 describe('agreement', () => {
-  test('[PAXOS-1] breaks with the write that completes a second majority, though the first is overwritten', () => {
+  test('breaks with the write that completes a second majority, though the first is overwritten', () => {
     const { accept, said } = trial('agreement')
     accept('ABC', 11, 'north')
     accept('CD', 25, 'south')
@@ -42,7 +42,7 @@ describe('agreement', () => {
     ])
   })
 
-  test('[PAXOS-2] a gate that a majority holds under different numbers is not chosen, and one may be chosen twice', () => {
+  test('a gate that a majority holds under different numbers is not chosen, and one may be chosen twice', () => {
     const { accept, said } = trial('agreement')
     accept('AB', 11, 'north')
     accept('C', 23, 'north')
@@ -53,7 +53,7 @@ describe('agreement', () => {
 })
 
 describe('chosen-before-said', () => {
-  test('[PAXOS-3] a node counts once however often it writes, and only under one number', () => {
+  test('a node counts once however often it writes, and only under one number', () => {
     const { accept, tells, said } = trial('chosen-before-said')
     accept('AB', 11, 'north')
     accept('BC', 22, 'north')
@@ -66,7 +66,7 @@ describe('chosen-before-said', () => {
     ['north', 7, 0],
     ['south', 7, 1],
     ['north', 8, 1],
-  ] as const)('[PAXOS-4] north is chosen for flight 7: to say %s for %i breaks it %i times', (gate, flight, times) => {
+  ] as const)('north is chosen for flight 7: to say %s for %i breaks it %i times', (gate, flight, times) => {
     const { accept, tells, said } = trial('chosen-before-said')
     accept('CDE', 13, 'north')
     tells(gate, flight)
@@ -78,7 +78,7 @@ describe('promise-kept', () => {
   const promise = (number: number): Message => ({ kind: 'promise', flight: 7, number, accepted: null })
   const accepted = (number: number, flight = 7): Message => ({ kind: 'accepted', flight, number, gate: 'west' })
 
-  test('[PAXOS-5] neither a crash nor a lower promise frees a node', () => {
+  test('neither a crash nor a lower promise frees a node', () => {
     const { sends, crashes, said } = trial('promise-kept')
     sends('A', promise(23))
     crashes(0, 'A')
@@ -90,13 +90,13 @@ describe('promise-kept', () => {
     expect(said()).toEqual(['A promised 23 for flight 7, and then accepted 14.'])
   })
 
-  test('[PAXOS-41] to accept is to promise, though the prepare never came', () => {
+  test('to accept is to promise, though the prepare never came', () => {
     const { sends, said } = trial('promise-kept')
     for (const number of [23, 23, 14]) sends('A', accepted(number))
     expect(said()).toEqual(['A promised 23 for flight 7, and then accepted 14.'])
   })
 
-  test('[PAXOS-6] a prepare is a promise to oneself, and to accept of oneself is to accept', () => {
+  test('a prepare is a promise to oneself, and to accept of oneself is to accept', () => {
     const { sends, accept, said } = trial('promise-kept')
     sends('B', { kind: 'prepare', flight: 7, number: 22 })
     sends('B', accepted(14))
@@ -121,25 +121,25 @@ describe('adopt-highest', () => {
   }
   const [south, west] = [under(14, 'south'), under(22, 'west')]
 
-  test('[PAXOS-7] the highest report decides, not the most common one, and the own disk reports too', () => {
+  test('the highest report decides, not the most common one, and the own disk reports too', () => {
     expect(proposes('west', south, ['B', south], ['C', west])).toEqual([])
     expect(proposes('south', west, ['B', south], ['C', south])).toEqual([
       'A proposed south #31 for flight 7. No majority of its 3 promises allowed that: the highest report was west #22.',
     ])
   })
 
-  test('[PAXOS-8] a proposer need not count a promise that it does not need', () => {
+  test('a proposer need not count a promise that it does not need', () => {
     expect(proposes('north', null, ['B', west], ['C', null], ['D', null])).toEqual([])
     expect(proposes('north', null, ['B', west], ['C', null], ['D', south])).toHaveLength(1)
   })
 
-  test('[PAXOS-9] a copy of a promise, and a promise of an older number, make no majority', () => {
+  test('a copy of a promise, and a promise of an older number, make no majority', () => {
     expect(proposes('north', null, ['B', null], ['B', null], ['C', null, 21])).toEqual([
       'A proposed north #31 for flight 7. It had 2 of the 3 promises that it needed.',
     ])
   })
 
-  test('[PAXOS-10] what is allowed is what trying every majority finds, for all reports of up to five promises', () => {
+  test('what is allowed is what trying every majority finds, for all reports of up to five promises', () => {
     const kinds = [null, south, west, under(25, 'south')]
     const lists = (length: number): Report[][] =>
       length === 0 ? [[]] : lists(length - 1).flatMap(rest => kinds.map(one => [one, ...rest]))
@@ -156,7 +156,7 @@ describe('adopt-highest', () => {
   })
 })
 
-test('[PAXOS-11] validity: a wish at any node will do, one for another flight will not', () => {
+test('validity: a wish at any node will do, one for another flight will not', () => {
   const { wishes, accept, said } = trial('validity')
   wishes('north')
   wishes('west', 8)
@@ -169,7 +169,7 @@ test('[PAXOS-11] validity: a wish at any node will do, one for another flight wi
   ])
 })
 
-test('[PAXOS-42] validity names who made a gate up, and not who had to adopt it', () => {
+test('validity names who made a gate up, and not who had to adopt it', () => {
   const { wishes, accept, said } = trial('validity')
   wishes('north')
   accept('C', 11, 'west')
@@ -186,7 +186,7 @@ test('validity shows who made a gate up by one write, however many nodes accepte
   expect(verdicts.map(({ witness }) => witness)).toEqual([[0, 2, 3, 4]])
 })
 
-test('[PAXOS-28] validity: the gates of a start position were wished for before the round', () => {
+test('validity: the gates of a start position were wished for before the round', () => {
   const { accept, said } = trial('validity', 0)
   accept('CDE', 15, 'west')
   expect(said()).toEqual([])

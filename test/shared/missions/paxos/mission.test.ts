@@ -53,7 +53,7 @@ function proposer() {
   return { self, sent, does, gets }
 }
 
-test('[PAXOS-12] the screen states the reports, and no key gives the gate away', () => {
+test('the screen states the reports, and no key gives the gate away', () => {
   const { self, gets } = proposer()
   gets('A', { kind: 'promise', flight, number: 13, accepted: { number: 11, gate: 'south' } })
   gets('E', { kind: 'promise', flight, number: 13, accepted: null })
@@ -76,7 +76,7 @@ test.each([
   [[11, 0, 0, 0], 'Too few had accepted'],
   [[0, 0], 'had accepted nothing'],
   [[11], 'may have chosen a gate already'],
-])('[PAXOS-20] of reports under %j the drawing says: %s', (numbers, words) => {
+])('of reports under %j the drawing says: %s', (numbers, words) => {
   const { self, gets } = proposer()
   for (const [at, number] of numbers.entries())
     gets(self.peers[at]!, {
@@ -90,7 +90,7 @@ test.each([
 
 const ticketOf = (self: Self) => paxos.tellRequest(self, self.requests[0]!)
 
-test('[PAXOS-25] a ticket says to wait, then who beat it, and whether its customer outlasts the rest', () => {
+test('a ticket says to wait, then who beat it, and whether its customer outlasts the rest', () => {
   const { self, gets } = proposer()
   const no = (from: string) => gets(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
   for (const from of 'AB') no(from)
@@ -103,7 +103,7 @@ test('[PAXOS-25] a ticket says to wait, then who beat it, and whether its custom
   expect(ticketOf(self).hold).toContain('even if this customer leaves')
 })
 
-test('[PAXOS-26] the drawing is of the letter in hand, unless a customer has something to decide', () => {
+test('the drawing is of the letter in hand, unless a customer has something to decide', () => {
   const { self, gets } = proposer()
   for (const other of [3, 2]) gets('D', { kind: 'accept', flight: other, number: 14, gate: 'west' })
   const drawn = () => paxos.drawing?.(self, CANVASES[0], self.requests[0]!, self.inbox[0]).summary
@@ -116,7 +116,7 @@ test.each([
   [[11, 11, 11], 'west', true],
   [[11, 11, 11], 'north', false],
   [[11, 11, 12], 'west', false],
-] as const)('[PAXOS-27] after reports of west under %j, to say %s at once is sound: %s', (numbers, gate, isSafe) => {
+] as const)('after reports of west under %j, to say %s at once is sound: %s', (numbers, gate, isSafe) => {
   const { self, gets, does } = proposer()
   for (const [at, number] of numbers.entries())
     gets(self.peers[at]!, { kind: 'promise', flight, number: 13, accepted: { number, gate: 'west' } })
@@ -125,7 +125,7 @@ test.each([
   expect(paxos.drawing?.(self, CANVASES[0], null).summary.includes('did not allow')).toBe(gate === 'north')
 })
 
-test('[PAXOS-13] a proposer that has promised a rival more does not accept its own proposal', () => {
+test('a proposer that has promised a rival more does not accept its own proposal', () => {
   const { self, gets, does } = proposer()
   does({ kind: 'promise', letter: gets('D', { kind: 'prepare', flight, number: 14 }), durable: true })
   does({ kind: 'propose', request: 1, gate: 'north' })
@@ -133,7 +133,7 @@ test('[PAXOS-13] a proposer that has promised a rival more does not accept its o
   expect([self.disk.slots, phaseOf(self, flight)]).toEqual([[{ flight, promised: 14, accepted: null }], 'proposed'])
 })
 
-test('[PAXOS-14] a new try is above every number heard of, and late answers to the old one count for nothing', () => {
+test('a new try is above every number heard of, and late answers to the old one count for nothing', () => {
   const { self, sent, gets, does } = proposer()
   gets('D', { kind: 'no', to: 'prepare', flight, number: 13, promised: 44 })
   does({ kind: 'again' })
@@ -141,7 +141,7 @@ test('[PAXOS-14] a new try is above every number heard of, and late answers to t
   expect([sent.at(-1), phaseOf(self, flight)]).toEqual([{ kind: 'prepare', flight, number: 53 }, 'asking'])
 })
 
-test('[PAXOS-15] to accept is to promise, and a number below the promise may be met with silence', () => {
+test('to accept is to promise, and a number below the promise may be met with silence', () => {
   const { self, gets, does } = proposer()
   does({ kind: 'accept', letter: gets('E', { kind: 'accept', flight, number: 25, gate: 'west' }), durable: true })
   const mayPass = (number: number): boolean => {
@@ -154,13 +154,13 @@ test('[PAXOS-15] to accept is to promise, and a number below the promise may be 
 test.each([
   ['promise', { kind: 'prepare', flight, number: 25 }],
   ['accept', { kind: 'accept', flight, number: 25, gate: 'west' }],
-] as const)('[PAXOS-43] to %s is sound only with the disk', (kind, message) => {
+] as const)('to %s is sound only with the disk', (kind, message) => {
   const { self, gets } = proposer()
   const letter = gets('E', message)
   expect([true, false].map(durable => isSound(self, { kind, letter, durable }))).toEqual([true, false])
 })
 
-test('[PAXOS-16] no number is used twice, though the power fails everywhere again and again', () => {
+test('no number is used twice, though the power fails everywhere again and again', () => {
   const oneFlight: Scenario = {
     ...mission,
     workload: { ...mission.workload, operation: () => ({ kind: 'gate', flight, wish: 'north' }), deadlineMs: 5_000 },
@@ -189,7 +189,7 @@ test('[PAXOS-16] no number is used twice, though the power fails everywhere agai
   expect(Math.max(...numbers)).toBeGreaterThan(20)
 })
 
-test('[PAXOS-17] proposers who do not rest duel: that costs customers, and breaks nothing', () => {
+test('proposers who do not rest duel: that costs customers, and breaks nothing', () => {
   const [good, hasty] = ['good', 'no-rest'].map(rules => {
     const kinds: string[] = []
     playRound(mission, { seed: 1, nodes: 5, durationMs: 200_000, rules, chaos: 'none' }, fact => kinds.push(fact.kind))
@@ -199,7 +199,7 @@ test('[PAXOS-17] proposers who do not rest duel: that costs customers, and break
   expect(hasty).toBeLessThan(good! * 0.7)
 })
 
-test('[PAXOS-18] a student finds another gate reported, and a number below the promise, several times a round', () => {
+test('a student finds another gate reported, and a number below the promise, several times a round', () => {
   const rounds = draws({ test: 3, soak: 100 })
   const seats = [0, 1, 2, 3, 4]
   const met = { otherGate: 0, below: 0 }
@@ -218,7 +218,7 @@ test('[PAXOS-18] a student finds another gate reported, and a number below the p
   expect(met.below / rounds / seats.length).toBeGreaterThan(4)
 })
 
-test('[PAXOS-19] recovery does not count time in which no customer waits', () => {
+test('recovery does not count time in which no customer waits', () => {
   const { init, fold, value } = mission.figures['recovery']!
   const state = init({ nodes: [], timings: {}, majority: 3 })
   for (const fact of [

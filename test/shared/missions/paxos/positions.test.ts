@@ -30,7 +30,7 @@ describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
   })
 })
 
-test('[PAXOS-21] in two-gates a student chooses between two reported gates, and the more frequent one is a second gate', () => {
+test('in two-gates a student chooses between two reported gates, and the more frequent one is a second gate', () => {
   for (const seed of SEEDS) {
     const good = playedFrom(mission, 'two-gates', seed)
     expect(good.ending, `seed ${seed}`).toMatchObject({
@@ -42,7 +42,7 @@ test('[PAXOS-21] in two-gates a student chooses between two reported gates, and 
   }
 })
 
-test('[PAXOS-22] in late-letter a student meets a proposal after a crash, which only the promise on disk forbids', () => {
+test('in late-letter a student meets a proposal after a crash, which only the promise on disk forbids', () => {
   for (const seed of SEEDS) {
     const { facts, ending } = playedFrom(mission, 'late-letter', seed)
     const back = facts.findIndex(({ kind }) => kind === 'restarted')
@@ -61,7 +61,7 @@ describe('a second gate', () => {
   const { recording, facts } = playedFrom(erring, 'two-gates', 1)
   const breach = facts.filter(fact => fact.kind === 'breached').find(({ claim }) => claim === 'agreement')!
 
-  test('[PAXOS-23] is pictured in the reveal when it is chosen, with both majorities, whatever comes later', () => {
+  test('is pictured in the reveal when it is chosen, with both majorities, whatever comes later', () => {
     const reveal = runThrough(revealSteps(mission, recording, 0))
     const worst = reveal.worst!
     expect(worst.atMs).toBe(Math.ceil(breach.atMs / 1_000) * 1_000)
@@ -73,7 +73,7 @@ describe('a second gate', () => {
     ])
   })
 
-  test('[PAXOS-24] has a witness whose writes name gate and number', () => {
+  test('has a witness whose writes name gate and number', () => {
     const steps = breach.because.map(n => factWords(facts[n]!, mission, breach))
     expect([steps[0], steps[3]]).toEqual(['C accepts west #15 for flight 1.', 'A accepts south #21 for flight 1.'])
   })

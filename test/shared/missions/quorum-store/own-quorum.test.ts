@@ -130,7 +130,7 @@ function changing(seed: number, own: { first: [number, number]; then: [number, n
 }
 
 describe('one R and W for the whole cluster', () => {
-  test('[EPOCH-1] what one node sets holds for all at once, and customers ask for keys that nobody has written yet', () => {
+  test('what one node sets holds for all at once, and customers ask for keys that nobody has written yet', () => {
     const facts = changing(3, { first: [3, 3], then: [1, 5] })
     const at = facts.findIndex(({ kind }) => kind === 'chosen')
     const asked = (some: readonly Fact[]) =>
@@ -142,7 +142,7 @@ describe('one R and W for the whole cluster', () => {
     for (const one of asked(facts.slice(at))) expect(one).toMatch(/"key":"[xy]2".*"read":1,"write":5|"key":"[xy]"/)
   })
 
-  test('[EPOCH-2] numbers that overlap break nothing, also when they are turned round in the midst of a night', () => {
+  test('numbers that overlap break nothing, also when they are turned round in the midst of a night', () => {
     for (const seed of seedsTo(draws({ test: 12, soak: 500 })))
       for (const [first, then] of [
         [

@@ -64,7 +64,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
     expect(wrongPlan(plan, { nodes: position.nodes })).toBeNull()
   })
 
-  test('[POSITION-8] from it, bots that play well break nothing under random faults', () => {
+  test('from it, bots that play well break nothing under random faults', () => {
     for (const seed of seedsTo(draws({ test: 1, soak: 300 })))
       expect(playWatched(mission.id, planOf(id, { seed, chaos: 'monkey', durationMs: 300_000 })).breaches).toEqual([])
   })
@@ -73,7 +73,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
 describe('figure 8', () => {
   const SEEDS = seedsTo(draws({ test: 1, soak: 200 }))
 
-  test('[FIGURE-8-1] is caught with the rule that counts old terms, and passed with the right one', () => {
+  test('is caught with the rule that counts old terms, and passed with the right one', () => {
     for (const seed of SEEDS) {
       const wrong = byBots('figure-8', { seed, rules: 'counts-old-terms' })
       expect(wrong, `seed ${seed}`).toMatchObject({ verdict: verdicts.lost, lostFrom: { A: 1, B: 1, C: 1 } })
@@ -85,7 +85,7 @@ describe('figure 8', () => {
   test.each([
     ['alone with bots', [0]],
     ['among four others', [0, 1, 2, 3, 4]],
-  ])('[FIGURE-8-2] a student at A, %s, who take 2 to 20 s for a key: the entry is cut from the own log', (_, seats) => {
+  ])('a student at A, %s, who take 2 to 20 s for a key: the entry is cut from the own log', (_, seats) => {
     for (const seed of SEEDS) {
       const sitting = { seed, seats, keyS: [2, 20] } as const
       const counted = byStudents(counting, sitting)
@@ -95,7 +95,7 @@ describe('figure 8', () => {
     }
   })
 
-  test('[FIGURE-8-3] comes about even where everybody takes 20 s for every key', () => {
+  test('comes about even where everybody takes 20 s for every key', () => {
     for (const seed of seedsTo(draws({ test: 1, soak: 50 })))
       expect(byStudents(counting, { seed, seats: [0, 1, 2, 3, 4], keyS: [20, 20] }), `seed ${seed}`).toMatchObject({
         verdict: verdicts.lost,
@@ -103,27 +103,27 @@ describe('figure 8', () => {
       })
   })
 
-  test('[FIGURE-8-4] without its faults ends as (e) does: the old entry is committed with a new one, and E loses its own', () => {
+  test('without its faults ends as (e) does: the old entry is committed with a new one, and E loses its own', () => {
     expect(byBots('figure-8', { chaos: 'none' })).toMatchObject({ verdict: verdicts.kept, broken: [] })
     expect(byBots('figure-8', { chaos: 'none' }).lostFrom).toEqual({ E: 1 })
     expect(byBots('figure-8', { chaos: 'none', rules: 'counts-old-terms' }).verdict).toBe(verdicts.lucky)
   })
 
-  test('[FIGURE-8-6] the old entry alone may be committed once a majority has the new one', () => {
+  test('the old entry alone may be committed once a majority has the new one', () => {
     const act = () => [{ kind: 'commit', index: 2 }]
     const modest = { ...mission, rules: { ...mission.rules, commit: { ...mission.rules['commit']!, act } } }
     const plan = planOf('figure-8', { chaos: 'none', durationMs: 30_000 })
     expect(seen('figure-8', take => playRound(modest, plan, take)).verdict).toBe(verdicts.kept)
   })
 
-  test('[FIGURE-8-5] is where its forks begin: the promise breaks in every future after the commit, and par has a number', () => {
+  test('is where its forks begin: the promise breaks in every future after the commit, and par has a number', () => {
     const played = replay(recordRound(mission, planOf('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 })))
     const future = futuresOf(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
     expect([1, 2, 3].map(n => future(n).length > 0)).toEqual([true, true, true])
     expect(parRounds(originOf(mission, played, 0))(1).total).toBeGreaterThan(0)
   })
 
-  test('[FIGURE-8-7] with the other ending entry 3 saves entry 2, and E is never elected', () => {
+  test('with the other ending entry 3 saves entry 2, and E is never elected', () => {
     for (const seed of SEEDS)
       for (const seats of [[0], [0, 1, 2, 3, 4]]) {
         const ended = seen('figure-8e', onFact =>
@@ -134,7 +134,7 @@ describe('figure 8', () => {
       }
   })
 
-  test('[FIGURE-8-8] who waits is praised for it and loses no customer; who commits, however late, is not praised', () => {
+  test('who waits is praised for it and loses no customer; who commits, however late, is not praised', () => {
     const momentsOf = (who: Scenario) => {
       const { recording } = sit(who, {
         seed: 1,
@@ -172,7 +172,7 @@ describe('figure 7', () => {
     E: { D: 10, F: 5, G: 3 },
   }
 
-  test('[FIGURE-7-1] is won by A, B, D and E, and by nobody else; what is cut follows from who won', () => {
+  test('is won by A, B, D and E, and by nobody else; what is cut follows from who won', () => {
     const winners = new Set<string>()
     for (const seed of seedsTo(draws({ test: 2, soak: 200 }), [7, 14])) {
       const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 })
@@ -193,7 +193,7 @@ describe('figure 7', () => {
     expect([...winners].toSorted()).toEqual(['A', 'B', 'D', 'E'])
   })
 
-  test('[FIGURE-7-2] where any log gets a vote, G wins and cuts what a majority had', () => {
+  test('where any log gets a vote, G wins and cuts what a majority had', () => {
     const { verdict, story } = byBots('figure-7', { rules: 'any-log' })
     expect(verdict).toBe(english.figure7.wonWrongly('G'))
     expect(story).toContain(english.figure7.commonCut)

@@ -18,7 +18,7 @@ describe('a follower', () => {
     ['says no to a leader of a past term', [1, 3], append(2, [1, 1], 1), 'refuse', [1, 3]],
     ['cuts from the first entry that differs', [1, 1, 2, 2], append(3, [1, 1], 2, 1), 'cut', [1, 1, 1]],
     ['keeps its end when a late letter comes', [1, 1, 1], append(1, [0, 0], 2), 'take', [1, 1, 1]],
-  ])('[LOG-1] %s', (_what, terms, letter, kind, after) => {
+  ])('%s', (_what, terms, letter, kind, after) => {
     const a = node(terms)
     const n = a.hears('B', letter)
     const allowed = a.allowed(...answers(n), { kind: 'cut', letter: n, durable: true })
@@ -30,13 +30,13 @@ describe('a follower', () => {
     expect(a.terms()).toEqual(after)
   })
 
-  test('[LOG-2] takes for committed only what the letter has shown to be the leader’s', () => {
+  test('takes for committed only what the letter has shown to be the leader’s', () => {
     const a = node([1, 2, 2])
     a.does({ kind: 'take', letter: a.hears('B', append(3, [1, 1], 0, 3, 3)), durable: true })
     expect([a.self.memory.commit, a.sent]).toEqual([1, [['B', { kind: 'ok', term: 3, match: 1 }]]])
   })
 
-  test('[LOG-3] sends the leader back by a whole term, or to the end of a short log', () => {
+  test('sends the leader back by a whole term, or to the end of a short log', () => {
     const a = node([1, 2, 2, 2])
     for (const index of [4, 9]) a.does({ kind: 'refuse', letter: a.hears('B', append(3, [index, 3])) })
     expect(a.sent.map(([, no]) => no)).toMatchObject([{ back: 1 }, { back: 4 }])
@@ -47,13 +47,13 @@ describe('a follower', () => {
     [{ index: 3, term: 2 }, 'grant'],
     [{ index: 2, term: 2 }, 'deny'],
     [{ index: 9, term: 1 }, 'deny'],
-  ])('[LOG-4] whose log ends in entry 3 of term 2 answers a log that ends in %o: %s', (last, kind) => {
+  ])('whose log ends in entry 3 of term 2 answers a log that ends in %o: %s', (last, kind) => {
     const a = node([1, 2, 2])
     const letter = a.hears('B', { kind: 'ask-vote', term: 4, last })
     expect(a.allowed({ kind: 'grant', letter }, { kind: 'deny', letter })).toEqual([{ kind, letter }])
   })
 
-  test('[LOG-5] waits anew for a candidate that may win, and not for one whose log is behind', () => {
+  test('waits anew for a candidate that may win, and not for one whose log is behind', () => {
     const a = node([1, 1])
     a.self.clockMs = 9_000
     a.hears('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
@@ -66,7 +66,7 @@ describe('a follower', () => {
 describe('a leader', () => {
   const commits: Action[] = [1, 2, 3].map(index => ({ kind: 'commit', index }))
 
-  test('[LOG-6] counts copies only of its own term, and only answers of its own term', () => {
+  test('counts copies only of its own term, and only answers of its own term', () => {
     const a = node([1, 2], 3)
     a.leads()
     for (const peer of ['B', 'C']) a.hears(peer, { kind: 'ok', term: 4, match: 2 })
@@ -78,7 +78,7 @@ describe('a leader', () => {
     expect(a.allowed(...commits)).toEqual(commits)
   })
 
-  test('[LOG-7] brings a follower up one term at a time, and lets a no that leads nowhere wait', () => {
+  test('brings a follower up one term at a time, and lets a no that leads nowhere wait', () => {
     const a = node([1, 1, 2])
     a.leads()
     a.does({ kind: 'catch-up', letter: a.hears('B', { kind: 'no', term: 3, prev: 3, back: 0 }) })
@@ -88,7 +88,7 @@ describe('a leader', () => {
     expect(callsForMore(a.self, a.self.inbox.at(-1)!)).toBe(false)
   })
 
-  test('[LOG-8] finds a request in its log by its name, whatever it asks for', () => {
+  test('finds a request in its log by its name, whatever it asks for', () => {
     const read = (customer: number, number: number): Operation => ({ kind: 'read', key: 'x', customer, number })
     const log = [read(1, 1), null, read(1, 3), read(2, 1)].map((command, at) => ({ written: at + 1, term: 1, command }))
     expect([read(1, 1), read(1, 2), read(1, 3), read(1, 4), read(3, 1)].map(one => indexOf(log, one))).toEqual([
@@ -101,7 +101,7 @@ describe('a leader', () => {
   })
 })
 
-test('[LOG-9] under the mission’s plan entries are cut off, the figure counts them, and none is in a log twice', () => {
+test('under the mission’s plan entries are cut off, the figure counts them, and none is in a log twice', () => {
   const figure = figures['cut-off']
   const state = figure.init({ nodes: [], timings: {}, majority: 3 })
   const logs = new Map<string, Disk['log']>()

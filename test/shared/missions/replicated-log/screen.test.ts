@@ -14,7 +14,7 @@ const boxesOf = (self: Self, tone: string): number =>
   marksOf(self).filter(mark => mark.kind === 'box' && mark.tone === tone).length
 
 describe('the desk', () => {
-  test('[LOG-DESK-1] holds out the older of two letters, since the later builds on it', () => {
+  test('holds out the older of two letters, since the later builds on it', () => {
     const a = node([1])
     const hot = () => a.desk().cards.find(({ state }) => state === 'hot')?.letter.n
     const [first, second] = [a.hears('B', append(1, [1, 1], 1)), a.hears('B', append(1, [2, 1], 1))]
@@ -25,7 +25,7 @@ describe('the desk', () => {
     expect(hot()).toBeUndefined()
   })
 
-  test('[LOG-DESK-2] offers to cut for a late letter as for one that differs, and says what would be lost', () => {
+  test('offers to cut for a late letter as for one that differs, and says what would be lost', () => {
     for (const letter of [append(2, [1, 1], 1, 1), append(2, [2, 1], 1)]) {
       const a = node([1, 1, 1, 1])
       a.hears('B', letter)
@@ -37,7 +37,7 @@ describe('the desk', () => {
     }
   })
 
-  test('[LOG-DESK-3] warns of a commit without a majority, and not of one of an older term', () => {
+  test('warns of a commit without a majority, and not of one of an older term', () => {
     const a = node([1, 2], 3)
     a.leads()
     a.self.memory.commit = 1
@@ -49,7 +49,7 @@ describe('the desk', () => {
     ])
   })
 
-  test.each([1, 5, 9])('[LOG-DESK-4] has a key for entry %i of nine that wait, when a majority has it', match => {
+  test.each([1, 5, 9])('has a key for entry %i of nine that wait, when a majority has it', match => {
     const a = node([1, 1, 1, 1, 1, 1, 1, 1])
     a.leads()
     for (const peer of ['B', 'C']) a.hears(peer, { kind: 'ok', term: 2, match })
@@ -58,7 +58,7 @@ describe('the desk', () => {
     expect(keys).toContainEqual({ kind: 'commit', index: match })
   })
 
-  test('[LOG-DESK-5] an entry keeps its key while others come and go', () => {
+  test('an entry keeps its key while others come and go', () => {
     const a = node([1, 1])
     const keyOf = (index: number) => a.desk().dock.find(({ action }) => action['index'] === index)
     a.leads()
@@ -69,7 +69,7 @@ describe('the desk', () => {
     expect(a.desk().dock.map(key => key.number)).toEqual([5, 6, 7])
   })
 
-  test('[LOG-DESK-6] one no speaks for all letters that do not fit, until entries are taken', () => {
+  test('one no speaks for all letters that do not fit, until entries are taken', () => {
     const a = node([1, 1, 1])
     const asked = (level: 'L0' | 'L2') => waitsFor(mission, level, a.self).rule
     const first = a.hears('B', append(2, [4, 2]))
@@ -85,7 +85,7 @@ describe('the desk', () => {
     expect(asked('L2')).toBe('refuse')
   })
 
-  test.each([2, 3])('[LOG-DESK-7] tells of an answer whose entry is cut off, and of no other: cut at %i', cutAt => {
+  test.each([2, 3])('tells of an answer whose entry is cut off, and of no other: cut at %i', cutAt => {
     const a = node([1, 1, 1])
     const operation = { kind: 'write', customer: 1, number: 1, key: 'x', value: 59 } as const
     a.self.disk.log[1]!.command = operation
@@ -104,7 +104,7 @@ describe('the desk', () => {
 })
 
 describe('the drawing', () => {
-  test('[LOG-DRAWING-1] shows of a candidate its last entry alone, and which own entries it lacks', () => {
+  test('shows of a candidate its last entry alone, and which own entries it lacks', () => {
     const a = node([1, 1, 3, 3, 3])
     a.self.memory.commit = 2
     a.hears('D', { kind: 'ask-vote', term: 5, last: { index: 4, term: 4 } })
@@ -112,7 +112,7 @@ describe('the drawing', () => {
     expect(wordsOf(a.self)).toEqual(expect.arrayContaining(['term 4', 'ends', 'not in the log of D']))
   })
 
-  test('[LOG-DRAWING-2] says for a while that entries were cut off', () => {
+  test('says for a while that entries were cut off', () => {
     const a = node([1, 1, 1])
     a.does({ kind: 'cut', letter: a.hears('B', append(2, [1, 1], 1)), durable: true })
     expect(wordsOf(a.self)).toContain('you cut off 2 entries here')
@@ -120,7 +120,7 @@ describe('the drawing', () => {
     expect(wordsOf(a.self).join()).not.toContain('cut off')
   })
 
-  test('[LOG-DRAWING-4] draws the candidate whose card has the keys', () => {
+  test('draws the candidate whose card has the keys', () => {
     const a = node([1, 1, 1])
     for (const from of ['E', 'B']) a.hears(from, { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
     expect(replicatedLog.drawing!(a.self, CANVASES[0], null, a.self.inbox[0]).marks).toContainEqual(
@@ -128,14 +128,14 @@ describe('the drawing', () => {
     )
   })
 
-  test('[LOG-DRAWING-5] keeps what earlier letters told, and draws no cut for a letter that does not fit', () => {
+  test('keeps what earlier letters told, and draws no cut for a letter that does not fit', () => {
     const a = node([1, 1, 1, 1])
     a.does({ kind: 'refuse', letter: a.hears('B', append(2, [3, 2], 1)) })
     a.hears('B', append(2, [4, 2]))
     expect(['told', 'leaving'].map(tone => boxesOf(a.self, tone))).toEqual([2, 0])
   })
 
-  test('[LOG-DRAWING-3] has room for seven logs of twelve entries, wherever the cut is', () => {
+  test('has room for seven logs of twelve entries, wherever the cut is', () => {
     for (let index = 0; index < 12; index++) {
       const a = node([1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], 8, 7)
       Object.assign(a.self.memory, { commit: index, match: { C: 12, D: 9, E: 3, F: 12, G: 7 } })
@@ -154,7 +154,7 @@ describe('the reveal', () => {
   })
   const { review, surprise } = replicatedLog.hindsight!
 
-  test('[LOG-REVEAL-1] names the committed entry that a candidate lacked', () => {
+  test('names the committed entry that a candidate lacked', () => {
     const a = node([1, 1, 1])
     const letter = a.hears('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
     a.self.memory.commit = 2
@@ -164,7 +164,7 @@ describe('the reveal', () => {
     })
   })
 
-  test('[LOG-REVEAL-2] tells a leader that is cut off which of its entries the next one lacks', () => {
+  test('tells a leader that is cut off which of its entries the next one lacks', () => {
     const [a, b] = [node([1]), node([1], 2)]
     for (const one of [a, b]) one.leads()
     expect(surprise(a.self, truthOf(a.self, b.self, node([1]).self))?.headline).toEqual([

@@ -23,7 +23,7 @@ function stores(one: Court, atMs: number, node: string, epoch: number, how: 'hel
 }
 
 describe('one-owner', () => {
-  test('[SHARD-1] holds when a range goes on and comes back, and is stored again and again', () => {
+  test('holds when a range goes on and comes back, and is stored again and again', () => {
     const one = court(sharding, 'one-owner')
     for (const [at, node, epoch] of [
       [1, 'B', 1],
@@ -35,7 +35,7 @@ describe('one-owner', () => {
     expect(said(one)).toEqual([])
   })
 
-  test('[SHARD-2] breaks at the second disk with the same epoch, though the first has given it on', () => {
+  test('breaks at the second disk with the same epoch, though the first has given it on', () => {
     const one = court(sharding, 'one-owner')
     const first = stores(one, 1, 'C', 2, 'held')
     stores(one, 2, 'C', 2, 'gone')
@@ -50,7 +50,7 @@ describe('no-old-owner', () => {
   const answers = (one: Court, atMs: number, node: string, key: string, epoch: number): number =>
     one.answers(atMs, node, { kind: 'stored', key, epoch } satisfies Reply as Reply)
 
-  test('[SHARD-3] holds while the old owner answers before the new one, and for the epochs of other ranges', () => {
+  test('holds while the old owner answers before the new one, and for the epochs of other ranges', () => {
     const one = court(sharding, 'no-old-owner')
     answers(one, 1, 'B', '34', 1)
     answers(one, 2, 'E', '34', 2)
@@ -58,7 +58,7 @@ describe('no-old-owner', () => {
     expect(said(one)).toEqual([])
   })
 
-  test('[SHARD-4] breaks when it answers after the new one, for any key of the range', () => {
+  test('breaks when it answers after the new one, for any key of the range', () => {
     const one = court(sharding, 'no-old-owner')
     const witness = [answers(one, 1, 'E', '34', 2), answers(one, 2, 'B', '37', 1)]
     expect(one.verdicts).toMatchObject([
@@ -68,7 +68,7 @@ describe('no-old-owner', () => {
 })
 
 describe('no-lost-range', () => {
-  test('[SHARD-5] a range may be on its way for ever, while its giver keeps the copy', () => {
+  test('a range may be on its way for ever, while its giver keeps the copy', () => {
     const one = court(sharding, 'no-lost-range')
     stores(one, 0, 'B', 1, 'leaving')
     one.wait(10 * GRACE_MS)
@@ -78,7 +78,7 @@ describe('no-lost-range', () => {
   test.each([
     [GRACE_MS - 1, []],
     [GRACE_MS + 1, ['B threw its copy of range 3 away. 30 s later no other node had taken it over.']],
-  ])('[SHARD-6] a copy is thrown away, and taken over %i ms later', (afterMs, sentences) => {
+  ])('a copy is thrown away, and taken over %i ms later', (afterMs, sentences) => {
     const one = court(sharding, 'no-lost-range')
     stores(one, 1_000, 'B', 1, 'gone')
     stores(one, 1_000 + afterMs, 'E', 2, 'held')
@@ -86,7 +86,7 @@ describe('no-lost-range', () => {
     expect(said(one)).toEqual(sentences)
   })
 
-  test('[SHARD-7] an older copy on another disk does not save it', () => {
+  test('an older copy on another disk does not save it', () => {
     const one = court(sharding, 'no-lost-range')
     stores(one, 0, 'E', 2, 'gone')
     stores(one, 1, 'B', 1, 'leaving')

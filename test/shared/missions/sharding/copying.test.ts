@@ -35,7 +35,7 @@ function played(mission: Scenario): { facts: Fact[]; served: Served } {
 const moved = played(sharding)
 const copied = played(copying)
 
-test('[COPY-1] with copies nothing moves: one node writes a range, two read it, and some read is old', () => {
+test('with copies nothing moves: one node writes a range, two read it, and some read is old', () => {
   const mostNodes = (kind: Reply['kind']): number => {
     const answers = copied.facts.flatMap(one => (one.kind === 'replied' && one.reply.kind === kind ? one : []))
     const nodesFor = (range: number): Set<string> =>
@@ -48,7 +48,7 @@ test('[COPY-1] with copies nothing moves: one node writes a range, two read it, 
   )
 })
 
-test('[COPY-2] the fork has the seed and the faults of its round, and rounds add up', () => {
+test('the fork has the seed and the faults of its round, and rounds add up', () => {
   const recording = recordRound(sharding, plan)
   const twice = ({ right, wrong }: Served): Served => ({ right: 2 * right, wrong: 2 * wrong })
   expect(runThrough(counterfactualSteps(sharding, copying, [recording, recording]))).toEqual({
@@ -57,7 +57,7 @@ test('[COPY-2] the fork has the seed and the faults of its round, and rounds add
   })
 })
 
-test('[COPY-3] the round is what its students did, and bots play the fork: copies beat a class that moved nothing', () => {
+test('the round is what its students did, and bots play the fork: copies beat a class that moved nothing', () => {
   const { recording } = sit(sharding, {
     seed: plan.seed,
     durationMs: plan.durationMs,
@@ -69,7 +69,7 @@ test('[COPY-3] the round is what its students did, and bots play the fork: copie
   expect([round.right < fork.right, fork.right < moved.served.right]).toEqual([true, true])
 })
 
-test('[COPY-4] both languages tell both results', () => {
+test('both languages tell both results', () => {
   for (const { counterfactual } of [sharding, inSpanish['sharding']!])
     expect(counterfactual?.answer({ right: 301, wrong: 2 }, { right: 275, wrong: 4 }).match(/\d+/g)).toEqual([
       '301',

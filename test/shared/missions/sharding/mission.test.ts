@@ -12,7 +12,7 @@ const answersFor = (facts: readonly Fact[], range: number): string[] =>
   facts.flatMap(one => (one.kind === 'replied' && rangeOf(one.reply as Reply) === range ? one.node : []))
 
 describe('two presses make a sentence', () => {
-  test('[SHARD-10] first a range, then a peer, each under its own number; Back takes it back', () => {
+  test('first a range, then a peer, each under its own number; Back takes it back', () => {
     const { keys, act } = students()
     const first = keys(B)
     expect(first).toEqual(['1 Give 1', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
@@ -22,7 +22,7 @@ describe('two presses make a sentence', () => {
     expect(keys(B)).toEqual(first)
   })
 
-  test('[SHARD-11] the node without a range can offer help, and of six peers one gives way to Back', () => {
+  test('the node without a range can offer help, and of six peers one gives way to Back', () => {
     const { keys, act } = students(7)
     expect(keys(6)).toEqual(['6 Offer help'])
     act(6, { kind: 'volunteer' })
@@ -30,7 +30,7 @@ describe('two presses make a sentence', () => {
     expect(keys(6)).toEqual(expect.arrayContaining(['3 Back', '5 to B']))
   })
 
-  test('[SHARD-16] a range that comes ends an offer that was begun, so that its card has keys', () => {
+  test('a range that comes ends an offer that was begun, so that its card has keys', () => {
     const { keys, act, give, wait } = students()
     act(E, { kind: 'volunteer' })
     give(3)
@@ -40,7 +40,7 @@ describe('two presses make a sentence', () => {
 })
 
 describe('the key of a range', () => {
-  test('[SHARD-17] stays while customers come and go, and when another range has gone', () => {
+  test('stays while customers come and go, and when another range has gone', () => {
     const { keys, give, wait, answer } = students()
     const first = keys(B)
     for (let looks = 0; looks < 10; looks++) {
@@ -54,7 +54,7 @@ describe('the key of a range', () => {
     expect(keys(B)).toEqual(first.filter(key => key !== '3 Give 3'))
   })
 
-  test('[SHARD-18] is a free one where two ranges would share it; a sixth range waits for one', () => {
+  test('is a free one where two ranges would share it; a sixth range waits for one', () => {
     const { keys, give, wait, answer } = students(4)
     expect(keys(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
     give(4, 'D')
@@ -64,7 +64,7 @@ describe('the key of a range', () => {
     expect(keys(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 7', '5 Give 5', '6 Offer help'])
   })
 
-  test('[SHARD-19] does not push the map off a screen played by hand, where no number means two things', () => {
+  test('does not push the map off a screen played by hand, where no number means two things', () => {
     const { keys, give, wait } = students(5, 3, 'student', 'L0')
     expect(keys(B)).toContain('9 Send your map')
     give(3)
@@ -74,7 +74,7 @@ describe('the key of a range', () => {
 })
 
 describe('a move', () => {
-  test('[SHARD-12] has a price: nobody serves the range until it is taken over', () => {
+  test('has a price: nobody serves the range until it is taken over', () => {
     const { facts, give, wait, answer, self } = students()
     give(3)
     wait(100)
@@ -88,7 +88,7 @@ describe('a move', () => {
     expect([self(B).disk.leaving, self(0).disk.map.owners[3], broken(facts)]).toEqual([null, 'E', []])
   })
 
-  test('[SHARD-13] loses the range where "have" is said of a copy that was not taken', () => {
+  test('loses the range where "have" is said of a copy that was not taken', () => {
     const { facts, give, wait, answer } = students()
     give(3)
     wait(7_000)
@@ -97,7 +97,7 @@ describe('a move', () => {
     expect(broken(facts)).toEqual(['no-lost-range'])
   })
 
-  test('[SHARD-14] that a power cut undoes was told to nobody; one that a crash interrupts goes on', () => {
+  test('that a power cut undoes was told to nobody; one that a crash interrupts goes on', () => {
     const outcome = (type: 'power-cut' | 'crash'): boolean[] => {
       const { give, fail, wait, self } = students()
       give(3)
@@ -127,11 +127,11 @@ describe('a desk', () => {
   const atOnce = { ...sharding.rules['serve']!, when: (self: unknown) => lineOf(self as Self).length > 0 }
   const hasty = { ...sharding, rules: { ...sharding.rules, serve: atOnce } }
 
-  test('[SHARD-15] serves one customer in 3 s, whatever a rule wants', () => {
+  test('serves one customer in 3 s, whatever a rule wants', () => {
     expect([quickestMs(sharding), quickestMs(hasty)]).toEqual([3_000, 3_000])
   })
 
-  test('[SHARD-15] one that refuses nothing is found', () => {
+  test('one that refuses nothing is found', () => {
     const serve = { ...sharding.actions['serve']!, refusal: () => null }
     expect(quickestMs({ ...hasty, actions: { ...sharding.actions, serve } })).toBeLessThan(3_000)
   })

@@ -27,7 +27,7 @@ function waitUntil({ wait }: Cluster, holds: () => boolean): void {
   expect(holds()).toBe(true)
 }
 
-test('[SHARD-30] of an only range that is hot, screen, hint and end say that no move helps', () => {
+test('of an only range that is hot, screen, hint and end say that no move helps', () => {
   const cluster = students(5, RANGE_0_HOT_SEED, 'bot')
   const { sim, self, act } = cluster
   waitUntil(cluster, () => [1, 2, 3, 4].every(seat => lineOf(self(A)).length > Math.max(2, lineOf(self(seat)).length)))
@@ -50,7 +50,7 @@ test('[SHARD-30] of an only range that is hot, screen, hint and end say that no 
   }
 })
 
-test('[SHARD-31] an offer of help is confirmed, and so is what comes of it; who waits for that range is counted', () => {
+test('an offer of help is confirmed, and so is what comes of it; who waits for that range is counted', () => {
   const cluster = students()
   const { self, act, wait, give } = cluster
   act(E, { kind: 'volunteer' })
@@ -66,21 +66,21 @@ test('[SHARD-31] an offer of help is confirmed, and so is what comes of it; who 
   })
 })
 
-test('[SHARD-32] a line that has shrunk is not called long', () => {
+test('a line that has shrunk is not called long', () => {
   const cluster = students()
   const { self } = cluster
   waitUntil(cluster, () => self(B).memory.crowdedAtMs !== null && lineOf(self(B)).length === 1)
   expect(screenOf(cluster, B).now).toBe('Your line was long a moment ago.')
 })
 
-test('[SHARD-33] where the own map was behind, the end gives both counts', () => {
+test('where the own map was behind, the end gives both counts', () => {
   const { sim, self, give } = students()
   const offer = { kind: 'offer', to: 'B' }
   give(3)
   expect(sharding.hindsight!.review(self(A), offer, truthOf(sim))?.was).toContain('B owned 4 ranges (your map said 5)')
 })
 
-test('[SHARD-35] before and after a move it is said what it does for the line, and why no second one can be made', () => {
+test('before and after a move it is said what it does for the line, and why no second one can be made', () => {
   const cluster = students()
   const { sim, self, act } = cluster
   const ranges = [1, 2, 3, 4, 5]
@@ -106,7 +106,7 @@ test('[SHARD-35] before and after a move it is said what it does for the line, a
   expect(screenOf(cluster, B).now).toContain('One move at a time')
 })
 
-test('[SHARD-34] who practises alone has most ranges, in a cluster of any size', () => {
+test('who practises alone has most ranges, in a cluster of any size', () => {
   for (let nodes = sharding.nodes.min; nodes <= sharding.nodes.max; nodes++) {
     const { settings } = undealtOf({
       mission: sharding,

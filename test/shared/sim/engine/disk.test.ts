@@ -21,7 +21,7 @@ const disks = fc
     { term: other, log: log.toSpliced(from, gone, ...added) },
   ])
 
-test('[DISK-1] a change says all: with the disk before it, it is the disk after it; the same disk is no change', () => {
+test('a change says all: with the disk before it, it is the disk after it; the same disk is no change', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
       expect(changedDisk(before, diskChange(before, now))).toEqual(now)
@@ -32,7 +32,7 @@ test('[DISK-1] a change says all: with the disk before it, it is the disk after 
   )
 })
 
-test('[DISK-2] what is appended to a log of a thousand is told by itself, wherever it is filed', () => {
+test('what is appended to a log of a thousand is told by itself, wherever it is filed', () => {
   const log = Array.from({ length: 1_000 }, (_, n) => ({ n }))
   expect(diskChange({ log }, { log: cloneJson([...log, { n: 9_999 }]) })).toEqual({
     set: {},
@@ -44,7 +44,7 @@ test('[DISK-2] what is appended to a log of a thousand is told by itself, wherev
   })
 })
 
-test('[DISK-3] a copy is the same as JSON would make, whatever it shares; and it shares what did not change', () => {
+test('a copy is the same as JSON would make, whatever it shares; and it shares what did not change', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
       const kept = cloneJson(before)
@@ -66,7 +66,7 @@ test('[DISK-3] a copy is the same as JSON would make, whatever it shares; and it
   expect((copy['log'] as object[]).some(entry => now.log.includes(entry as { n: number }))).toBe(false)
 })
 
-test('[DISK-5] of a settled list the copy holds the very entries, and is the list before where nothing came', () => {
+test('of a settled list the copy holds the very entries, and is the list before where nothing came', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
       expect(copyDisk(now, cloneJson(before), Object.keys(now))).toEqual(now)
@@ -82,7 +82,7 @@ test('[DISK-5] of a settled list the copy holds the very entries, and is the lis
   expect((copyDisk({ log }, first, ['log'])['log'] as object[]).every((entry, at) => entry === log[at])).toBe(true)
 })
 
-test('[DISK-4] the same is what JSON has as the same', () => {
+test('the same is what JSON has as the same', () => {
   fc.assert(
     fc.property(json, json, (one, other) => {
       expect(isSame(one, other)).toBe(JSON.stringify(one, ordered) === JSON.stringify(other, ordered))

@@ -4,7 +4,7 @@ import { cloneJson } from '#shared/sim/model/json.ts'
 
 const text = (value: unknown): string | undefined => JSON.stringify(value)
 
-test("[JSON-1] a copy is what JSON's own text gives back, and shares nothing", () => {
+test("a copy is what JSON's own text gives back, and shares nothing", () => {
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), value => {
       const copy = cloneJson(value)
@@ -20,14 +20,14 @@ test("[JSON-1] a copy is what JSON's own text gives back, and shares nothing", (
   expect(nested).toEqual({ log: [{ stamp: [1, 2] }] })
 })
 
-test('[JSON-2] what JSON drops or changes is dropped or changed', () => {
+test('what JSON drops or changes is dropped or changed', () => {
   const odd = { gone: undefined, list: [undefined, -0], zero: -0 }
   expect(Object.keys(cloneJson(odd))).toEqual(['list', 'zero'])
   expect(cloneJson(odd)).toStrictEqual(JSON.parse(text(odd) ?? ''))
   expect(cloneJson(undefined)).toBeUndefined()
 })
 
-test('[JSON-3] an operation may be called __proto__', () => {
+test('an operation may be called __proto__', () => {
   const named = JSON.parse('{"__proto__":{"polluted":true},"constructor":1}') as object
   const copy = cloneJson(named)
   expect([text(copy), Object.getPrototypeOf(copy) === Object.prototype, 'polluted' in copy]).toEqual([

@@ -37,7 +37,7 @@ function factsOf(played: RoundPlan): Fact[] {
 }
 
 describe('a start position', () => {
-  test('[POSITION-4] has milestones, for which a halt waits; without the position it waits in vain', () => {
+  test('has milestones, for which a halt waits; without the position it waits in vain', () => {
     const facts = factsOf(plan)
     const reachedMs = facts.find(fact => fact.kind === 'stored' && termOf(fact.disk as object) > 7)?.atMs ?? NaN
     const healedMs = facts.find(({ kind }) => kind === 'fault-ended')?.atMs ?? NaN
@@ -48,7 +48,7 @@ describe('a start position', () => {
     expect(factsOf({ ...plain, chaos: file }).filter(({ kind }) => kind === 'fault-ended')).toEqual([])
   })
 
-  test('[POSITION-5] a file keeps a halt that waits, and one that names no milestone of the mission is refused', () => {
+  test('a file keeps a halt that waits, and one that names no milestone of the mission is refused', () => {
     const file = { format: PLAN_FORMAT, title: 'Late', scenario: null, seed: null, steps: chaos } as const
     expect(readPlan(encodePlan(file), { mission })).toEqual({ ok: true, plan: file })
     expect(readPlan(encodePlan(file), { mission: election })).toMatchObject({
@@ -63,7 +63,7 @@ describe('a start position', () => {
     [mission, 'late', 5, 'The start position late has 3 nodes, not 5.'],
     [mission, 'toString', 3, 'election has no start position toString. It has late.'],
     [election, 'late', 3, 'election has no start position late, nor any other.'],
-  ])('[POSITION-6] is refused where it is unknown or of another size (%#)', (of, id, nodes, said) => {
+  ])('is refused where it is unknown or of another size (%#)', (of, id, nodes, said) => {
     expect(wrongPosition(of, id, nodes)).toBe(said)
   })
 
@@ -96,7 +96,7 @@ describe('a start position', () => {
       [null, null, null, null, null],
       [null, null, null, null, null],
     ],
-  ])('[POSITION-7] seats students at its best nodes, and moves nobody who is at one (%#)', (seats, seated) => {
+  ])('seats students at its best nodes, and moves nobody who is at one (%#)', (seats, seated) => {
     expect(atBestSeats({ name: 'Oak', seats }, ['A', 'E']).seats).toEqual(seated)
   })
 

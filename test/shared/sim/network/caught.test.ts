@@ -44,7 +44,7 @@ const caught = (how: CaughtHow) => {
 }
 
 describe('a message that is caught by hand', () => {
-  test('[CATCH-1] is lost, late, early, or there twice', () => {
+  test('is lost, late, early, or there twice', () => {
     const lost = caught('lose')
     expect(lost.arrivedMs).toEqual([])
     expect(lost.facts.find(fact => fact.kind === 'lost')).toMatchObject({
@@ -59,7 +59,7 @@ describe('a message that is caught by hand', () => {
     expect(doubled.arrivedMs).toEqual([doubled.dueMs, doubled.dueMs + 2_000])
   })
 
-  test('[CATCH-2] one that is gone is not caught, nor a second one doubled again', () => {
+  test('one that is gone is not caught, nor a second one doubled again', () => {
     const { sim, facts, sent, arrivedMs } = caught('double')
     const before = facts.length
     expect(inTheAir(sim.world, sent.message, 0)).toBeUndefined()
@@ -86,7 +86,7 @@ describe('a message that is caught by hand', () => {
     expect(again.facts.filter(({ kind }) => kind === 'caught')).toHaveLength(1)
   })
 
-  test('[CATCH-3] nobody but who sees everything can tell', () => {
+  test('nobody but who sees everything can tell', () => {
     const { facts } = caught('hold')
     expect(facts.filter(({ kind }) => kind === 'caught').map(({ node }) => node)).toEqual([null])
   })
