@@ -1,11 +1,11 @@
+// The entry point of the `netsplit` command. Writes the command's output and sets the exit status.
+
 import { outcomeOf } from './cli/command.ts'
 import { reasonOf } from './cli/files.ts'
 
-/** The program `netsplit`: its streams and its exit status. */
-
 for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', (error: NodeJS.ErrnoException) => {
-    // A reader that has seen enough, such as `head`, closes the pipe: that is no failure.
+    // A reader such as `head` may close the pipe early, which is not a failure.
     if (error.code === 'EPIPE') return
     process.exitCode = 2
     if (stream === process.stdout) process.stderr.write(`netsplit: Cannot write the output: ${reasonOf(error)}.\n`)
@@ -16,7 +16,8 @@ if (outcome !== null) {
   process.exitCode = outcome.status
   if (outcome.err !== '') process.stderr.write(outcome.err)
   for (const part of outcome.out) {
-    // A slow reader is waited for; of one that has gone, or a full disk, the handler above has told.
+    // Waits for each write, in case the reader is slow. The error handler above deals with a closed pipe or a full
+    // disk.
     const error = await new Promise<Error | null | undefined>(settle => {
       process.stdout.write(part, settle)
     })

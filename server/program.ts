@@ -1,3 +1,6 @@
+// The server process: reads its settings from the environment, starts the server, prints its URLs, and shuts down
+// gracefully on SIGINT or SIGTERM.
+
 import { reachableHosts } from './infra/reachable-hosts.ts'
 import { journal } from './infra/journal.ts'
 import { trustIn } from './infra/proxies.ts'
@@ -7,11 +10,9 @@ import type { Running } from './start.ts'
 import { StoreError } from './store/types.ts'
 import { isTaken } from './http/site/pages.ts'
 
-/** The program: reads its settings, serves, says where, and stops in order. */
-
 const EXIT_SETTINGS = 2
 const PORT_MAX = 65_535
-/** Stopping in order takes at most this long, in ms. */
+/** Time limit for a graceful shutdown. */
 const STOP_MS_MAX = 10_000
 
 function fail(sentence: string): never {
@@ -25,7 +26,7 @@ function portOf(text: string): number {
   return port
 }
 
-/** Where other servers on the same database reach this one. */
+/** Parses PEER_ADDRESS, the URL at which other servers on the same database reach this one. */
 function addressOf(text = ''): string | undefined {
   if (text === '') return undefined
   const url = URL.parse(text)
@@ -46,7 +47,7 @@ function proxiesOf(text = ''): string | undefined {
   return text
 }
 
-/** `netsplit`, `/netsplit` and `/netsplit/` are the same. */
+/** Parses BASE_PATH. `netsplit`, `/netsplit` and `/netsplit/` are equivalent. */
 function basePathOf(text = ''): string | undefined {
   const path = `/${text.replace(/^\/|\/$/g, '')}`
   if (path === '/') return undefined
@@ -94,7 +95,7 @@ function say(running: Running, hosts: readonly string[], path = ''): void {
 
 const port = portOf(process.env['PORT'] ?? '2567')
 const host = process.env['HOST'] ?? '0.0.0.0'
-// Empty means that there is none: compose files have no other way to say so.
+// An empty value means unset, because Compose files cannot omit a variable conditionally.
 const trustedProxies = proxiesOf(process.env['TRUSTED_PROXIES'])
 const address = addressOf(process.env['PEER_ADDRESS'])
 const keepDays = keepDaysOf(process.env['KEEP_DAYS'] || String(KEEP_DAYS_USUAL))
@@ -115,7 +116,7 @@ try {
   say(running, await reachableHosts(host), basePath)
   let stopping = false
   const stop = (): void => {
-    // A second signal means: now.
+    // A second signal exits immediately.
     if (stopping) process.exit(1)
     stopping = true
     setTimeout(() => process.exit(1), STOP_MS_MAX).unref()

@@ -22,57 +22,59 @@ import { shareClasses } from './ownership/failover.ts'
 import { sentenceOf, WallClock } from './ownership/wall-clock.ts'
 import { PulsedTransport } from './socket/transport.ts'
 
-/** A student who is gone gives way to the bot after so long. */
+/** How long a student may be disconnected before a bot takes over the seat. */
 const DROP_MS = 10_000
 const REQUEST_TIMEOUT_MS = 20_000
 /**
- * Node looks for late ones twice a minute by itself: a laptop that begins thousands would have them for that much
- * longer.
+ * How often Node checks for timed-out requests. With the default of 30 s, an attacker could hold thousands of
+ * unfinished requests open for that much longer.
  */
 const REQUESTS_LOOKED_AT_EVERY_MS = 5_000
 const DIST = fileURLToPath(new URL('../dist', import.meta.url))
 
 export interface StartOptions {
-  /** 0 for any that is free. */
+  /** 0 picks a free port. */
   port: number
   host: string
-  /** Where the data is kept, in SQLite; not looked at when `databaseUrl` or `store` is given. */
+  /** The SQLite data directory. Ignored if `databaseUrl` or `store` is given. */
   folder: string
-  /** A PostgreSQL database that keeps it instead. */
+  /** The URL of a PostgreSQL database to use instead of SQLite. */
   databaseUrl?: string | undefined
-  /** With a database: where other servers on it reach this one; absent: the first address of this machine. */
+  /** With PostgreSQL, the URL at which other servers reach this one. Default: this machine's likeliest address. */
   address?: string | undefined
-  /** Proxies that may say for whom they ask, as `trustIn` reads them. */
+  /** The proxies whose X-Forwarded-For header is trusted, in the format of `trustIn`. */
   trustedProxies?: string | undefined
-  /** The path below which browsers find this server, as `/netsplit`. */
+  /** The path prefix under which browsers reach this server, such as `/netsplit`. */
   basePath?: string | undefined
   store?: Store
-  /** Whole days after which a class that is not used is deleted; absent: the usual 30. */
+  /** Whole days after which an unused class is deleted. Default: 30. */
   keepDays?: number
   dropMs?: number
-  /** The luck of each new round, for who wants to meet the same network again; absent: drawn. */
+  /** Supplies the seeds of new rounds, to make them reproducible. Default: random seeds. */
   newSeed?: () => Seed
-  /** The wall clock by which classes and links are kept, in ms since 1970; absent: this machine's. */
+  /** The wall clock for the retention of classes and share links, in Unix ms. Default: the system clock. */
   wallMs?: () => number
-  /** The built pages. */
+  /** The directory of the built browser code. */
   dist?: string
 }
 
 export interface Running {
   port: number
-  /** How many classes were brought back. */
+  /** The number of classes restored at startup. */
   restored: number
-  /** Why nothing is deleted by date; null: the date is believed. */
+  /** A warning that the system date is implausible and deletion by date is suspended, or null if it is trusted. */
   doubt: string | null
-  /** Ends all lines, writes down what waits, and lets the data folder go. */
+  /** Closes all connections, flushes pending writes and closes the store. */
   close(): Promise<void>
 }
 
 /**
- * Serves everything on one port: pages, HTTP and rooms. Classes that were open are brought back before anybody can
- * connect; on a database that other servers may share, those are that no other one serves, and the rest whenever its
- * server is gone. Rejects with the system's error when the port cannot be had, and with `StoreError` when the folder or
- * the database cannot be used. One a process at a time.
+ * Starts the server, with pages, HTTP API and rooms on one port. With SQLite, open classes are restored before the port
+ * opens. With PostgreSQL, the server restores the classes that no other server holds once it is listening, and takes
+ * over others when their lease expires.
+ *
+ * Rejects with the system's error if it cannot listen, or with a `StoreError` if the storage is unusable. Only one
+ * server can run in a process at a time.
  */
 export async function startServer(options: StartOptions): Promise<Running> {
   const store = options.store ?? (await openStore(options))
@@ -116,7 +118,7 @@ export async function startServer(options: StartOptions): Promise<Running> {
     await lease?.stop()
     await server.gracefullyShutdown(false)
     http.closeAllConnections()
-    // All is written down: the others need not wait until it is over.
+    // All writes are flushed, so other servers need not wait for the lease to expire.
     await lease?.giveUp().catch(() => {})
     await store.close()
   }
@@ -125,7 +127,8 @@ export async function startServer(options: StartOptions): Promise<Running> {
     await clock.look()
     if (lease === null) await classes.bringBack((await store.openClasses()).map(({ classId }) => classId))
     await matchMaker.accept()
-    // Nothing of Colyseus answers HTTP: its routes allow every origin, and its door would pass ours by.
+    // Colyseus's HTTP routes are not mounted: they allow every origin, and its matchmaking would bypass our access
+    // control.
     http.on(
       'request',
       app({
@@ -140,7 +143,7 @@ export async function startServer(options: StartOptions): Promise<Running> {
       }),
     )
     const port = await listen(http, options.port, options.host)
-    // The others are told where this one listens, so it has to by then.
+    // The lease publishes this server's address, so the server must already be listening.
     if (lease !== null)
       await shareClasses(
         classes,
@@ -163,7 +166,7 @@ function openStore({ databaseUrl, folder }: StartOptions): Promise<Store> {
 
 function listen(http: Server, port: number, host: string): Promise<number> {
   return new Promise((resolve, reject) => {
-    // The transport would print a port in use as an accident; it is the caller's to say.
+    // The transport's listener would log an error such as a port in use. The caller reports it instead.
     http.removeAllListeners('error')
     http.once('error', reject)
     http.listen(port, host, () => {

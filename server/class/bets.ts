@@ -5,12 +5,12 @@ import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { betOf, QUIET_MS } from '#shared/seat/bet.ts'
 import { authorOf } from './reply.ts'
 
-/** How many bets each seat has placed, since this server has the cluster. */
+/** Number of bets that each seat has placed since this server loaded the cluster. */
 const placedAt = new WeakMap<Cluster, number[]>()
 
 /**
- * Writes a student's bet into the recording. Null when it is on disk, else why it does not count. A seat places no more
- * bets than an honest page could have been asked, so that nobody fills the disk with them.
+ * Appends a student's bet to the recording. Resolves to null once persisted, or to the reason for refusal. A seat is
+ * limited to as many bets as an unmodified page could have offered, so that bets cannot fill the disk.
  */
 export async function placeBet(
   { log, record, round }: Pick<ClassContext, 'log' | 'record' | 'round'>,

@@ -39,7 +39,7 @@ import { Scores } from './scores.ts'
 import { Survey } from './survey.ts'
 import { Seats } from './attendance/seats.ts'
 
-/** A page waits at the door for so long while its round is read, in ms. Then it comes in, and is told so. */
+/** Longest time a join waits for its round to load, in ms. After that the page joins and sees that it is loading. */
 const DOOR_MS_MAX = 1_000
 
 export interface ClassParts {
@@ -48,29 +48,29 @@ export interface ClassParts {
   ownerEpoch: number
   hostSecretHash: string
   record: ClassRecord
-  /** Both are shared by all classes of a server. */
+  /** The memory budget and the disk limits are shared by all classes on the server. */
   memory: MemoryBudget
   disk: DiskLimits
   now(): number
-  /** A student who is gone gives way to the bot after so long, in wall ms. */
+  /** Time after which a bot replaces a disconnected student, in wall-clock ms. */
   dropMs: number
-  /** The luck of each new round; absent: drawn. */
+  /** Source of seeds for new rounds. Defaults to random seeds. */
   newSeed?: () => Seed
-  /** The date by which classes are kept, in ms since 1970; absent: this machine's. */
+  /** The clock used for retention, in ms since 1970. Defaults to `Date.now`. */
   wallMs?: () => number
 }
 
-/** What the room around it does. */
+/** Callbacks to the Colyseus room that holds the class's connections. */
 export interface ClassEvents {
-  /** The lobby shows something else now. */
+  /** Called when the lobby state has changed. */
   changed(): void
-  /** The class has ended, or is another server's: let its room go. */
+  /** Called when the class has ended or moved to another server, so that the room can be disposed. */
   gone(): void
 }
 
 /**
- * One class: who is here, what the instructor asks for, and the round that is being played. It knows pages, not
- * sockets.
+ * The live state of one class: its connected users, the instructor's commands and the current round. It communicates
+ * through `Page` objects and does not depend on the socket layer.
  */
 export class ClassSession implements Commandable {
   readonly id: string
@@ -94,9 +94,12 @@ export class ClassSession implements Commandable {
   readonly #rounds: RoundLifecycle
   readonly residency: Residency
   readonly quota: DiskQuota
-  /** Whose share of the server it uses: of whoever opened it, after a restart of whoever comes first; '' until then. */
+  /**
+   * The network whose share of server resources the class uses: that of its creator or, after a restart, of the first
+   * page to join. Empty until known.
+   */
   network = ''
-  /** Whether the store has records of it that the log has not seen. */
+  /** Whether the store has log records of this class that `log` has not yet read. */
   #isLogUnread: boolean
   #recalling: Promise<void> | null = null
   #hasEnded = false
@@ -162,9 +165,9 @@ export class ClassSession implements Commandable {
     return (this.#parts.newSeed ?? newSeed)()
   }
 
-  // Coming and going.
+  // Joining and leaving.
 
-  /** Whether somebody may come in, without changing anything. */
+  /** Checks whether a join would be admitted. Has no side effects. */
   admits(options: JoinOptions): Admission {
     return admits(this.record, this.#parts.hostSecretHash, options, {
       absent: this.absent,
@@ -174,14 +177,17 @@ export class ClassSession implements Commandable {
     })
   }
 
-  /** As whom somebody comes in now. Asked again after every wait: they may have been removed meanwhile. */
+  /**
+   * Returns the identity under which a join is admitted, or throws `JoinRefused`. Call it again after every `await`,
+   * because the student may have been removed in the meantime.
+   */
   #admitted(options: JoinOptions): Extract<Admission, { ok: true }>['who'] {
     const admission = this.admits(options)
     if (!admission.ok) throw new JoinRefused(admission.code, admission.reason)
     return admission.who
   }
 
-  /** Lets somebody in and tells them where they are. Throws `JoinRefused`. */
+  /** Admits a page and sends it the current state. Throws `JoinRefused`. */
   async join(options: JoinOptions, page: Page): Promise<Who> {
     if (this.record.round > 0 && this.admits(options).ok) await this.#prepareFor(options.role)
     const who = this.#admitted(options)
@@ -192,7 +198,7 @@ export class ClassSession implements Commandable {
     return who
   }
 
-  /** Reads what a page is going to be told, as far as it is not in memory. Throws `JoinRefused`. */
+  /** Loads the log and, if needed, the round for a joining page. Throws `JoinRefused` if the store fails. */
   async #prepareFor(role: JoinOptions['role']): Promise<void> {
     try {
       await this.recallLog()
@@ -205,7 +211,10 @@ export class ClassSession implements Commandable {
     if (reading !== null) await Promise.race([reading, rest(DOOR_MS_MAX, null, { ref: false })])
   }
 
-  /** Goes through what an owner before us logged, once. Rejects with `StoreError`; the next call goes on from there. */
+  /**
+   * Reads the log that a previous owner wrote, once. Rejects with `StoreError`; the next call resumes where this one
+   * failed.
+   */
   async recallLog(): Promise<void> {
     if (!this.#isLogUnread) return
     await (this.#recalling ??= this.#readLog().finally(() => {
@@ -256,7 +265,7 @@ export class ClassSession implements Commandable {
   async #seatNewcomer(name: string, page: Page): Promise<Who> {
     const listed = await this.newcomers.join(name, page.network ?? '')
     if (!listed.ok) {
-      // Somebody else may have had the last seat meanwhile; if not, it was the disk.
+      // Another student may have taken the last seat in the meantime. Otherwise the write failed.
       const now = this.admits({ role: 'student', name })
       throw new JoinRefused(now.ok ? REFUSED.unavailable : now.code, listed.reason)
     }
@@ -269,7 +278,7 @@ export class ClassSession implements Commandable {
   async #seatStudent(id: string, page: Page, options: JoinOptions, isNewcomer = false): Promise<void> {
     const token = options.role === 'student' ? (options.token ?? '') : ''
     const hadSeat = seatOf(this.record, id) !== null
-    // Refused when every seat is taken: then there is none in this round, and the page is told so by hearing of none.
+    // This fails if every seat is taken. The student then has no seat in this round, and the page receives none.
     if (!hadSeat && this.record.clusters.length > 0)
       await this.recordStore.change(record => takeSeat(record, id, this.absent))
     this.#admitted(options)
@@ -285,7 +294,7 @@ export class ClassSession implements Commandable {
     this.seats.enter(id, isNewcomer || !hadSeat)
   }
 
-  /** A page is gone. If a newer one has its place, nothing happens. */
+  /** Handles a disconnect. Does nothing if a newer page has replaced this one. */
   leave(who: Who, page: Page): void {
     if (!this.connections.leave(who, page)) return
     if (who.role === 'host') {
@@ -297,7 +306,7 @@ export class ClassSession implements Commandable {
     this.changed()
   }
 
-  /** Ends a student's line, whose seat is not theirs any more. */
+  /** Disconnects a student who has been removed from the roster. */
   dismiss(id: string, why: keyof typeof DISMISSED = 'removed'): void {
     this.newcomers.forget(id)
     this.allowances.forget(id)
@@ -305,12 +314,12 @@ export class ClassSession implements Commandable {
     this.changed()
   }
 
-  /** Does what a page asks, and answers it. */
+  /** Handles a message from a page and replies to it. */
   receive(who: Who, page: Page, message: FromPage): Promise<void> {
     return receive(this, who, page, message)
   }
 
-  /** Takes up a new round; paused. */
+  /** Creates a new round, paused, and makes it the current one. */
   begin(playing: Playing): Round {
     const round = this.#rounds.make(
       playing,
@@ -321,9 +330,9 @@ export class ClassSession implements Commandable {
     return round
   }
 
-  // The end.
+  // Shutdown.
 
-  /** The class is another server's, or is gone: pages look for it elsewhere. */
+  /** Stops serving a class that was deleted or now belongs to another server. Its pages have to reconnect. */
   lose(why: string): void {
     if (this.#hasEnded) return
     journal.warn({ class: this.id }, `The class is not served here any more: ${why}`)
@@ -332,13 +341,13 @@ export class ClassSession implements Commandable {
     this.events.gone()
   }
 
-  /** Sends everybody home: the class is over for good. */
+  /** Disconnects all pages because the class has been closed permanently. */
   sendHome(): void {
     this.connections.sendHome()
     this.events.gone()
   }
 
-  /** Lets go of timers, and lets what waits for the disk be written. */
+  /** Cancels all timers and waits for pending writes. */
   async dispose(): Promise<void> {
     this.#hasEnded = true
     this.residency.dispose()

@@ -5,28 +5,27 @@ import type { Connections } from './attendance/connections.ts'
 import type { RecordStore } from './record-store.ts'
 
 /**
- * What the parts of a class know of it. Each of them says which few of these it uses, as `Pick<ClassContext,
- * 'record'>`. `ClassSession` is what they are parts of: they do not import it.
+ * The view of `ClassSession` that its components use, so that they need not import it. Each component declares the
+ * members that it needs, such as `Pick<ClassContext, 'record'>`.
  */
 export interface ClassContext {
-  /** The code that students type. */
+  /** The class code that students type. */
   readonly id: string
-  /** The class as it is on disk: its list, its clusters, its phase. */
+  /** The persisted class record: roster, clusters and phase. */
   readonly record: ClassRecord
-  /** Changes the record. */
+  /** The writer of `record`. */
   readonly recordStore: RecordStore
-  /** The inputs of all of its rounds. */
+  /** The input log of all rounds of the class. */
   readonly log: ClassLog
-  /** The round that is being played, or was played last; null while none is in memory. */
+  /** The current or most recent round, or null if none is in memory. */
   readonly round: Round | null
-  /** The pages that are open. */
   readonly connections: Connections
-  /** Ids of the students whose pages are open. */
+  /** Ids of the connected students. */
   readonly here: ReadonlySet<string>
-  /** Students who are gone, and whose node a bot plays: a latecomer may have their seat. */
+  /** Ids of disconnected students whose node a bot plays. A latecomer may take their seats. */
   readonly absent: ReadonlySet<string>
-  /** Not any more once the class was let go of: then nobody is waited for. */
+  /** False once the session has been disposed. No reconnect timers are started after that. */
   readonly isServed: boolean
-  /** The lobby shows something else now. */
+  /** Signals that the lobby state has changed. */
   changed(): void
 }

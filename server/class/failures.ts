@@ -3,7 +3,7 @@ import type { ClassContext } from './context.ts'
 
 type Needs = Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'>
 
-/** What a class does when something fails: the round stands still, and people are told why. */
+/** Handles failures in a class by pausing the round and notifying the users. */
 export class Failures {
   readonly #context: Needs
 
@@ -11,7 +11,10 @@ export class Failures {
     this.#context = context
   }
 
-  /** Our own mistake; `what` is what failed, as the beginning of a sentence. The other classes never notice. */
+  /**
+   * Reports a bug and pauses the round. Other classes are unaffected. `what` names the part that failed and starts the
+   * sentence, such as "The round".
+   */
   mistake(what: string, error: unknown): void {
     journal.error({ class: this.#context.id, err: error }, `${what} failed because of a mistake in Netsplit.`)
     this.#freeze(`${what} failed because of a mistake in Netsplit. The round stands still; end it to go on.`)
@@ -25,7 +28,8 @@ export class Failures {
   }
 
   /**
-   * A disk that is full still reads, and may take a little now and then: `wasFull`, and it is not said to work again.
+   * Notifies the instructor that the store responds again. A full disk still serves reads and occasional small writes,
+   * so if `wasFull` is set, the notice asks for free space instead of announcing a recovery.
    */
   diskRecovered(wasFull: boolean): void {
     this.explain(
@@ -35,7 +39,7 @@ export class Failures {
     )
   }
 
-  /** The round stands still though nobody paused it: the instructor is told why, and whoever looks while it stands. */
+  /** Sets the displayed reason for a pause that the instructor did not request, and sends it to them as a notice. */
   explain(text: string): void {
     this.#context.round?.explain(text)
     this.#context.connections.tellHost({ text, kind: 'info' })

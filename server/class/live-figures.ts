@@ -6,12 +6,12 @@ import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 
 /**
- * While the world runs students are told at most this often, in wall ms. It is asked for twice a second, and now and
- * then between.
+ * Minimum interval between updates to students while the round runs, in wall-clock ms. It is just below the 500 ms of
+ * the regular tick, so only the additional calls between ticks are throttled.
  */
 const TELL_WALL_MS = 400
 
-/** The mission's figures of one cluster, folded on from where they stood whenever somebody asks. */
+/** The mission's metrics for one cluster, computed incrementally by folding new facts on each read. */
 export class ClusterFigures {
   readonly #cluster: Cluster
   readonly #watch: FiguresWatch
@@ -22,12 +22,14 @@ export class ClusterFigures {
     this.#watch = watchFigures(cluster.scenario, cluster.header)
   }
 
-  /** Whether nobody plays by hand here. Only then may a student know what these figures tell of other nodes. */
+  /**
+   * Whether every node is at help level L3. Only then may students see live metrics, which reveal other nodes' state.
+   */
   get areOpen(): boolean {
     return this.#cluster.sim.world.nodes.every(({ level }) => level === 'L3')
   }
 
-  /** Folds the facts before this place; absent: all. */
+  /** Folds the facts up to index `end`, exclusive. */
   foldTo(end = Infinity): void {
     const { facts } = this.#cluster
     for (let fact = facts[this.#next]; fact !== undefined && this.#next < end; fact = facts[++this.#next])
@@ -44,22 +46,22 @@ type Figures = Pick<ClusterFigures, 'areOpen' | 'now'>
 type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'>
 
 /**
- * The mission's figures of the students' own clusters: at L3 they watch them while they set their numbers, at every
- * level they have them after the round. A figure tells a node what it cannot know, so while others play by hand nothing
- * of this is sent.
+ * Sends students the mission's metrics for their own cluster. At help level L3 they see them live while tuning
+ * parameters. At other levels they see them only after the round, because a metric reveals information that a node
+ * could not have.
  */
 export class LiveFigures {
   readonly #context: Needs
   #clusters: readonly Figures[] = []
   #toldMs = -Infinity
-  /** By student, what they were told last. */
+  /** The last update sent to each student, as JSON. */
   readonly #told = new Map<string, string>()
 
   constructor(context: Needs) {
     this.#context = context
   }
 
-  /** Keeps the last figures, and lets go of the clusters. */
+  /** Retains the final metrics and releases the references to the clusters. */
   keepResults(): void {
     this.#clusters = this.#clusters.map(cluster => {
       const last = cluster.now()
@@ -67,17 +69,14 @@ export class LiveFigures {
     })
   }
 
-  /** Looks at the clusters of a round from now on. */
+  /** Switches to the clusters of another round. */
   follow(clusters: readonly Figures[]): void {
     this.#clusters = clusters
     this.#toldMs = -Infinity
     this.#told.clear()
   }
 
-  /**
-   * Tells all students what is new of their own clusters, now and then while the world runs, and how they stand when it
-   * stops.
-   */
+  /** Like `tellNow`, but throttled while the round is running. Once it stops, the latest values are sent at once. */
   tellAll(wallMs: number): void {
     const { round } = this.#context
     if (round === null || (round.running && wallMs - this.#toldMs < TELL_WALL_MS)) return
@@ -85,31 +84,31 @@ export class LiveFigures {
     this.tellNow()
   }
 
-  /** Tells all students what is new of their own clusters, as far as they may know it. */
+  /** Sends each student the metrics of their own cluster, if these are visible to them and have changed. */
   tellNow(): void {
     if (!this.#clusters.some(cluster => this.#isTold(cluster))) return
     const known = new Map<number, FiguresTold>()
     for (const id of this.#context.connections.students.keys()) this.#tell(id, known)
   }
 
-  /** The figures of a cluster now; null where no round was played. */
+  /** Returns the current metrics of a cluster, or null if it has none. */
   of(cluster: number): FiguresTold['values'] | null {
     return this.#clusters[cluster]?.now().values ?? null
   }
 
-  /** A page of theirs is new: it is told all that it may know. */
+  /** Resends the visible metrics to a student who has connected from a new page. */
   tellAnew(id: string): void {
     this.#told.delete(id)
     this.#tell(id, new Map())
   }
 
-  /** Whether the students of a cluster may know its figures now. */
+  /** Returns whether a cluster's students may see its metrics now. */
   #isTold({ areOpen }: Figures): boolean {
     const { phase } = this.#context.record
     return phase === 'debrief' || (phase === 'round' && areOpen)
   }
 
-  /** `known`: what was reckoned already, by cluster. */
+  /** Sends one student their metrics. `known` caches the computed metrics by cluster. */
   #tell(id: string, known: Map<number, FiguresTold>): void {
     const { record, connections } = this.#context
     const at = seatOf(record, id)

@@ -16,7 +16,7 @@ type Needs = Pick<ClassContext, 'id' | 'record' | 'round' | 'here'> & {
   readonly residency: Pick<Residency, 'readback'>
 }
 
-/** What everyone may know of a class, but for who sits where. */
+/** Returns the public state of a class, except for the seating. */
 export function lobbyFields({ id, record, round, here, residency: { readback } }: Needs) {
   const paused = record.phase === 'round' && (round === null ? readback !== '' : !round.running)
   return {
@@ -35,7 +35,7 @@ export function lobbyFields({ id, record, round, here, residency: { readback } }
     whyPaused: paused ? (round?.why ?? '') : '',
     readback,
     speed: round?.speed ?? 1,
-    // In whole seconds: it says how late it is, and pages count on by themselves.
+    // Whole seconds are enough, because pages advance the time locally.
     elapsedMs: round === null ? 0 : Math.floor(round.elapsedMs / 1_000) * 1_000,
     durationMs: round?.durationMs ?? record.playing?.durationMs ?? 0,
     here: here.size,
@@ -47,14 +47,14 @@ export function lobbyFields({ id, record, round, here, residency: { readback } }
 }
 
 /**
- * Pages count on by themselves: when nothing but time has passed they are told so often, in wall ms, lest their clocks
- * run apart.
+ * Interval between updates when only the elapsed time has changed, in wall-clock ms. Pages advance the time locally, so
+ * these updates only correct drift.
  */
 const TIME_TOLD_EVERY_MS = 10_000
 
 /**
- * What everyone in the room may know, written into the room's schema state. Only what differs is touched, so only that
- * travels. `isRead`: somebody new is about to read it, who has not counted before.
+ * Writes the public state of a class into the room's Colyseus schema. Only changed fields are assigned, so only those
+ * are sent. `isRead` forces the elapsed time to be updated, for a page that has just joined.
  */
 export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
   const { record, round, here } = context
@@ -97,18 +97,18 @@ export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
   }
 }
 
-/** The roles that a briefing tells a cluster. */
+/** Returns the roles of a cluster's nodes in the upcoming round. Empty outside the briefing. */
 function rolesToCome(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
   const { scenario } = record.setUp
   if (record.phase !== 'briefing') return {}
   return scenarios[scenario]?.cast?.(nodeIds(seats.length), nextTurn(record, scenario, seats)) ?? {}
 }
 
-/** Before the first briefing: where everybody would sit if it came now. */
+/** Returns the clusters or, before the first briefing, a preview of how the connected students would be seated. */
 export function lobbyClusters({ record, here }: Pick<Needs, 'record' | 'here'>): readonly SeatedCluster[] {
   if (record.clusters.length > 0) return record.clusters
   const waiting = record.students.map(({ id }) => id).filter(id => here.has(id))
-  // More than fit at this size are shown all the same: only who is seen can be taken off the list.
+  // Use the largest cluster size if the students do not fit: the instructor can only remove students who are shown.
   return formClusters(waiting, record.setUp.clusterSize, []) ?? formClusters(waiting, CLUSTER_SIZE_MAX, []) ?? []
 }
 

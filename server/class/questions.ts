@@ -18,10 +18,10 @@ import type { Kept } from './record-store.ts'
 import type { Page } from '../round/page.ts'
 import type { Asked, Logged } from '../round/round-log.ts'
 
-/** Instructors see answers come in, at most this often, in wall ms. */
+/** Minimum interval between tally updates to instructors, in wall-clock ms. */
 const TALLY_WALL_MS = 500
 
-/** An answer outside of a round that waits for its turn to be written. */
+/** An answer given outside a round, queued for writing to the class record. */
 interface Waiting {
   given: { question: number } & Answer
   readonly kept: Promise<Kept>
@@ -29,17 +29,19 @@ interface Waiting {
 type Viewer = { role: 'host' } | { role: 'wall' } | { role: 'student'; id: string }
 
 /**
- * Freeze and ask: a question on all screens while the world stands still. The question is in the class's record;
- * answers are inputs of the recordings, so that a restart finds them, and the replay shows who foresaw what. Outside
- * of a round they are in the class's record. Bots do not answer.
+ * Multiple-choice questions that the instructor puts to the whole class, pausing the round if one is running. The
+ * question is stored in the class record. During a round, answers are inputs in the recordings, so they survive a
+ * restart and the replay can show each student's prediction. Outside a round they are stored in the class record. Bots
+ * do not answer.
  */
 export class Questions {
   readonly #context: ClassContext
-  /** Answers to the question that is asked in a round, by cluster and seat. */
+  /** Answers to the current in-round question, keyed by `cluster.seat`. */
   readonly #answers = new Map<string, Answer>()
   #telling: NodeJS.Timeout | null = null
   /**
-   * By student: a later answer takes the place of the one that waits, so that nobody else waits for a hundred of them.
+   * Queued answers by student id. A later answer replaces the queued one, so that one student cannot flood the write
+   * queue.
    */
   readonly #waiting = new Map<string, Waiting>()
 
@@ -47,7 +49,7 @@ export class Questions {
     this.#context = context
   }
 
-  /** Freezes the round, if one runs, and opens a question. */
+  /** Pauses the round, if it is running, and opens a question. */
   async ask(
     by: Commanded,
     { text, options, right }: Pick<Question, 'text' | 'options' | 'right'>,
@@ -57,7 +59,8 @@ export class Questions {
     const wanted = { text, options, ...(right === undefined ? {} : { right }) }
     const wrong = ask(record, { n: (record.questions ?? 0) + 1, ...wanted })
     if (!wrong.ok) return wrong.reason
-    // Unsigned: were it noted as done here, a kill before the question is kept would lose the question.
+    // The pause must not carry the command's sequence number. Otherwise a crash before the question is persisted would
+    // leave the command recorded as done and lose the question.
     if (round !== null && round.running) await round.pause(null)
     const refusal = await change(
       context,
@@ -71,12 +74,12 @@ export class Questions {
     return refusal
   }
 
-  /** Ends the vote, and shows the class so much of it. */
+  /** Closes the vote. `shows` sets how much of the result the class sees. */
   async close(by: Commanded, shows?: Disclosure): Promise<string | null> {
     return this.#changed(await changeUnseen(this.#context, by, record => closeQuestion(record, shows)))
   }
 
-  /** Calls the second vote. */
+  /** Reopens the question for a second vote. */
   async voteAgain(by: Commanded): Promise<string | null> {
     const refusal = await changeUnseen(
       this.#context,
@@ -89,7 +92,7 @@ export class Questions {
     return this.#changed(refusal)
   }
 
-  /** Marks the right answer. Students are sent nothing, unless they are shown the answer already. */
+  /** Sets the right answer. Students receive an update only if the answer is already disclosed to them. */
   async mark(by: Commanded, right: RightAnswer | null): Promise<string | null> {
     const wasShown = this.#context.record.question?.shows === 'answer'
     const refusal = await changeUnseen(this.#context, by, record => markAnswer(record, right))
@@ -102,7 +105,7 @@ export class Questions {
     return this.#changed(await changeUnseen(this.#context, by, dismissQuestion))
   }
 
-  /** Takes the question off, if there is one, since the world goes on. */
+  /** Dismisses the current question, if any. Called before the round resumes. */
   async clear(): Promise<void> {
     if (this.#context.record.question === undefined) return
     const kept = await this.#context.recordStore.change(dismissQuestion)
@@ -115,8 +118,8 @@ export class Questions {
   }
 
   /**
-   * A student's answer, which replaces the one before. Null when it is on disk, else a sentence that says why it does
-   * not count.
+   * Records a student's answer, replacing any earlier one. Resolves to null once persisted, or to the reason for
+   * refusal.
    */
   async answer(
     id: string,
@@ -157,7 +160,7 @@ export class Questions {
     return null
   }
 
-  /** An answer outside of a round: whoever is here gives one, with a seat or without. */
+  /** Records an answer outside a round, where a student needs no seat to answer. */
   async #answerAfter(id: string, given: { question: number } & Answer): Promise<string | null> {
     const waiting = this.#waiting.get(id)
     const turn = waiting ?? this.#keep(id, given)
@@ -182,7 +185,9 @@ export class Questions {
     return turn
   }
 
-  /** What a student foresees of their own crash. It is for the replay alone: nobody is told. */
+  /**
+   * Records a student's prediction about their own node's crash. It appears only in the replay; no page is notified.
+   */
   async #foresee(
     id: string,
     asked: NonNullable<Asked>,
@@ -200,7 +205,7 @@ export class Questions {
     return null
   }
 
-  /** After a restart: the answers that the log holds. */
+  /** Restores the answers to the current question from the log when a round is reloaded. */
   recall(logged: readonly Logged[]): void {
     this.#answers.clear()
     const { question } = this.#context.record
@@ -215,8 +220,8 @@ export class Questions {
   }
 
   /**
-   * The question as somebody may see it; null when nothing is asked. What others think, and what is right, only
-   * instructors see before they show it.
+   * Returns the current question as `viewer` may see it, or null if there is none. Only instructors see the tally and
+   * the right answer before they are disclosed.
    */
   seenBy(viewer: Viewer): AskedQuestion | null {
     const { record, here } = this.#context
@@ -250,7 +255,7 @@ export class Questions {
       own,
       first: first === undefined ? null : vote(first),
       right: sees === 'answer' ? right : null,
-      // Answers of those who left count too.
+      // Includes students who answered and then disconnected.
       asked: Math.max(present, answered),
       answered: viewer.role === 'student' && open ? (own === null ? 0 : 1) : answered,
     }
@@ -265,7 +270,7 @@ export class Questions {
     page.send('question', { question: this.seenBy({ role: 'host' }) })
   }
 
-  /** A student came in, who may answer too. */
+  /** Sends the question to a student who has joined, and updates the instructors' counts. */
   enter(id: string): void {
     this.tellStudent(id)
     this.#tellHostsSoon()
@@ -286,7 +291,7 @@ export class Questions {
     }, TALLY_WALL_MS)
   }
 
-  /** Lets go of the timer. */
+  /** Cancels the pending tally update. */
   dispose(): void {
     if (this.#telling !== null) clearTimeout(this.#telling)
     this.#telling = null

@@ -18,7 +18,7 @@ interface Receiving extends Commandable {
 
 const UNCHECKED = 'a forbidden message was let through'
 
-/** Does what a page asks, and answers it. What is `forbidden` to its sender was refused before. */
+/** Handles a message from a page and replies to it. The caller must already have rejected `forbidden` messages. */
 export async function receive(session: Receiving, who: Who, page: Page, message: FromPage): Promise<void> {
   switch (message.type) {
     case 'ping':
@@ -78,7 +78,7 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
   }
 }
 
-/** A student's action on their node; null when it is on disk, else why it was not tried. */
+/** Submits a student's action. Resolves to null once it is persisted, or to the reason why it was not submitted. */
 async function act(
   session: Receiving,
   id: string,
@@ -87,7 +87,7 @@ async function act(
 ): Promise<string | Refused | null> {
   session.idle.acted(id)
   session.seats.takeBack(id)
-  // From here to the log nothing waits: of two copies of one action the second must find the first.
+  // There must be no `await` between this check and the append, or a duplicate of the action could miss the original.
   const author = authorOf(id)
   const before = session.log.sent(author, seq)
   if (before !== undefined) return before.then(() => null)

@@ -6,25 +6,24 @@ import type { ClassRow, Store } from '../store/types.ts'
 
 export type Kept = { ok: true; record: ClassRecord } | { ok: false; reason: string }
 
-/** Why a change is refused that may well be made again. */
+/** The refusal for a failed write. The change can be retried. */
 export const NOT_WRITTEN = 'The server could not write this down, so it was not done. Try again.'
 
-/** A class's record as it is stored; null once all that is personal was taken out of it. */
+/** Returns the class record in a stored row, or null if the class's personal data has been erased. */
 export function recordOf({ body }: ClassRow): ClassRecord | null {
-  // What has students is what this program stored itself.
+  // The cast is safe because only this program writes a body with `students`.
   return typeof body === 'object' && body !== null && 'students' in body ? (body as ClassRecord) : null
 }
 
 /**
- * The record of a class as it is on disk. Changes go through one by one: each is reckoned from the record before it,
- * stored, and only then the record that everybody sees. So nothing is shown that a restart would not know.
+ * Holds the persisted record of a class and serialises changes to it. Each change is computed from the previous record
+ * and persisted before it becomes visible, so pages never see state that a restart would lose.
  */
 export class RecordStore {
   readonly #store: Store
   readonly #classId: string
   readonly #ownerEpoch: number
   readonly #lost: (why: string) => void
-  /** The server's clock, in ms since 1970. */
   readonly wallMs: () => number
   #record: ClassRecord
   readonly #changes = new SerialQueue()
@@ -49,7 +48,10 @@ export class RecordStore {
     return this.#record
   }
 
-  /** `also` runs after the record is stored and before the next change; its failure is the caller's. */
+  /**
+   * Queues a change. If the record changes, `also` runs after it is persisted and before the next change. An error in
+   * `also` rejects the returned promise.
+   */
   change(
     reckon: (record: ClassRecord) => Change,
     also: (record: ClassRecord) => Promise<void> | void = () => {},
@@ -57,14 +59,14 @@ export class RecordStore {
     return this.#changes.run(() => this.#one(reckon, also))
   }
 
-  /** Notes that the class is in use, though nothing changes. */
+  /** Rewrites the unchanged record to update the class's last-used time. */
   async noteUse(): Promise<void> {
     await this.change(record => ({ ok: true, record: { ...record } }))
   }
 
-  /** Deletes the work of all who are not on the list any more; also what an earlier call has left when it failed. */
+  /** Deletes the work of all students who are no longer on the roster, including any that a failed call left behind. */
   dropStrayWork(): Promise<void> {
-    // In turn with the changes: nobody comes on the list, and writes, between a look at it and a deletion.
+    // Queued with the changes, so that no student can join and save work between reading the roster and deleting.
     return this.#changes.run(async () => {
       const listed = this.#record.students.map(({ id }) => id)
       let hasMore = true
@@ -72,7 +74,7 @@ export class RecordStore {
     })
   }
 
-  /** When every change asked for is through. */
+  /** Resolves when all queued changes have completed. */
   settled(): Promise<void> {
     return this.#changes.idle()
   }
@@ -83,7 +85,7 @@ export class RecordStore {
   ): Promise<Kept> {
     const change = reckon(this.#record)
     if (!change.ok || change.record === this.#record) return change
-    // Whatever begins or ends a round moves the session in the same write.
+    // A change that starts or ends a round advances the session plan in the same write.
     const nowMs = this.wallMs()
     const record = followClass(change.record, nowMs)
     try {
@@ -91,8 +93,8 @@ export class RecordStore {
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       if (!error.isPassing) this.#lost(error.message)
-      // A failed write may be on disk all the same. The next one that succeeds replaces it, so what counts is what was
-      // said: no.
+      // A failed write may have reached the disk anyway. The next successful write overwrites it, which makes the
+      // stored record consistent with this refusal.
       return { ok: false, reason: NOT_WRITTEN }
     }
     this.#record = record

@@ -4,19 +4,20 @@ import { NotStored } from '../round/class-log.ts'
 import { inputs } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
 
-/** Who asked for something, as the log has it, and how they are answered. */
-
-/** The author of a student's inputs in the log: the same in whichever seat. */
+/** Returns the author of a student's inputs in the log. It does not depend on the seat. */
 export function authorOf(student: string): string {
   return `student:${student}`
 }
 
-/** The author of commands from one of an instructor's pages. */
+/** Returns the author of the commands from one instructor device. */
 export function hostAuthor(device: string): string {
   return device === '' ? HOST : `${HOST}:${device}`
 }
 
-/** Does what was asked and answers: done, or why not. */
+/**
+ * Runs `work` and replies with `ack` if it resolves to null, or with `nack` if it resolves to a reason or throws.
+ * Rethrows every error except `NotStored`.
+ */
 export async function answer(page: Page, seq: number, work: () => Promise<string | Refused | null>): Promise<void> {
   let reason: string | Refused | null
   try {

@@ -27,13 +27,13 @@ interface Needs extends Omit<ClassContext, 'round'>, OwnedClass {
   readonly seats: Seats
 }
 
-/** The rounds of a class, one after the other: each is taken up, played, and over once its recordings are kept. */
+/** Creates, activates and finishes the successive rounds of a class. */
 export class RoundLifecycle {
-  /** The round that is being played, or was played last, while it is in memory. */
+  /** The current or most recent round, or null if it is not in memory. */
   current: Round | null = null
   readonly #class: Needs
   readonly #now: () => number
-  /** Rounds that are over, and whose facts are being kept. */
+  /** Number of finished rounds whose results are still being stored. */
   #closing = 0
   readonly #cutShort = new WeakSet<Round>()
 
@@ -46,7 +46,7 @@ export class RoundLifecycle {
     return this.#closing > 0
   }
 
-  /** A round, new or from the log; paused, and not yet shown to anybody. */
+  /** Creates a round, either new or replayed from `logged`. It is paused and not yet visible to any page. */
   make(playing: Playing, logged: readonly Logged[], replayer?: Replayer): Round {
     const ports: RoundPorts = {
       log: this.#class.log,
@@ -69,7 +69,7 @@ export class RoundLifecycle {
           to === 'bot' ? 'A bot plays this seat now.' : 'This seat has its student again.',
         ),
       over: () => {
-        // A round that left the memory in its last moment is closed when it is read back.
+        // A round that was unloaded just as it ended is finished when it is reloaded.
         if (this.current !== round) return
         this.#closing++
         this.#over()
@@ -83,10 +83,10 @@ export class RoundLifecycle {
     return round
   }
 
-  /** Makes it the round of the class, and shows it to all who are here. */
+  /** Makes `round` the current round and sends it to all connected pages. */
   takeUp(round: Round): void {
     this.current?.dispose()
-    // Who let a bot play in the last round plays this one.
+    // Students who were replaced by a bot in the previous round play their own nodes again.
     this.#class.seats.standIns.clear()
     this.#class.idle.clear()
     this.current = round
@@ -95,7 +95,10 @@ export class RoundLifecycle {
     for (const id of this.#class.connections.students.keys()) this.#class.seats.show(id)
   }
 
-  /** Takes up a round that was read from the log. Students may have come, gone or been removed meanwhile. */
+  /**
+   * Activates a round that was reloaded from the log, and reassigns its seats: students may have joined, left or been
+   * removed in the meantime.
+   */
   takeBack(round: Round, logged: readonly Logged[]): void {
     const { record, connections, questions, scores, seats } = this.#class
     this.takeUp(round)
@@ -112,7 +115,7 @@ export class RoundLifecycle {
     }
   }
 
-  /** Pauses the round, and lets go of it. The scores of one that is over stay. */
+  /** Pauses the round and unloads it. The scores of a finished round are retained. */
   drop(): void {
     const round = this.current
     if (round === null) return
@@ -123,13 +126,13 @@ export class RoundLifecycle {
     this.current = null
   }
 
-  /** Ends the round though nobody asked for it, and tells everybody why. */
+  /** Ends the round on the server's initiative and sends `text`, the reason, to all pages. */
   cutShort(text: string): void {
     const round = this.current
     const { connections } = this.#class
     if (round === null || round.over || this.#cutShort.has(round)) return
     this.#cutShort.add(round)
-    // Not from within the write that went beyond a limit: that one keeps its place in the order.
+    // Deferred, so that the write that exceeded the quota keeps its position in the log.
     const ended = Promise.resolve().then(() => round.end(null))
     this.#unawaited(
       ended.then(
@@ -145,7 +148,7 @@ export class RoundLifecycle {
     )
   }
 
-  /** A write that nobody waits for, and that the disk may refuse. */
+  /** Handles the errors of a write that is not awaited: ignores `NotStored` and reports all others. */
   #unawaited(write: Promise<void>): void {
     write.catch(ignoreNotStored).catch((error: unknown) => this.#class.failures.mistake('The round', error))
   }
@@ -156,7 +159,7 @@ export class RoundLifecycle {
     const wasAsked = this.#class.record.question !== undefined
     await createRecordings(this.#class, this.#class.record.playing)
     await this.#class.recordStore.change(debrief)
-    // To keep the facts of a large class takes seconds.
+    // Update the lobby first: storing the facts of a large class takes seconds.
     this.#class.changed()
     if (this.current !== null) await keepFacts(this.#class.store, this.#class.record.playing, this.current.clusters)
     if (this.current !== null) await runInSlices(this.#class.scores.foldAhead(this.current))
@@ -166,14 +169,14 @@ export class RoundLifecycle {
     this.#class.changed()
   }
 
-  /** The round was ended while it was not in memory. */
+  /** Notifies all pages that the round was ended while it was not in memory. */
   tellEnded(): void {
     this.tellRecordings()
     this.#class.questions.tellAll()
     this.#class.changed()
   }
 
-  /** After a round: where to watch it. A student is told of their own cluster alone. */
+  /** Sends the ids of the finished round's recordings. A student receives only the id for their own cluster. */
   tellRecordings(): void {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return

@@ -20,11 +20,11 @@ import type { Cluster } from '../round/cluster/cluster.ts'
 import { ClusterFigures, LiveFigures } from './live-figures.ts'
 import type { Round } from '../round/round.ts'
 
-/** While scores are live, students are told at most this often, in wall ms. */
+/** Minimum interval between live score updates to students, in wall-clock ms. */
 const TELL_WALL_MS = 1_000
-/** Customers that the wall shows. */
+/** Number of recent client requests that the projector view shows. */
 const LAST_MAX = 10
-/** Facts that are folded in one step of `foldAhead`. */
+/** Number of facts folded per step of `foldAhead`. */
 const FACTS_PER_STEP = 200
 
 type Shown = Pick<WallCluster, 'play' | 'score' | 'figures' | 'broken'>
@@ -32,8 +32,8 @@ type Outcome = NonNullable<WallCluster['play']>['last'][number]
 type Customer = { request: RequestId; replied: number | null; outcome: Outcome }
 
 /**
- * What is public of one cluster: its score, its last customers, and what broke; folded on from where it stood whenever
- * somebody asks.
+ * The public results of one cluster: its score, its recent client requests and its violations. They are computed
+ * incrementally, by folding new facts on each read.
  */
 class Tally {
   readonly #cluster: Cluster
@@ -51,7 +51,7 @@ class Tally {
     this.#trials = watchTrials(cluster.scenario, cluster.header)
   }
 
-  /** Folds the facts before this place; absent: all. */
+  /** Folds the facts up to index `end`, exclusive. */
   foldTo(end = Infinity): void {
     const { facts } = this.#cluster
     for (let fact = facts[this.#next]; fact !== undefined && this.#next < end; fact = facts[++this.#next])
@@ -71,7 +71,7 @@ class Tally {
     if (fact.kind === 'expired' || fact.kind === 'unreached')
       this.#note({ request: fact.request, replied: null, outcome: 'ran-out' })
     if (fact.kind !== 'breached') return
-    // The answer that a breach names last is the one that broke it.
+    // Of the replies that the violation cites, the latest one caused it.
     const wrong = this.#customers.findLast(
       ({ replied }) => replied !== null && (fact.before.includes(replied) || fact.because.includes(replied)),
     )
@@ -89,12 +89,15 @@ class Tally {
     return publicScoreOf(this.#score, this.#earned.result(this.#cluster.nowMs), this.#trials.isSafetyTried())
   }
 
-  /** How the decisions at a seat were; null where no student ever sat. */
+  /** Returns the decision quality of a seat, or null if no student ever played it. */
   quality(seat: number): QualityTold | null {
     return toldAt(this.#cluster.quality, seat)
   }
 
-  /** `open`: whether safety may be shown, which an answer that is wrong gives away too. */
+  /**
+   * Returns the results for the projector view. Unless `open` is set, it hides the score and the violations, and
+   * reports wrong replies as answered, because they would reveal a safety violation.
+   */
   wall(open: boolean): Omit<Shown, 'figures'> {
     const score = this.score()
     return {
@@ -110,27 +113,27 @@ class Tally {
 
 type Results = Pick<Tally, 'score' | 'quality' | 'wall'>
 
-/** What a tally says after the round, without the cluster that it was folded from. */
+/** Returns a snapshot of a tally's final results that holds no reference to the cluster. */
 function finalOf(tally: Results): Results {
   const score = tally.score()
   const open = tally.wall(true)
   const closed = tally.wall(false)
   const qualities: (QualityTold | null)[] = []
-  // A loop, since a callback that names the tally would keep it alive for as long as the functions below.
+  // A callback that captured `tally` would share its scope with the closures below and keep the cluster in memory.
   for (let seat = 0; seat < CLUSTER_SIZE_MAX; seat++) qualities.push(tally.quality(seat))
   return { score: () => score, quality: seat => qualities[seat] ?? null, wall: isOpen => (isOpen ? open : closed) }
 }
 
 type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'round' | 'connections' | 'changed'>
 
-/** The scores of the round that is or was played: for the wall, and for students as far as they may see them. */
+/** Provides the scores of the current or most recent round to the projector view and, when permitted, to students. */
 export class Scores {
   readonly #context: Needs
   #tallies: readonly Results[] = []
   readonly #folds = new WeakMap<Cluster, { tally: Tally; figures: ClusterFigures }>()
   readonly #figures: LiveFigures
   #toldMs = -Infinity
-  /** By student, what they were told last. */
+  /** The last update sent to each student, as JSON. */
   readonly #told = new Map<string, string>()
 
   constructor(context: Needs) {
@@ -138,7 +141,7 @@ export class Scores {
     this.#figures = new LiveFigures(context)
   }
 
-  /** Whether there are scores to tell, of a round in memory or kept from it. */
+  /** Whether scores are available, either from a round in memory or retained from an unloaded one. */
   get areKnown(): boolean {
     return this.#tallies.length > 0
   }
@@ -149,7 +152,7 @@ export class Scores {
     return folds
   }
 
-  /** Folds the facts that a round has so far, in steps: else whoever asks first has all of them folded in one go. */
+  /** Folds a round's facts in small steps, so that the first read does not block the event loop to fold them all. */
   *foldAhead(round: Round): Generator<void, void, void> {
     for (const cluster of round.clusters) {
       const { tally, figures } = this.#foldsOf(cluster)
@@ -161,7 +164,7 @@ export class Scores {
     }
   }
 
-  /** Looks at a round from now on, or at none. */
+  /** Switches to the scores of `round`, or clears them if it is null. */
   follow(round: Round | null): void {
     const folds = round?.clusters.map(cluster => this.#foldsOf(cluster)) ?? []
     this.#tallies = folds.map(({ tally }) => tally)
@@ -169,7 +172,7 @@ export class Scores {
     this.#figures.follow(folds.map(({ figures }) => figures))
   }
 
-  /** Keeps what came of a round that is over, and lets go of the round. */
+  /** Retains the results of a finished round and releases the references to its clusters. */
   keepResults(): void {
     this.#tallies = this.#tallies.map(finalOf)
     this.#figures.keepResults()
@@ -182,8 +185,8 @@ export class Scores {
   }
 
   /**
-   * While scores are live and the round runs: tells students what is new of their own cluster, now and then. At L3 the
-   * mission's figures too.
+   * Sends throttled updates during a round: each student's cluster score if live scores are enabled, and the mission's
+   * metrics at help level L3.
    */
   tellLive(wallMs: number): void {
     this.#figures.tellAll(wallMs)
@@ -194,8 +197,8 @@ export class Scores {
   }
 
   /**
-   * Tells students the score and the mission's figures of their own cluster, if they may know them and were not told
-   * the same.
+   * Sends each student the score and mission metrics of their own cluster, if these are visible to them and have
+   * changed.
    */
   tellAll(): void {
     for (const id of this.#context.connections.students.keys()) this.tell(id)
@@ -216,20 +219,20 @@ export class Scores {
     if (quality !== null) connections.students.get(id)?.send('quality', quality)
   }
 
-  /** A page of theirs is new: it is told all again that it may know. */
+  /** Resends all visible results to a student who has connected from a new page. */
   tellAnew(id: string): void {
     this.#told.delete(id)
     this.tell(id)
     this.#figures.tellAnew(id)
   }
 
-  /** Whether all may see safety and p99 now: live if the instructor says so, and after the round. */
+  /** Whether safety and p99 latency are public: in the debrief, or during a round if live scores are enabled. */
   get areOpen(): boolean {
     const { record } = this.#context
     return record.phase === 'debrief' || (record.phase === 'round' && record.scoresLive === true)
   }
 
-  /** What the wall shows of a cluster; nothing of it where no round was played. */
+  /** Returns a cluster's results for the projector view. They are empty outside a round or debrief. */
   wall(cluster: number): Shown {
     const { phase } = this.#context.record
     const tally = phase === 'round' || phase === 'debrief' ? this.#tallies[cluster] : undefined

@@ -7,25 +7,25 @@ import type { Page } from '../round/page.ts'
 import { changeUnseen } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 
-/** 96 bits of a hash: no two students of a class have the same. */
+/** Length of a receipt in characters. 96 bits of a hash make a collision within a class negligible. */
 const RECEIPT_LENGTH = 16
 
 type Surveyed = Pick<ClassContext, 'record' | 'recordStore' | 'connections'>
 
 /**
- * The questions before and after a course. An answer is added to the sums and forgotten; it is in no log. That a
- * student has answered is noted by a receipt, which only the holder of their token can work out.
+ * The anonymous survey before and after a course. Answers are added to totals and are neither stored individually nor
+ * logged. A receipt records that a student has answered; computing it requires the student's token.
  */
 export class Survey {
   readonly #context: Surveyed
-  /** The token that each student's page came in with. In memory alone, and gone with the page. */
+  /** The token with which each student's page joined. It is never persisted and is dropped with the page. */
   readonly #tokens = new WeakMap<Page, string>()
 
   constructor(context: Surveyed) {
     this.#context = context
   }
 
-  /** Opens or closes one of the two times. Null when that is on disk, else a sentence that says why not. */
+  /** Opens or closes one of the two surveys. Resolves to null once persisted, or to the reason for refusal. */
   async setOpen(by: Commanded, time: SurveyTime, open: boolean): Promise<string | null> {
     const refusal = await changeUnseen(this.#context, by, record => (open ? openSurvey : closeSurvey)(record, time))
     if (refusal !== null) return refusal
@@ -34,7 +34,10 @@ export class Survey {
     return null
   }
 
-  /** A student's answers, one for each question. Null when they are in the sums on disk, now or from before. */
+  /**
+   * Adds a student's choices, one per question, to the totals. Resolves to null once they are persisted or if the
+   * student had already answered, and otherwise to the reason for refusal.
+   */
   async answer(page: Page, time: SurveyTime, choices: readonly number[]): Promise<string | null> {
     const receipt = this.#receiptOf(page, time)
     const kept = await this.#context.recordStore.change(
@@ -46,13 +49,13 @@ export class Survey {
     return null
   }
 
-  /** A student's page came in with this token. */
+  /** Registers a student's page with its token and sends it the survey state. */
   enter(page: Page, token: string): void {
     this.#tokens.set(page, token)
     if (this.#context.record.survey !== undefined) this.#tellStudent(page)
   }
 
-  /** An instructor's page came in. */
+  /** Sends the totals to an instructor's page that has just joined. */
   tellHost(page: Page): void {
     if (this.#context.record.survey !== undefined) page.send('sittings', sittingsOf(this.#context.record))
   }
@@ -65,7 +68,7 @@ export class Survey {
     page.send('survey', { survey: surveyFor(this.#context.record, time => this.#receiptOf(page, time)) })
   }
 
-  /** Another one each time, so that the two times cannot be joined either. */
+  /** Computes a student's receipt. It differs between the two surveys, so that they cannot be linked. */
   #receiptOf(page: Page, time: SurveyTime): string {
     const token = this.#tokens.get(page)
     assert(token !== undefined, 'a page of a student has entered')

@@ -3,7 +3,7 @@ import type { Fault, FaultField, FaultRegistry } from '#shared/sim/model/fault.t
 import { indented, table } from './print.ts'
 import { inSeconds } from '#shared/i18n/format.ts'
 
-/** What one may write into a field, in words. */
+/** Describes the values that a fault parameter accepts. */
 function fieldWords(field: FaultField): string {
   switch (field.type) {
     case 'nodes':
@@ -17,12 +17,12 @@ function fieldWords(field: FaultField): string {
   }
 }
 
-/** What a fault does, told by its first preset. */
+/** Describes a fault, using the parameters of its first preset. */
 function exampleOf(type: string, fault: Fault): string {
   return stepSentence({ do: 'fault', atMs: 0, type, params: fault.presets[0]?.params ?? {}, durationMs: null })
 }
 
-/** All faults for whoever writes a plan: what each does, and its parameters and limits. */
+/** Returns the output of `plan --faults`: every fault type with its effect, parameters and limits. */
 export function catalogueLines(faults: FaultRegistry): string[] {
   const entries = Object.entries(faults).flatMap(([type, fault]) => [
     '',

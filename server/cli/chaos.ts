@@ -6,11 +6,12 @@ import type { PlanUse } from '#shared/chaos/validate-plan.ts'
 import { readText } from './files.ts'
 import { UsageError } from './usage.ts'
 
-/** What breaks the world of a round by itself, by name. */
+/** The names of the built-in fault plans. */
 const CHAOS = ['default', 'none', 'monkey'] as const
 
 /**
- * A plan from a file; a `UsageError` in one line, with the path of the field, when it is none or is not for this use.
+ * Reads a fault plan from a file. Throws `UsageError`, with the path of the offending field, if the plan is invalid or
+ * does not fit `use`.
  */
 export function planOf(file: string, use: PlanUse = {}): ChaosPlan {
   const read = readPlan(readText(file), use)
@@ -19,8 +20,8 @@ export function planOf(file: string, use: PlanUse = {}): ChaosPlan {
 }
 
 /**
- * What `--chaos` names: a plan that the program has, or a file that ends in `.json`. Throws `UsageError` when it is
- * neither.
+ * Parses `--chaos`: the name of a built-in fault plan, or a file that ends in `.json`. Throws `UsageError` for anything
+ * else.
  */
 export function chaosOf(text: string, use: PlanUse): RoundPlan['chaos'] {
   if (/\.json$/i.test(text)) return planOf(text, use)

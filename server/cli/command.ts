@@ -20,12 +20,13 @@ Exit status: 0 fine, 1 something broke, a digest differs or a recording is damag
 type Status = SwarmStatus | 2 | 3
 
 /**
- * Lines for a reader, or parts of a file, which hold no control characters but the ends of lines. `notes` go to stderr.
+ * A command's result. `lines` are sanitised before printing. `parts` are chunks of a file and are printed as they are,
+ * so they must contain no control characters other than line breaks. `notes` go to stderr.
  */
 type Said = ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: Status }
 /**
- * Each is read when it is asked for: to judge a history takes no missions, and a program of 240 files takes half a
- * second to start.
+ * Commands are imported on demand. Loading all 240 modules takes half a second, and checking a history needs no
+ * missions.
  */
 const commands: { readonly [name: string]: (args: readonly string[]) => Promise<Said | null> } = {
   serve: async args => (await import('./commands/serve.ts')).runServe(args),
@@ -39,7 +40,7 @@ const commands: { readonly [name: string]: (args: readonly string[]) => Promise<
   strip: async args => (await import('./commands/strip.ts')).runStrip(args),
 }
 
-/** What goes to stdout, in parts that may be made as they are written, and to stderr, and the exit status. */
+/** A command's stdout (chunks that may be generated lazily), stderr and exit status. */
 export interface Outcome {
   out: Iterable<string>
   err: string
@@ -55,11 +56,16 @@ async function run(args: readonly string[]): Promise<Said | null> {
   return command(rest)
 }
 
-/** A file from elsewhere cannot move a terminal's cursor, or turn the direction of what follows. */
+/**
+ * Replaces control and bidirectional characters, so that text from an untrusted file cannot manipulate the terminal.
+ */
 const plain = (text: string): string =>
   text.replace(/[^\P{Cc}\n]|[\u200e\u200f\u061c\u202a-\u202e\u2066-\u2069]/gu, '?')
 
-/** Runs a command line; null when it goes on by itself, as `serve` does. */
+/**
+ * Runs a command line. A `UsageError` becomes exit status 2. Returns null if the command keeps running, as `serve`
+ * does.
+ */
 export async function outcomeOf(args: readonly string[]): Promise<Outcome | null> {
   try {
     const ran = await run(args)

@@ -4,10 +4,10 @@ import { gunzipSync } from 'node:zlib'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { UsageError } from './usage.ts'
 
-/** npm changes to the top folder; a file is named from where the user stands. */
+/** Resolves a path against the directory in which the user ran the command. npm changes to the package root first. */
 export const fromWhereTheUserIs = (file: string): string => resolve(process.env['INIT_CWD'] ?? process.cwd(), file)
 
-/** Why a file could not be opened, read or written, in words. */
+/** Describes a file system error for the user. */
 export function reasonOf(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   const words: { readonly [code: string]: string } = {
@@ -30,12 +30,15 @@ const tooLarge = `it is too large: more than ${RECORDING_CHARS_MAX / 1_000_000} 
 const textOf = (bytes: Uint8Array): string =>
   new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes)
 
-/** The bytes in a gzip file, which may claim to hold more than any computer has; what is no gzip stays as it is. */
+/** Decompresses gzip data and returns other data unchanged. The output size is limited, to guard against gzip bombs. */
 function unpacked(bytes: Uint8Array): Uint8Array {
   return bytes[0] === 0x1f && bytes[1] === 0x8b ? gunzipSync(bytes, { maxOutputLength: RECORDING_CHARS_MAX }) : bytes
 }
 
-/** The text in a file's bytes: packed or not, in UTF-8 or as Windows pipes it. */
+/**
+ * Decodes a file's bytes, which may be gzipped. The text is UTF-8, or UTF-16LE with a BOM as Windows redirection writes
+ * it.
+ */
 function readBytes(bytes: Uint8Array): Read {
   try {
     return { ok: true, text: textOf(unpacked(bytes)) }
@@ -50,15 +53,14 @@ function readBytes(bytes: Uint8Array): Read {
   }
 }
 
-/** A text, or why it could not be read, in words. */
+/** A text, or the reason why it could not be read. */
 export type Read = { ok: true; text: string } | { ok: false; why: string }
 
-/** The text of a file. */
 function read(file: string): Read {
   const path = fromWhereTheUserIs(file)
   try {
     const found = statSync(path)
-    // A device may never come to an end.
+    // Reading a device might never finish.
     if (found.isCharacterDevice() || found.isBlockDevice()) return { ok: false, why: 'it is a device' }
     if (found.size > RECORDING_CHARS_MAX) return { ok: false, why: tooLarge }
     return readBytes(readFileSync(path))
@@ -67,7 +69,7 @@ function read(file: string): Read {
   }
 }
 
-/** The text of a file, or of stdin for `-`. */
+/** Reads a file, or stdin if `file` is `-`. */
 export async function readInput(file: string): Promise<Read> {
   if (file !== '-') return read(file)
   const parts: Uint8Array[] = []
@@ -84,14 +86,14 @@ export async function readInput(file: string): Promise<Read> {
   return readBytes(Buffer.concat(parts))
 }
 
-/** The text of a file; a `UsageError` in one line when it cannot be read. */
+/** Reads a file. Throws `UsageError` on failure. */
 export function readText(file: string): string {
   const found = read(file)
   if (!found.ok) throw new UsageError(`Cannot read ${file}: ${found.why}.`)
   return found.text
 }
 
-/** Writes a file anew; a `UsageError` in one line when it cannot be written. */
+/** Creates or overwrites a file. Throws `UsageError` on failure. */
 export function writeText(file: string, text: string): void {
   try {
     writeFileSync(fromWhereTheUserIs(file), text)
@@ -100,7 +102,7 @@ export function writeText(file: string, text: string): void {
   }
 }
 
-/** The same part by part, for files too long to be one text. */
+/** Like `writeText`, but writes in chunks, for output that is too large for one string. */
 export function writeParts(file: string, parts: Iterable<string>): void {
   try {
     const to = openSync(fromWhereTheUserIs(file), 'w')
@@ -114,7 +116,7 @@ export function writeParts(file: string, parts: Iterable<string>): void {
   }
 }
 
-/** A pipe may take less than it is given. */
+/** Writes all of `bytes`. A single write to a pipe may be partial. */
 function writeWhole(to: number, bytes: Buffer): void {
   for (let written = 0; written < bytes.length;) written += writeSync(to, bytes, written)
 }

@@ -8,8 +8,8 @@ import { figureText, indented, table } from './print.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
 /**
- * What is said of a recording that another version made; none for one of this version. Whether it came out the same its
- * digests say.
+ * Returns a note if another version made the recording, otherwise no lines. The note warns of divergence unless the
+ * digests prove that the replay is exact.
  */
 export function versionLines(done: Replayed): string[] {
   if (done.version === 'same') return []
@@ -22,7 +22,7 @@ export function versionLines(done: Replayed): string[] {
   ]
 }
 
-/** What whoever takes a file made of a replay should know. */
+/** Returns warnings for output derived from a replay: damage, a version mismatch and divergence. */
 export function notesOf(done: Replayed): string[] {
   return [
     ...(done.damage === null ? [] : [`Damaged: ${done.damage}`]),
@@ -35,7 +35,7 @@ export function notesOf(done: Replayed): string[] {
   ]
 }
 
-/** A breach as it is printed, with all that it says about itself. */
+/** A violation, prepared for printing. */
 export interface BreachReport {
   fact: number
   atMs: number
@@ -43,14 +43,11 @@ export interface BreachReport {
   severity: string
   sentence: string
   prevention: string
-  /** Facts in causal order that show it. */
+  /** The facts that demonstrate the violation, in causal order. */
   witness: { fact: number; atMs: number; words: string }[]
 }
 
-/**
- * What a breach says, with the facts of its witness in words. `facts`: all of the round, or at least those of the
- * witness.
- */
+/** Describes a violation and its witness. `facts` is indexed by fact number and must include at least the witness. */
 export function reportBreach(breach: FactOf<'breached'>, facts: readonly Fact[], scenario: Scenario): BreachReport {
   return {
     fact: breach.n,
@@ -66,7 +63,7 @@ export function reportBreach(breach: FactOf<'breached'>, facts: readonly Fact[],
   }
 }
 
-/** Breaches for people, each with its witness. */
+/** Formats violations as text, each with its witness. */
 export function breachLines(breaches: readonly BreachReport[]): string[] {
   return breaches.flatMap((breach, at) => [
     ...(at === 0 ? [] : ['']),
@@ -79,11 +76,11 @@ export function breachLines(breaches: readonly BreachReport[]): string[] {
   ])
 }
 
-/** What a misconception that breaks no claim does. */
+/** Describes the objective that a misconception misses when it violates no invariant. */
 export const missedText = (figure: Figure): string =>
   `${figure.title}: good rules keep it ${objectiveText(figure)} at this seed, these do not.`
 
-/** An objective in words: `at most 180.0 s`. */
+/** Formats an objective, e.g. `at most 180.0 s`. */
 export function objectiveText(figure: Pick<Figure, 'objective' | 'unit'>): string {
   const { objective, unit } = figure
   if (objective === null) return ''

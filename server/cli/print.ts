@@ -1,11 +1,8 @@
 import { inPercent, secondsText } from '#shared/i18n/format.ts'
 
-/** Lines for people: aligned, and without colour, so that a pipe gets the same. */
+/** Formatting for terminal output. It uses no colour, so piped output is identical. */
 
-/**
- * Rows as lines of columns, each as wide as its widest cell. `right`: columns of figures. Nothing stands after the last
- * cell of a row.
- */
+/** Formats rows as aligned columns, without trailing spaces. `right` lists the indices of right-aligned columns. */
 export function table(rows: readonly (readonly string[])[], right: readonly number[] = []): string[] {
   const widths: number[] = []
   for (const row of rows)
@@ -23,26 +20,26 @@ export function table(rows: readonly (readonly string[])[], right: readonly numb
   )
 }
 
-/** A count with its noun: `1 breach`, `1,299 facts`. */
+/** Formats a count with its noun, e.g. `1 seed` or `1,299 facts`. */
 export function count(value: number, one: string, many = `${one}s`): string {
   return `${grouped(value)} ${value === 1 ? one : many}`
 }
 
-/** 1299 as `1,299`, on every machine. */
+/** Formats 1299 as `1,299`, regardless of the locale. */
 export function grouped(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+(?!\d))/g, ',')
 }
 
-/** A share as a percentage with one decimal, never rounded up to all. */
+/** Formats a fraction as a percentage with one decimal. Rounds down, so that 100% always means all. */
 export function percent(part: number, of: number): string {
   return of === 0 ? '-' : `${inPercent(part / of, 1, 'down')}%`
 }
 
-/** A figure's value with its unit. */
+/** Formats a metric's value with its unit. */
 export function figureText(value: number | null, unit: 'ms' | 'count' | 'percent'): string {
   if (value === null) return '-'
   return unit === 'ms' ? secondsText(value, 'tenths') : unit === 'percent' ? `${value}%` : grouped(value)
 }
 
-/** Indents lines by two blanks. */
+/** Indents lines by two spaces. */
 export const indented = (lines: readonly string[]): string[] => lines.map(line => `  ${line}`)

@@ -1,6 +1,6 @@
 /**
- * A word as a shell takes it: plain, in double quotes where that is enough, as every shell knows them, or else in
- * single quotes. A file is never taken for an option.
+ * Quotes a shell argument if necessary. Prefers double quotes, which every shell supports, and uses single quotes where
+ * those are not enough. A leading dash gets a `./` prefix, so that a file name is not read as an option.
  */
 export function shellWord(text: string): string {
   const word = text.startsWith('-') ? `./${text}` : text
@@ -8,7 +8,7 @@ export function shellWord(text: string): string {
   return /["$`!]|\\(?:\\|$)/.test(word) ? `'${word.replaceAll("'", String.raw`'\''`)}'` : `"${word}"`
 }
 
-/** Where a recording is, and how to see it. */
+/** Returns a line that says where a recording was written and how to replay it. */
 export function recordingLine(file: string): string {
   return `The recording is in ${file}. Watch it at /replay/, or: npm run -s netsplit -- replay ${shellWord(file)}`
 }

@@ -13,7 +13,7 @@ import { shellWord } from './shell.ts'
 import { oneOf, parse, UsageError, whole } from './usage.ts'
 import { positionOf, wrongPosition } from '#shared/sim/model/shown/position.ts'
 
-/** Longest simulated round. */
+/** Maximum length of a round, in simulated minutes. */
 export const MINUTES_MAX = 60
 const SEEDS_MAX = 1_000_000
 const JOBS_MAX = 64
@@ -54,36 +54,38 @@ Exit status: 0 nothing failed, 1 a claim broke, a misconception showed or a seed
 cannot be read or written, 130 stopped by Ctrl-C.
 With --rules all: 0 good rules broke nothing and every misconception showed, 1 otherwise.`
 
-/** Rounds that bots play, as asked for. */
+/** The parsed options of `sim`. */
 export interface SimRequest {
   scenario: Scenario
-  /** The round, or the first one, with the first of the rules. */
+  /** The plan for the first seed and the first rule set. */
   plan: RoundPlan
-  /** All rules that are to be played. */
+  /** The names of all rule sets to run. */
   rules: readonly string[]
   level: Level
   seeds: number
   minutes: number
-  /** As it was typed. */
+  /** The value of `--chaos`, as typed. */
   chaos: string
   jobs: number
   shrinks: boolean
   quiet: boolean
-  /** Between two lines of progress where stderr is no terminal. */
+  /** The interval between progress lines if stderr is not a terminal. */
   progressMs: number
   json: boolean
-  /** `file` null: where many seeds put a failure by themselves. */
+  /**
+   * Where to write the recording. If `file` is null, a multi-seed run generates a name and a single run writes nothing.
+   */
   out: 'nowhere' | { file: string | null }
 }
 
-/** A mission by its id; the usual one when none is named. Throws `UsageError` when there is none of that name. */
+/** Returns the mission with this id. Throws `UsageError` if there is none. */
 export function missionNamed(id = 'election'): Scenario {
   const scenario = scenarios[oneOf('scenario', id, Object.keys(scenarios))]
   assert(scenario !== undefined, `mission ${id} is registered`)
   return scenario
 }
 
-/** Parses the arguments of `sim`; null when help is asked for. Throws `UsageError`. */
+/** Parses the arguments of `sim`. Returns null for `--help`. Throws `UsageError`. */
 export function requestOf(args: readonly string[]): SimRequest | null {
   const { values } = parse(
     args,
@@ -155,7 +157,7 @@ export function requestOf(args: readonly string[]): SimRequest | null {
   }
 }
 
-/** `N` with --seed, or `A..B`. */
+/** Parses `--seeds`, which is a count starting at `--seed` or an inclusive range `A..B`. */
 function seedsOf(text: string, seedText: string | undefined): { seed: number; seeds: number } {
   const range = /^([0-9]+)\.\.([0-9]+)$/.exec(text)
   if (range === null) {
@@ -174,24 +176,27 @@ function seedsOf(text: string, seedText: string | undefined): { seed: number; se
   return { seed, seeds: last - seed + 1 }
 }
 
-/** The first round of one of the rules that are asked for. */
+/**
+ * Returns the plan for the first seed of a rule set. With `--rules all`, a misconception gets the start position that
+ * it needs.
+ */
 export function planOf({ scenario, plan, rules: all }: SimRequest, rules: string): RoundPlan {
   return all.length > 1 ? whereItShows(scenario, { ...plan, rules }) : { ...plan, rules }
 }
 
-/** The one command that plays this round again. */
+/** Returns the shell command that reproduces one round. */
 export function commandFor(request: SimRequest, seed: number, rules = request.plan.rules): string {
   const { scenario, minutes, chaos } = request
   const plan = planOf(request, rules)
   return `npm run -s netsplit -- sim --scenario ${scenario.id} --seed ${seed} --rules ${rules} --chaos ${shellWord(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
-/** The options of a run, all of them, in one line. */
+/** Summarises the options in one line. */
 export function titleOf({ scenario, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
   return `${scenario.title} (${scenario.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${count(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}`
 }
 
-/** The recording of one round as text. */
+/** Runs one round and returns its encoded recording. */
 export function recordingText(scenario: Scenario, plan: RoundPlan): string {
   return encodeRecording(recordRound(scenario, plan))
 }

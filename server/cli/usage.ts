@@ -1,19 +1,22 @@
 import { parseArgs } from 'node:util'
 import type { ParseArgsConfig } from 'node:util'
 
-/** Bad arguments, or a file that cannot be read or written: one line on stderr, exit status 2. */
+/** Invalid arguments, or a file that cannot be read or written. Reported as one line on stderr, with exit status 2. */
 export class UsageError extends Error {
   override name = 'UsageError'
 
   constructor(message: string) {
-    // Names of files and options may hold anything.
+    // File names and options in the message may contain control characters.
     super(message.replace(/\p{Cc}+/gu, '?'))
   }
 }
 
 type Options = NonNullable<ParseArgsConfig['options']>
 
-/** `parseArgs`, whose complaints become one plain line. Throws `UsageError`. */
+/**
+ * Calls `parseArgs` in strict mode, allowing at most `positionals` positional arguments. Throws a one-line
+ * `UsageError`.
+ */
 export function parse<const O extends Options>(
   args: readonly string[],
   options: O,
@@ -33,8 +36,8 @@ export function parse<const O extends Options>(
 }
 
 /**
- * The first sentence of what `parseArgs` says, but in whole where an option lacks its value, or has one that looks like
- * an option.
+ * Shortens an error from `parseArgs` to its first sentence. If an option's value is missing or looks like an option,
+ * explains how to write it instead.
  */
 function complaint(message: string): string {
   const [, option] = /^Option '(?:-\w, )?--([\w-]+).*argument (?:missing|is ambiguous)/.exec(message) ?? []
@@ -43,14 +46,14 @@ function complaint(message: string): string {
     : `--${option} needs a value; one that begins with a dash is written --${option}=-1, with an equals sign.`
 }
 
-/** A whole number from `least` to `most`; `text` as it was typed. Throws `UsageError` when it is none. */
+/** Parses an option's value as an integer from `least` to `most`, inclusive. Throws `UsageError` otherwise. */
 export function whole(option: string, text: string, least: number, most: number): number {
   const value = /^[0-9]+$/.test(text) ? Number(text) : NaN
   if (Number.isSafeInteger(value) && value >= least && value <= most) return value
   throw new UsageError(`--${option} must be a whole number from ${least} to ${most}, not ${JSON.stringify(text)}.`)
 }
 
-/** One of a few names. Throws `UsageError` when it is none of them. */
+/** Returns `text` if it is one of `names`. Throws `UsageError` otherwise. */
 export function oneOf<T extends string>(option: string, text: string, names: readonly T[]): T {
   const found = names.find(name => name === text)
   if (found === undefined)
@@ -58,7 +61,7 @@ export function oneOf<T extends string>(option: string, text: string, names: rea
   return found
 }
 
-/** The locale that `--locale` names, or this machine's. Throws `UsageError` for one that is not known. */
+/** Parses `--locale`, which defaults to the system locale. Throws `UsageError` for an unsupported one. */
 export function localeOf(text: string | undefined): string {
   if (text === undefined) return new Intl.NumberFormat().resolvedOptions().locale
   if (/^[a-z]{2,3}(?:-[a-z]{2}|-\d{3})?$/i.test(text) && Intl.NumberFormat.supportedLocalesOf(text).length > 0)

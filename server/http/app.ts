@@ -31,11 +31,11 @@ import { TRIAL_PLACE } from '#shared/wire/preflight.ts'
 import { buildOf, pageRoutes } from './site/pages.ts'
 import { proxyFaults } from './site/proxy-faults.ts'
 
-/** A request of ours fits into this. */
+/** Maximum size of a JSON request body. The work routes have their own limit. */
 const BODY_BYTES_MAX = 4_096
 /**
- * Classes opened from one network in five minutes: a school opens a few, a script opens thousands, and its teachers
- * must not wait for long.
+ * Maximum number of classes created from one network in five minutes. A school creates a few and a script thousands.
+ * The window is short so that instructors who share a network with a script are not blocked for long.
  */
 const OPENED_MAX = 60
 const OPENED_WINDOW_MS = 300_000
@@ -45,21 +45,23 @@ const NO_CLASS = 'This code has no class. Check the wall.'
 export interface AppParts {
   classes: Classes
   store: Store
-  /** The built pages. */
+  /** Directory of the built pages. */
   dist: string
-  /** The path below which browsers find this server, as `/netsplit`; absent: the pages find it out. */
+  /**
+   * The path prefix under which browsers reach this server, such as `/netsplit`. If absent, pages use relative URLs.
+   */
   basePath?: string | undefined
-  /** What the server listens to. */
+  /** The address that the server listens on. */
   host: string
   /** The wall clock, in ms since 1970. */
   wallMs(): number
-  /** Who is believed that says for whom it asks; absent: nobody. */
+  /** The proxies whose `X-Forwarded-For` header is trusted. Defaults to none. */
   trust?: Trust
-  /** Takes what concerns classes of other servers. */
+  /** Forwards requests for classes that other servers own. */
   forwarder?: Forwarder | null
 }
 
-/** Everything that is asked by HTTP: the pages, opening and finding a class, recordings, and a place in a room. */
+/** Builds the Express app with all HTTP routes: pages, class creation and lookup, recordings, work and room joins. */
 export function app({ classes, store, dist, basePath, host, wallMs, trust, forwarder }: AppParts): Express {
   const web = express()
   const build = buildOf(dist)
@@ -75,7 +77,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   web.use((request, response, next) => {
     for (const [name, value] of Object.entries(securityHeaders(request.headers.host))) response.setHeader(name, value)
     response.setHeader(BUILD_HEADER, build)
-    // Pages of other sites may not ask us anything: no page of ours needs it, so no permission is ever given.
+    // Reject cross-origin writes. No page needs cross-origin access, so the server never sends CORS headers.
     if (request.method === 'GET' || request.method === 'HEAD' || isOurs(request.headers)) next()
     else refuseOrigin(request.headers, response)
   })
@@ -84,7 +86,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
 
   operationRoutes(web, classes, store)
 
-  // A cockpit opened as localhost shows students an address that they can open.
+  // Lets an instructor view opened on localhost show an address that students can reach.
   web.get('/api/addresses', async (_request, response) => {
     response.setHeader('Cache-Control', 'no-store').json({ addresses: await reachableHosts(host) })
   })
@@ -116,7 +118,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     refuse(response, REFUSED.noClass, NO_CLASS)
   })
 
-  // These two ways lead into a class, so it has to be in memory.
+  // The projector view and joins need the class in memory.
   web.use(['/api/wall/:code', '/matchmake/:method/:code'], async (request, response, next) => {
     const code = readCode(String(request.params['code']))
     const refusal = code === null ? null : await classes.wake(code, networkOf(request.ip))
@@ -130,7 +132,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     const session = code === null ? null : classes.find(code)
     const key = onlyKeyShown(request.headers)
     response.setHeader('Cache-Control', 'no-store')
-    // Who has the key comes in, however many others of the network guessed wrong.
+    // A valid key is accepted even if the network has exceeded its limit of failed attempts.
     if (session !== null && opensWall(session, key))
       return void response.json(wallOf(session, await handedInOf(session)))
     if (failures.isOver(network, performance.now())) return refuse(response, REFUSED.tooMany, TOO_MANY)
@@ -147,23 +149,24 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   keepingRoutes(web, ports)
   workRoutes(web, ports)
 
-  // `/preflight` knocks as a student does. Nothing is kept of its place, so any server may take its line.
+  // The `/preflight` page tests joining as a student does. Its reservation is stateless, so any server can accept the
+  // WebSocket connection that follows.
   web.post(`/matchmake/joinById/${TRIAL_PLACE.roomId}`, json, (request, response) => {
     const options = parseJoin(request.body)
     if (options.ok) response.setHeader('Cache-Control', 'no-store').json(TRIAL_PLACE)
     else refuse(response, REFUSED.malformed, options.reason)
   })
 
-  // The room's own door is asked here, so that every way in passes the same gate.
+  // Admission is checked here, before Colyseus reserves a place, so that joins share the limit on failed attempts.
   web.post('/matchmake/:method/:code', json, async (request, response) => {
     const network = networkOf(request.ip)
     const code = readCode(request.params.code)
     const options = parseJoin(request.body)
     const session = code === null ? null : classes.find(code)
     const admission = session === null || !options.ok ? null : session.admits(options.value)
-    // Who proves that they belong here comes in, however many others of their network guessed wrong. So does whoever is
-    // new where the class sits: there its code stands on the wall, and one student who guesses would else lock out all
-    // others, who share one address.
+    // Valid credentials bypass the network's limit on failed attempts. So does a newcomer on a network that the class
+    // already uses. The code is on the projector there anyway, and one student guessing codes would otherwise lock out
+    // all the others who share the address.
     const proven =
       admission?.ok === true &&
       (admission.who.role !== 'newcomer' || (code !== null && knownNetworks.has(code, network)))
@@ -181,7 +184,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     }
     if (!admission.ok) return wrong(admission.code, admission.reason)
     knownNetworks.note(code, network)
-    // Kept open, this line would be asked again after a change of network, and answer to nobody.
+    // A browser would reuse a keep-alive connection to rejoin after a network change, and would get no response.
     response
       .setHeader('Connection', 'close')
       .setHeader('Cache-Control', 'no-store')

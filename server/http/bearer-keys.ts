@@ -7,12 +7,11 @@ import type { ClassRow } from '../store/types.ts'
 import { readCode } from '#shared/classroom/class-code.ts'
 
 /**
- * Who asks about a recording, by the keys that they show. `rank`: whether the key is the host's own, or the
- * co-instructor's.
+ * The identity that a request's keys prove. `rank` distinguishes the primary instructor's key from the co-instructor's.
  */
 export type Asker = { role: 'instructor'; rank: 'host' | 'co' } | { role: 'student'; id: string } | { role: 'anyone' }
 
-/** `code`: the class that the key is said to be of; null when nothing was said. */
+/** A key from a request. `code` is the class code that prefixed it, or null if it had no prefix. */
 export interface ShownKey {
   code: string | null
   key: string
@@ -20,23 +19,29 @@ export interface ShownKey {
 
 const KEY_LENGTH_MAX = 200
 
-/** What follows `Bearer` in our pages' own header, or else in `Authorization`; undefined for none or another scheme. */
+/**
+ * Returns the bearer credentials from `KEYS_HEADER` or, if that is absent, from `Authorization`. Returns undefined if
+ * there is no header or it has another scheme.
+ */
 const bearerOf = (headers: IncomingHttpHeaders): string | undefined =>
   /^Bearer (.*)$/.exec(String(headers[KEYS_HEADER] ?? headers.authorization ?? ''))?.[1]
 
-/** The key of a request that shows one, as `Bearer KEY`; '' for anything else. */
+/** Returns the key of a request with a single `Bearer KEY`, or '' if it is missing or malformed. */
 export function onlyKeyShown(headers: IncomingHttpHeaders): string {
   const key = bearerOf(headers) ?? ''
   return key.length > KEY_LENGTH_MAX || /\s/.test(key) ? '' : key
 }
 
-/** The keys of a request, `Bearer KEY,KEY`; none for no header or another scheme, null for what is no such list. */
+/**
+ * Parses `Bearer KEY,KEY`, where each key may have the prefix `CODE.`. Returns an empty list if there is no bearer
+ * header, and null if the list is malformed or too long.
+ */
 export function keysShown(headers: IncomingHttpHeaders): readonly ShownKey[] | null {
   const list = bearerOf(headers)
   if (list === undefined) return []
   const keys = list.split(',').map(key => key.trim())
   if (keys.length > KEYS_SHOWN_MAX || keys.some(key => key === '' || key.length > KEY_LENGTH_MAX)) return null
-  // A seat's token has a point as well, behind an id that is longer than a code.
+  // A seat token also contains a dot, but the id before it is longer than a class code.
   return keys.map(key => {
     const point = key.indexOf('.')
     const code = point < 0 ? null : readCode(key.slice(0, point))
@@ -45,9 +50,9 @@ export function keysShown(headers: IncomingHttpHeaders): readonly ShownKey[] | n
 }
 
 /**
- * Who shows these keys at a class, open or closed: the most that any of them proves. `wrong`: how many of them are said
- * to be of this class, or of none, and fit nobody. A key of another class is not looked at: whoever has several classes
- * does not guess.
+ * Returns the most privileged identity that any of the keys proves in an open or closed class. `wrong` counts the keys
+ * that match no user. Keys prefixed with another class's code are skipped, so that a user with several classes does not
+ * appear to be guessing.
  */
 export function whoShows(row: ClassRow, keys: readonly ShownKey[]): { asker: Asker; wrong: number } {
   const record = recordOf(row)
@@ -65,6 +70,6 @@ export function whoShows(row: ClassRow, keys: readonly ShownKey[]): { asker: Ask
   return { asker, wrong }
 }
 
-/** Whether a request shows the key of an instructor or a student of this class; null is no class. */
+/** Returns whether a request has the key of an instructor or student of this class. False if `row` is null. */
 export const isOfClass = (row: ClassRow | null, headers: IncomingHttpHeaders): boolean =>
   row !== null && whoShows(row, keysShown(headers) ?? []).asker.role !== 'anyone'

@@ -10,11 +10,11 @@ import type { Asker } from './bearer-keys.ts'
 import type { NewRecording } from '../store/types.ts'
 import { readCode } from '#shared/classroom/class-code.ts'
 
-/** The way back to what a class has played, open or closed, for whoever shows a key of it. */
+/** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
 export function roundRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store } = ports
 
-  /** Answers those whom `may` lets in with what is told of the recordings of rounds that are over. */
+  /** Registers a route that responds with `told` of the finished rounds' recordings if `may` accepts the requester. */
   const tell = (
     what: 'recordings' | 'seatings',
     may: (asker: Asker) => boolean,
@@ -64,8 +64,8 @@ function withSeats(
 }
 
 /**
- * An instructor is told every cluster of every round, and a student those in which they had a seat. `record`: null when
- * nothing personal is left of the class.
+ * Returns the rounds that the requester may see, newest first. An instructor sees every cluster, and a student only the
+ * clusters in which they had a seat. `record` is null if the class's personal data has been erased.
  */
 function roundsFor(recordings: readonly NewRecording[], record: ClassRecord | null, asker: Asker): PlayedRound[] {
   const satIn = ({ round, cluster }: NewRecording, id: string): boolean =>
@@ -73,7 +73,7 @@ function roundsFor(recordings: readonly NewRecording[], record: ClassRecord | nu
   const rounds = new Map<number, PlayedRound>()
   for (const one of recordings) {
     if (asker.role === 'anyone' || (asker.role === 'student' && !satIn(one, asker.id))) continue
-    // What stands in the store was written by this program.
+    // The cast is safe because only this program writes the store.
     const { scenario, cluster } = one.header as Header
     const { clusters } = rounds.get(one.round) ?? { clusters: [] }
     rounds.set(one.round, {

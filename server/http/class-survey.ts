@@ -6,7 +6,7 @@ import type { Asker } from './bearer-keys.ts'
 import { askerOf, turnAway } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
 
-/** The sums of the questions before and after, for the instructors of a class, open or closed. */
+/** Registers the route that returns the survey totals of an open or closed class to its instructors. */
 export function surveyRoutes(web: Express, ports: RecordingPorts): void {
   web.get('/api/classes/:code/survey', async (request, response) => {
     response.setHeader('Cache-Control', 'no-store')

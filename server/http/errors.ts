@@ -1,10 +1,10 @@
 import type { Response } from 'express'
 
-/** What a network is told that guessed too often. */
+/** The error message for a network that has exceeded its limit of failed attempts. */
 export const TOO_MANY = 'Too many wrong codes came from this network. Wait five minutes.'
 
-/** Answers a request with a status and a sentence, which nobody keeps. */
+/** Sends an uncacheable JSON error response, `{ code, error }`. */
 export function refuse(response: Response, status: number, error: string): void {
-  // The type may be that of a file which was about to be sent.
+  // Reset the content type, which may already have been set for a file.
   response.status(status).type('json').setHeader('Cache-Control', 'no-store').json({ code: status, error })
 }

@@ -1,3 +1,7 @@
+// Lets several servers share one address: a server that receives a request for another server's class proxies it to
+// that owner. The lease in the database is the only record of ownership. The load balancer therefore needs no routing
+// rules, and there is no separate registry that could disagree with the database.
+
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { Express } from 'express'
@@ -12,30 +16,27 @@ import { refuse } from './errors.ts'
 import type { Store } from '../store/types.ts'
 import { readCode } from '#shared/classroom/class-code.ts'
 
-/**
- * Several servers behind one address: whichever is asked passes on what concerns a class of another one. The lease in
- * the database says whose it is, so nothing else has to know: neither the proxy before them nor a list beside the
- * database, which might disagree with it.
- */
-
-/** On what was passed on once: a class that moved meanwhile would else be looked for in a circle. */
+/** Header that marks a forwarded request. It prevents forwarding loops when a class changes owner in the meantime. */
 const PASSED_ON = 'x-netsplit-passed-on'
-/** Everything that is asked about a class by its code. */
+/** The path prefixes of all routes that address a class by its code. */
 const ABOUT_A_CLASS = ['/api/classes/:code', '/api/wall/:code', '/matchmake/:method/:code']
-/** A server that stands still answers nobody; pages try again. Who deletes a class waits until it is deleted. */
+/** Timeout for a stalled owner, after which pages retry. Deleting a class is slow and has a longer timeout. */
 const ANSWER_MS_MAX = 4_000
 const DELETED_MS_MAX = 120_000
 /**
- * Questions to the database where a class is. Codes that somebody guesses by the thousand would else keep the classes
- * that are played from it.
+ * Maximum number of concurrent owner lookups. Otherwise a flood of guessed codes could starve running classes of
+ * database access.
  */
 const SEEKING_MAX = 32
 const UNREACHED_EVERY_MS = 60_000
 
 export interface Forwarder {
-  /** Puts itself before the routes of a class. */
+  /** Registers the forwarding middleware. Call it before registering the class routes. */
   routes(web: Express): void
-  /** Whether a line into a class leads to another server; then it is taken care of. */
+  /**
+   * Takes over a WebSocket upgrade unless this server has the class in memory, and returns whether it did. The socket
+   * is proxied to the owner, or destroyed if there is no other server to forward to.
+   */
   readonly line: (code: string, request: IncomingMessage, socket: Duplex, head: Buffer) => boolean
 }
 
@@ -44,7 +45,7 @@ export function forwarder(classes: Classes, store: Store, trust: Trust): Forward
   let seeking = 0
   let complainedAtMs = -Infinity
 
-  /** Where to go; null: nowhere at the moment; undefined: it is answered here. */
+  /** Returns the owner's address, null if the class is temporarily unavailable, or undefined to handle it locally. */
   async function wayTo(code: string, { headers }: IncomingMessage): Promise<string | null | undefined> {
     if (classes.find(code) !== null || classes.isDormant(code)) return undefined
     if (seeking >= SEEKING_MAX) return null
@@ -64,7 +65,10 @@ export function forwarder(classes: Classes, store: Store, trust: Trust): Forward
     )
   }
 
-  /** The other one believes us who asks; what the asker says of itself does not get there. */
+  /**
+   * Returns the headers for a forwarded request. The owner trusts `X-Forwarded-For` from this server, so the value that
+   * the requester sent is overwritten.
+   */
   const passedOn = (request: IncomingMessage): { [header: string]: string } => ({
     [PASSED_ON]: '1',
     'x-forwarded-for': askerAddress(request, trust) ?? '',

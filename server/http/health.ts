@@ -1,3 +1,6 @@
+// Endpoints for operators and monitoring: liveness (`/healthz`), readiness (`/readyz`) and Prometheus metrics
+// (`/metrics`).
+
 import type { Express } from 'express'
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 import type { Classes } from '../ownership/classes.ts'
@@ -10,17 +13,14 @@ import { onlyKeyShown } from './bearer-keys.ts'
 import { refuse } from './errors.ts'
 import type { Store } from '../store/types.ts'
 
-/**
- * What is asked by whoever runs the server, and by their programs: does it live, may it be given work, and how is it.
- */
-
-/** The store must answer within this, in ms. An answer counts for a while, so that asking often costs nothing. */
+/** Timeout for the store's readiness check, in ms. Results are cached briefly so that frequent probes are cheap. */
 const STORE_MS_MAX = 2_000
 const ANSWER_KEPT_MS = 1_000
 
 /**
- * `metricsToken`: `/metrics` is for whoever sends it; '' for nobody. The figures tell when an instructor acts, and no
- * address is free of students: they sit in private networks, and through a tunnel they come from this very machine.
+ * Registers the health and metrics routes. `/metrics` requires `metricsToken` as a bearer token and is disabled if that
+ * is ''. The metrics reveal when an instructor acts, and an IP allowlist would not exclude students: they use private
+ * networks, and through a tunnel their requests come from localhost.
  */
 export function operationRoutes(
   web: Express,
@@ -80,7 +80,7 @@ export function operationRoutes(
   })
 }
 
-/** Asks once for all who ask within a while. */
+/** Wraps `ask` so that concurrent calls share one result, which is then cached for `ANSWER_KEPT_MS`. */
 function askedSeldom<T>(ask: () => Promise<T>): () => Promise<T> {
   let asked: Promise<T> | null = null
   return () =>
@@ -91,7 +91,7 @@ function askedSeldom<T>(ask: () => Promise<T>): () => Promise<T> {
     }))
 }
 
-/** What is the case at the moment when somebody asks. */
+/** Returns a registry of gauges that are evaluated at scrape time. */
 function figuresOf(classes: Classes): Registry {
   const now = new Registry()
   const registers = [now]
@@ -120,7 +120,7 @@ function figuresOf(classes: Classes): Registry {
   gauge('netsplit_rounds_running', 'Rounds whose time is running.', () =>
     sum(({ round }) => (round?.running === true ? 1 : 0)),
   )
-  // The process's memory, handles, garbage collection, and how late its event loop is.
+  // Process metrics: memory, handles, garbage collection and event loop lag.
   collectDefaultMetrics({ register: now })
   return now
 }

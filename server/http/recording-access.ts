@@ -12,14 +12,14 @@ import { keysShown, whoShows } from './bearer-keys.ts'
 import type { Asker } from './bearer-keys.ts'
 import type { ClassRow, NewRecording, Share, Store } from '../store/types.ts'
 
-/** What the answers about recordings need. */
+/** Dependencies of the routes for recordings and other stored data of a class. */
 export interface RecordingPorts {
   classes: Classes
   store: Store
   reader: RecordingReader
-  /** Wrong guesses, by network: those of all doors together. */
+  /** Failed attempts to guess a code or key, by network. Shared by all class routes. */
   failures: WindowCounter
-  /** Reads a body. */
+  /** The JSON body parser. */
   json: ReturnType<typeof json>
   /** The wall clock, in ms since 1970. */
   wallMs(): number
@@ -27,17 +27,17 @@ export interface RecordingPorts {
 
 const ID_LENGTH_MAX = 60
 
-/** A recording, and the link that it was asked for by; null for its own id. */
+/** A recording and the share link through which it was requested. `share` is null if its own id was used. */
 export interface Found {
   stored: NewRecording
   share: Share | null
-  /** Whether all that is personal was taken out of its class. */
+  /** Whether the class's personal data has been erased. */
   isErased: boolean
 }
 
 /**
- * The recording of an id, its own or a link's; null once the request was refused. A round that is being played is
- * nobody's to see.
+ * Finds a recording by its own id or a share link's. Returns null after sending an error response, or if the requester
+ * has disconnected. The recording of a round in progress is refused to all requesters.
  */
 export async function findRecording(
   { classes, store, reader, wallMs }: RecordingPorts,
@@ -49,7 +49,7 @@ export async function findRecording(
   if (share !== null && wallMs() >= share.untilMs)
     return no(response, 410, 'This link has expired. Ask your instructor for a new one.')
   const stored = share === null ? direct : await reader.read(share.recordingId)
-  // Whoever hung up meanwhile costs no more.
+  // Skip the remaining reads if the requester has disconnected.
   if (response.destroyed) return null
   if (stored === null) return no(response, 404, 'There is no such recording.')
   const row = classes.find(stored.classId) === null ? await store.readClass(stored.classId) : null
@@ -60,17 +60,16 @@ export async function findRecording(
 }
 
 /**
- * Whether a class is playing this round now. `record`: as the server has it that serves the class, or as it is stored,
- * for every other one. Ask only of a class that is open: one that was closed for its age keeps the phase in which it
- * was left.
+ * Returns whether a class is playing this round now. `record` is the live record on the owning server and the stored
+ * one elsewhere. Call it only for an open class: one that was closed for its age retains its last phase.
  */
 export function isPlaying(record: ClassRecord | null, round: number): boolean {
   return record?.phase === 'round' && record.round === round
 }
 
 /**
- * Who asks about a recording of this class; null once the request was refused. Who has a key comes in, however many
- * others of the network guessed wrong.
+ * Authenticates a request to this class and counts its wrong keys. Returns null after sending an error response. A
+ * valid key is accepted even if the network has exceeded its limit of failed attempts.
  */
 export function askerOf(
   { failures }: RecordingPorts,
@@ -90,8 +89,8 @@ export function askerOf(
 }
 
 /**
- * Refuses whoever may not know this of a class; `row`: null for a code without one. Whoever guessed too often learns no
- * more, not even which codes have a class.
+ * Sends the error response for an unauthorised request. `row` is null if the code matches no class. A network that has
+ * exceeded its limit of failed attempts gets the same response either way, so it cannot discover valid codes.
  */
 export function turnAway(
   { failures }: RecordingPorts,

@@ -5,22 +5,24 @@ import type { RecordingAbout } from '#shared/wire/about.ts'
 import type { Asker } from './bearer-keys.ts'
 import type { NewRecording, Share } from '../store/types.ts'
 
-/** A recording, and the seats of it that a student played at any time. */
+/** A recording with the seats that a student played at some point. */
 type Played = NewRecording & { readonly playedSeats: ReadonlySet<number> }
 
-/** `record`: the class's, null when nothing personal is left of it. `round`: the recordings of the same round. */
+/**
+ * `record` is the class record, or null if personal data was erased. `round` holds all recordings of the same round.
+ */
 interface Known {
   stored: Played
   record: ClassRecord | null
   round: readonly NewRecording[]
 }
 
-// What stands in the store was written by this program.
+// The cast is safe because only this program writes the store.
 const headerOf = ({ header }: NewRecording): Header => header as Header
 
 /**
- * What an asker may know of a recording. An instructor is told all names, and a student their own alone. The other
- * recordings of the round are an instructor's to know: as after the round, nobody else learns of another cluster's.
+ * Returns the metadata of a recording that the requester may see. An instructor sees all names, and a student only
+ * their own. As in the debrief, only an instructor learns the ids of the other clusters' recordings.
  */
 export function aboutFor({ stored, record, round }: Known, asker: Asker): RecordingAbout {
   const own = headerOf(stored)
@@ -40,7 +42,10 @@ export function aboutFor({ stored, record, round }: Known, asker: Asker): Record
   }
 }
 
-/** What a link tells, whoever opens it: nothing of the class, and the recording under the link's own id. */
+/**
+ * Returns the metadata for a share link, which is the same for every requester. It omits the class code and replaces
+ * the recording's id with the link's.
+ */
 export function aboutThrough(share: Share, stored: Played, record: ClassRecord | null): RecordingAbout {
   return {
     viewer: share.names ? 'link with names' : 'anyone',
@@ -50,8 +55,8 @@ export function aboutThrough(share: Share, stored: Played, record: ClassRecord |
 }
 
 /**
- * Which student played each seat; nobody at one that a bot played from beginning to end. A student who was taken off
- * the list has no name.
+ * Returns the student who played each seat, or null for a seat that only a bot played. The name is null for a student
+ * who was removed from the roster.
  */
 function seatsOf(
   stored: Played,

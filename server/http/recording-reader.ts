@@ -3,14 +3,14 @@ import { StoreError } from '../store/types.ts'
 import type { NewRecording, Store } from '../store/types.ts'
 
 /**
- * Ids that wait to be read; whoever asks for one more is told to come back. Most of so many are made up, and take no
- * time.
+ * Maximum number of queued lookups; further ones are refused. A queue this long consists mostly of guessed ids, which
+ * are quick to look up.
  */
 const WAITING_MAX = 1_000
 
 /**
- * Looks recordings up for whoever asks: one at a time, and once for all who ask meanwhile. Made-up ids by the thousand
- * would else keep the disk from the classes that are being played. What a recording holds is read by `Downloads`.
+ * Looks up recordings by id, one at a time, and merges concurrent lookups of the same id. Otherwise a flood of guessed
+ * ids could starve running classes of store access. `Downloads` reads the contents of a recording.
  */
 export class RecordingReader {
   readonly #store: Store
@@ -21,7 +21,7 @@ export class RecordingReader {
     this.#store = store
   }
 
-  /** Null for an id without a recording. Rejects with 'overloaded' when too many others wait. */
+  /** Resolves to null for an unknown id. Rejects with `StoreError` 'overloaded' if the queue is full. */
   read(id: string): Promise<NewRecording | null> {
     const same = this.#waiting.get(id)
     if (same !== undefined) return same

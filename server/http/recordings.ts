@@ -10,8 +10,8 @@ import { recordOf } from '../class/record-store.ts'
 import { Downloads } from './reading/downloads.ts'
 
 /**
- * What a page is given of a recording: its text, its kept facts, and what is told besides. Its id may be a link's: then
- * nobody keeps the answer longer than the link lasts.
+ * Registers the routes for a recording's text, stored facts and metadata. The id may be that of a share link. Such
+ * responses are not cacheable, so that they cannot outlive the link.
  */
 export function recordingRoutes(web: Express, ports: RecordingPorts): void {
   const { store } = ports
@@ -21,7 +21,7 @@ export function recordingRoutes(web: Express, ports: RecordingPorts): void {
     const found = await findRecording(ports, request.params.id, response)
     if (found === null) return
     const { stored, share, isErased } = found
-    // A question may name a student: its words are for the class, and for a link with names.
+    // A typed question may name a student, so typed text goes only to class members and to links that include names.
     const isWhole = share?.names ?? isOfClass(await store.readClass(stored.classId), request.headers)
     const text = await downloads.text(stored, { isWhole, isErased }, response)
     if (text !== null) sendPacked(response.type('text/plain; charset=utf-8'), found, text.packed)
@@ -43,12 +43,12 @@ export function recordingRoutes(web: Express, ports: RecordingPorts): void {
     if (text === null) return
     const { share } = found
     const stored = { ...found.stored, playedSeats: text.playedSeats }
-    // As it is on disk: the class may be over, and what a page was told of it is there first.
+    // Read the stored record, because the class may be closed. It is persisted before pages see it, so it is current.
     const row = await store.readClass(stored.classId)
     if (row === null) return refuse(response, 404, 'There is no such recording.')
     const record = recordOf(row)
     response.setHeader('Cache-Control', 'no-store')
-    // A link tells everybody the same: no key is looked at.
+    // A share link gives every requester the same response, so keys are ignored.
     if (share !== null) return void response.json(aboutThrough(share, stored, record))
     const asker = askerOf(ports, row, request, response)
     if (asker === null) return
@@ -57,12 +57,12 @@ export function recordingRoutes(web: Express, ports: RecordingPorts): void {
   })
 }
 
-/** Sends what is packed with gzip; for whoever takes no gzip it is unpacked as fast as they read. */
+/** Sends gzip-compressed content. If the requester does not accept gzip, it is decompressed as a stream. */
 function sendPacked(response: Response, { share }: Found, packed: Uint8Array): void {
   if (response.destroyed) return
   response.setHeader('Cache-Control', share === null ? 'private, no-cache' : 'no-store').vary('Accept-Encoding')
-  // Not `send`, which would hash all of it for an ETag, each time and in this thread.
+  // Avoid `send`, which would hash the whole body for an ETag on the main thread for every request.
   if (response.req.acceptsEncodings('gzip') === 'gzip') response.setHeader('Content-Encoding', 'gzip').end(packed)
-  // The pipeline fails when somebody hangs up, and has closed both streams by then.
+  // The pipeline fails if the requester disconnects. It closes both streams itself, so the error can be ignored.
   else pipeline(createGunzip().end(packed), response, () => {})
 }

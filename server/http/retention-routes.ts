@@ -16,8 +16,8 @@ import type { ClassRow } from '../store/types.ts'
 import { readCode } from '#shared/classroom/class-code.ts'
 
 /**
- * How long a class is kept, and how it is deleted: for whoever opened it, open or closed. A co-instructor has no say in
- * it.
+ * Registers the routes that set the retention of an open or closed class, delete it and restore it. Except for
+ * `/api/privacy`, they require the primary instructor's key; a co-instructor's is refused.
  */
 export function keepingRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store, json, wallMs } = ports
@@ -35,14 +35,14 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
   web.post('/api/classes/:code/back', async (request, response) => {
     const row = await hostsOwn(ports, request, response, 'binned too')
     if (row === null) return
-    // Pressed twice it is back already.
+    // A repeated request finds the class already restored.
     if ((await store.readClass(row.classId)) === null) {
       try {
         await store.unbin(row.classId, wallMs())
         journal.info({ class: row.classId }, 'A deleted class was brought back by whoever opened it.')
       } catch (error) {
         if (!(error instanceof StoreError) || error.code !== 'unknown-class') throw error
-        // Since it was read, another request has brought it back, or it was deleted for good.
+        // Since the read, another request has restored the class or it has been deleted permanently.
         if ((await hostsOwn(ports, request, response)) === null) return
       }
     }
@@ -54,7 +54,7 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
     if (row === null) return
     const wanted = parseKeep(request.body)
     if (!wanted.ok) return refuse(response, 400, wanted.reason)
-    // No shorter than a link to its rounds says that it lasts, or than its homework may be handed in.
+    // The default retention must still cover the class's share links and the submission period of its homework.
     const endsMs = [await linksEndMs(store, row.classId), homeworkEndMs(recordOf(row), wallMs())].filter(
       ms => ms !== null,
     )
@@ -83,7 +83,8 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
   async function tell(row: ClassRow, response: Response): Promise<void> {
     const keeping = await store.readKeeping(row.classId)
     const untilMs = keeping?.keepUntilMs ?? null
-    // So short a time may be there for a link or homework alone, and of a year that was chosen little is left.
+    // A date this near is reported as the default: it was set only for a share link or homework, or a chosen year has
+    // almost passed.
     const isUsual =
       untilMs === null ||
       untilMs <= Math.max(wallMs() + SHARE_DAYS_MAX * DAY_MS, homeworkEndMs(recordOf(row), wallMs()) ?? 0)
@@ -103,8 +104,8 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
 }
 
 /**
- * The class of the code, if the key of whoever opened it is shown; null once the request was refused. `which`: one in
- * the bin is found by nobody, but for what its host may do to it there.
+ * Returns the class if the request has its primary instructor's key. Otherwise sends an error response and returns
+ * null. A soft-deleted class is found only if `which` is 'binned too'.
  */
 async function hostsOwn(
   ports: RecordingPorts,

@@ -13,7 +13,10 @@ import type { NewRecording, Share } from '../store/types.ts'
 
 const tell = ({ shareId, names, untilMs }: Share): RecordingShare => ({ id: shareId, names, untilMs })
 
-/** The links to a recording: an instructor of its class makes, lists and revokes them. A link cannot be shared on. */
+/**
+ * Registers the routes with which an instructor creates, lists and revokes share links to a recording. A link cannot be
+ * used to create further links.
+ */
 export function shareRoutes(web: Express, ports: RecordingPorts): void {
   const { store, json, wallMs } = ports
   const living = async ({ recordingId }: NewRecording): Promise<Share[]> =>
@@ -38,7 +41,7 @@ export function shareRoutes(web: Express, ports: RecordingPorts): void {
       names: wanted.value.names,
       untilMs: wallMs() + wanted.value.days * DAY_MS,
     }
-    // The recordings go with their class: it stays for as long as the link says that it lasts.
+    // Recordings are deleted with their class, so retain the class until the link expires.
     await keepUntil(store, stored.classId, share.untilMs)
     await store.createShare(share)
     response.status(201).setHeader('Cache-Control', 'no-store').json(tell(share))
@@ -52,7 +55,10 @@ export function shareRoutes(web: Express, ports: RecordingPorts): void {
   })
 }
 
-/** The recording, if it was asked for by its own id and with an instructor's key; null once the request was refused. */
+/**
+ * Returns the recording if the request has its own id (not a link's) and an instructor's key. Otherwise sends an error
+ * response and returns null.
+ */
 async function instructorsOwn(
   ports: RecordingPorts,
   request: Request<{ id: string }>,

@@ -1,15 +1,18 @@
 import type { Socket } from 'node:net'
 import type { RequestHandler } from 'express'
 
-/** Whoever reads nothing of an answer for so long is cut off, in ms. */
+/** Inactivity timeout for a response that the browser does not read, in ms. */
 const STALLED_MS_MAX = 20_000
 /**
- * Questions on one line that are being answered. No browser asks again before it has its answer; one may be a moment
- * ahead of us.
+ * Maximum number of concurrent requests per connection. Browsers do not pipeline requests, but the next one may arrive
+ * just before the previous response is closed on the server.
  */
 const AT_ONCE_MAX = 2
 
-/** Bounds what a line of HTTP can hold up: each answer that nobody reads waits in the server's memory. */
+/**
+ * Returns middleware that closes connections that pipeline requests or stop reading, because unread responses occupy
+ * server memory.
+ */
 export function patience(stalledMs = STALLED_MS_MAX): RequestHandler {
   const answering = new WeakMap<Socket, number>()
   return (request, response, next) => {
@@ -20,7 +23,7 @@ export function patience(stalledMs = STALLED_MS_MAX): RequestHandler {
     response.once('close', () => {
       answering.set(socket, (answering.get(socket) ?? 1) - 1)
     })
-    // What is not only read may take its time: a class is deleted in small steps.
+    // Other methods may legitimately be slow: deleting a class takes many small steps.
     if (request.method === 'GET') response.setTimeout(stalledMs)
     next()
   }

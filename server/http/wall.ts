@@ -6,14 +6,14 @@ import type { ClassSession } from '../class/class-session.ts'
 import { fits } from '../infra/secrets.ts'
 import { lobbyClusters, lobbyFields } from '../class/lobby.ts'
 
-/** Whether a key opens the wall of a class: its own, the co-instructor's, or the host's secret. */
+/** Returns whether a key grants access to the projector view: the projector key or either instructor key. */
 export function opensWall(session: ClassSession, key: string): boolean {
   const { keys } = session.record
   const known = [session.hostSecretHash, ...(keys === undefined ? [] : [keys.coHash, keys.wallHash])]
   return known.some(hash => fits(key, hash))
 }
 
-/** How many have handed in the sheet that is shown; null where none is shown, and while the store cannot tell. */
+/** Counts the students who have submitted the displayed worksheet. Null if none is displayed or the store fails. */
 export async function handedInOf({ id, store, record: { shown, round } }: ClassSession): Promise<number | null> {
   if (shown?.slide.kind !== 'sheet') return null
   const item = itemKey({ kind: 'sheet', name: shown.slide.sheet, occasion: occasionOf({ round }) })
@@ -25,12 +25,15 @@ export async function handedInOf({ id, store, record: { shown, round } }: ClassS
   }
 }
 
-/** What the wall shows of a class now. Nobody's name or number is in it. A wall counts as somebody who watches. */
+/**
+ * Returns the current state of the projector view, which contains no student names or ids. Each call counts as viewing
+ * the round, which loads it or keeps it in memory.
+ */
 export function wallOf(session: ClassSession, handedIn: number | null = null): WallView {
   session.residency.want('wall')
   const { record, round, here, scores } = session
   const { title, code, phase, paused, readback, speed, elapsedMs, durationMs } = lobbyFields(session)
-  // The next mission may be chosen while the wall still shows the last round.
+  // During the debrief, show the finished round's settings, even if the next mission has already been chosen.
   const { scenario, level, position } = (phase === 'debrief' ? record.playing?.setUp : undefined) ?? record.setUp
   return {
     title,

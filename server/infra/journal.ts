@@ -1,29 +1,24 @@
+// The server's logger. It writes one JSON object per line to stderr, or readable text if stderr is a terminal.
+// `LOG_LEVEL` sets the minimum level: debug, info, warn, error or silent. Secrets are redacted from every line.
+
 import pino from 'pino'
 
-/**
- * What the running server tells whoever runs it: one line of JSON each, on stderr, or a line to read where that is a
- * terminal. `LOG_LEVEL` is the least that is told: debug, info, warn, error or silent.
- */
-
-/**
- * What a line may say beside its sentence. There is no field for a name, a key or anything that a student wrote, and
- * none is to be added.
- */
+/** The structured fields of a log line. Never add a field for a name, a secret or any text that a student wrote. */
 export interface About {
-  /** The class's code, which stands on the wall. */
+  /** The class code. It is not secret: the projector view shows it. */
   class?: string
-  /** Counted from 0, as in a recording. */
+  /** Zero-based, as in a recording. */
   cluster?: number
-  /** Counted from 0, as in a recording. */
+  /** Zero-based, as in a recording. */
   seat?: number
   round?: number
-  /** The address that asked; all of a school may share one. */
+  /** The address that the request came from. A whole school may share one. */
   network?: string
-  /** Names one server of several. */
+  /** The server's id, if several share a database. */
   server?: string
-  /** The fencing token under which a server has a class. */
+  /** The fencing epoch under which the server owns the class. */
   epoch?: number
-  /** The end of its lease, in ms since 1970. */
+  /** The expiry of the server's lease, in Unix ms. */
   untilMs?: number
   err?: unknown
 }
@@ -38,7 +33,7 @@ export interface Journal {
 
 const LEVELS: readonly string[] = ['debug', 'info', 'warn', 'error', 'silent']
 const HIDDEN = '[hidden]'
-/** Fields that nobody should have put into a line, also one level down. */
+/** Fields that are redacted if they are logged by mistake, at the top level or one level down. */
 const SECRET_FIELDS = [
   'secret',
   'token',
@@ -51,20 +46,20 @@ const SECRET_FIELDS = [
   'cookie',
   'body',
 ].flatMap(field => [field, `*.${field}`])
-/** A key, a student's token or a recording's id, wherever it stands: each is, or ends with, 24 letters of base64url. */
+/** Matches a secret key, a student's token or a recording id. Each is, or ends with, 24 base64url characters. */
 const KEY = /(?<![\w-])[\w-]{24}(?![\w-])/g
-/** Who may open a database, as its address has it. */
+/** Matches the credentials in a URL, such as the database's. */
 const LOGIN = /:\/\/[^/@\s"]*@/g
 const STACK_LENGTH_MAX = 4_000
 
 /**
- * Texts without what opens something. They are read before they are JSON: there a line break is an "n", which a key
- * behind it would seem to begin with.
+ * A JSON reviver that redacts secrets in strings. It works on decoded strings, because in JSON text the `n` of an
+ * escaped line break would merge with a key that follows it and prevent the match.
  */
 const hide = (_field: string, value: unknown): unknown =>
   typeof value === 'string' ? value.replace(KEY, HIDDEN).replace(LOGIN, `://${HIDDEN}@`) : value
 
-/** A journal of this level; `write` takes whole lines. */
+/** Creates a logger with the given minimum level. `write` receives complete lines of JSON. */
 export function journalTo(write: (line: string) => void, level: string): Journal {
   return pino(
     {
@@ -73,7 +68,7 @@ export function journalTo(write: (line: string) => void, level: string): Journal
       timestamp: pino.stdTimeFunctions.isoTime,
       redact: { paths: SECRET_FIELDS, censor: HIDDEN },
       formatters: { level: label => ({ level: label }) },
-      // Errors carry what they are about, such as the body of a request: only their words are told.
+      // Log only an error's stack or message. Its other properties may hold data such as a request body.
       serializers: {
         err: (error: unknown) =>
           error instanceof Error ? (error.stack ?? error.message).slice(0, STACK_LENGTH_MAX) : String(error),
@@ -83,7 +78,7 @@ export function journalTo(write: (line: string) => void, level: string): Journal
   )
 }
 
-/** A line of the journal as people read it: when, how bad, where, what. */
+/** Formats a JSON log line for a terminal: time, level, fields, message. */
 export function readable(line: string): string {
   const { level, time, msg, err, ...where } = JSON.parse(line) as {
     level: string
@@ -100,7 +95,7 @@ export function readable(line: string): string {
 const isTerminal = process.stderr.isTTY
 const wanted = process.env['LOG_LEVEL'] ?? ''
 
-/** An instructor's terminal is not filled with who comes and goes; a file of lines may have it. */
+/** The process's logger. On a terminal the default level is warn, so that joins and leaves do not flood it. */
 export const journal = journalTo(
   line => {
     process.stderr.write(isTerminal ? readable(line) : line)

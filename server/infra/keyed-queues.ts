@@ -1,15 +1,15 @@
 import { SerialQueue } from './serial-queue.ts'
 
-/** A `SerialQueue` for each key, which is there only while something waits in it. */
+/** One `SerialQueue` per key. A queue exists only while it has tasks. */
 export class KeyedQueues {
   readonly #queues = new Map<string, SerialQueue>()
 
-  /** Pieces of this key that wait or are being done. */
+  /** Returns the number of queued and running tasks for a key. */
   sizeOf(key: string): number {
     return this.#queues.get(key)?.size ?? 0
   }
 
-  /** Does `work` after all that was asked for under this key, and settles as it does. */
+  /** Runs `work` after all earlier tasks with the same key, and returns its result. */
   async run<T>(key: string, work: () => Promise<T>): Promise<T> {
     const queue = this.#queues.get(key) ?? new SerialQueue()
     this.#queues.set(key, queue)

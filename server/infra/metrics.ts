@@ -1,15 +1,13 @@
+// The server's Prometheus metrics. Label values must come from small fixed sets. Never use a class code, a name, an
+// address or a secret, because readers of the metrics are not entitled to data about classes.
+
 import { Counter, Gauge, Histogram, Registry } from 'prom-client'
 
-/**
- * What the server counts, for Prometheus. Values of labels are the few words that stand here: none may be a class's
- * code, a name, an address or a key, since whoever reads the figures need not know the class.
- */
-
-/** Everything that is counted from the program's start. */
+/** The registry of the metrics that accumulate from process start. */
 export const counted = new Registry()
 const registers = [counted]
 
-/** What became of the inputs of students and instructors. `failed`: by a mistake of ours. */
+/** Inputs from students and instructors, by outcome. `failed` means an internal error. */
 export const inputs = new Counter<'outcome'>({
   name: 'netsplit_inputs_total',
   help: 'Inputs of students and instructors, by what became of them.',
@@ -34,7 +32,7 @@ export const lines = new Gauge({
   registers,
 })
 
-/** From 1 ms, a good disk, to 8 s, one that stands still. */
+/** Histogram buckets, from 1 ms (a fast disk) to 8 s (a stalled one). */
 const GROUP_SECONDS = [0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.125, 0.25, 0.5, 1, 2, 4, 8]
 export const groupCommits = new Histogram({
   name: 'netsplit_group_commit_seconds',

@@ -1,24 +1,29 @@
-/** Pairs of a class and a network that are remembered; beyond this the oldest is forgotten. */
+/** Maximum number of remembered (class, network) pairs. Beyond it, the oldest is evicted. */
 const NETWORKS_MAX = 10_000
 
-/** Some proxies say for whom they ask with the port, as `198.51.100.7:50000` or `[2001:db8::7]:50000`. */
+/**
+ * Strips the port that some proxies add to a forwarded address, as in `198.51.100.7:50000` or `[2001:db8::7]:50000`.
+ */
 export const withoutPort = (address: string): string =>
   /^\[(.*)\](?::\d+)?$/.exec(address)?.[1] ?? /^([\d.]+):\d+$/.exec(address)?.[1] ?? address
 
-/** The eight groups of an IPv6 address: `::` stands for as many zeros as are missing. */
+/** Returns the eight groups of an IPv6 address, with `::` expanded to zeros. */
 function groupsOf(address: string): string[] {
   const [front = [], back = []] = address.split('::').map(part => (part === '' ? [] : part.split(':')))
   return [...front, ...Array.from({ length: 8 - front.length - back.length }, () => '0'), ...back]
 }
 
-/** One address for all of a network that one guesser may use: an IPv6 /64 counts as one. */
+/**
+ * Returns the rate-limiting key of an address: an IPv4 address itself, or the /64 prefix of an IPv6 address, because
+ * one attacker can use all of a /64.
+ */
 export function networkOf(address: string | undefined): string {
   if (address === undefined) return 'unknown'
   const plain = withoutPort(address).replace(/^::ffff:/, '')
   return plain.includes(':') ? groupsOf(plain).slice(0, 4).join(':') : plain
 }
 
-/** Where each class sits: networks from which somebody has joined it, or opened it. */
+/** The networks from which each class has been created or joined. */
 export class KnownNetworks {
   readonly #known = new Set<string>()
 
@@ -36,7 +41,7 @@ export class KnownNetworks {
   }
 }
 
-/** Those of the network that has the most by `weightOf`, in their order; none of none. */
+/** Returns the items of the network with the greatest total weight, in their original order. Empty if `all` is. */
 export function ofHeaviestNetwork<T extends { readonly network: string }>(
   all: readonly T[],
   weightOf: (one: T) => number,

@@ -2,12 +2,13 @@ import type { IncomingMessage } from 'node:http'
 import proxyaddr from 'proxy-addr'
 import { withoutPort } from './networks.ts'
 
-/** Whether an address may say for whom it asks. */
+/** A test of whether an address is a proxy whose X-Forwarded-For header is trusted. */
 export type Trust = (address: string, hops: number) => boolean
 
 /**
- * Trusts the proxies of a list: addresses, networks such as `10.0.0.0/8`, and the words `loopback`, `linklocal` and
- * `uniquelocal`, with commas between them; nobody for no list. Throws a `TypeError` for anything else.
+ * Parses a comma-separated list of trusted proxies: addresses, subnets such as `10.0.0.0/8`, and the keywords
+ * `loopback`, `linklocal` and `uniquelocal`. Without a list, no proxy is trusted. Throws a `TypeError` for an invalid
+ * entry.
  */
 export function trustIn(list: string | undefined): Trust {
   if (list === undefined) return () => false
@@ -15,15 +16,13 @@ export function trustIn(list: string | undefined): Trust {
   return (address, hops) => isListed(withoutPort(address), hops)
 }
 
-/**
- * The address of whoever asks: the nearest one that is no trusted proxy. What stands behind it was said by the asker.
- */
+/** Returns the requester's address: the nearest hop that is not a trusted proxy. Hops beyond it could be forged. */
 export function askerAddress(request: IncomingMessage, trust: Trust): string | undefined {
-  // A line that ended meanwhile has no address any more.
+  // A socket that has already closed has no remote address.
   return request.socket.remoteAddress === undefined ? undefined : proxyaddr(request, trust)
 }
 
-/** Takes `basePath`, as `/netsplit`, off the address of a request, unless a proxy has done so already. */
+/** Removes `basePath`, such as `/netsplit`, from the start of a request's URL, unless a proxy has already done so. */
 export function stripBasePath(request: IncomingMessage, basePath: string): void {
   const { url = '' } = request
   const rest = url.slice(basePath.length)

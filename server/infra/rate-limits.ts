@@ -1,8 +1,8 @@
-/** Limits by the address that asks. Forty students share one address: so wrong guesses are counted, not visits. */
+/** Default limit per address and window. It counts failed guesses, not requests, because a class shares one address. */
 
 const FAILURES_MAX = 60
 const FAILURES_WINDOW_MS = 300_000
-/** Addresses remembered; beyond this the oldest is forgotten. */
+/** Maximum number of tracked addresses. Beyond it, the oldest is evicted. */
 const ADDRESSES_MAX = 10_000
 
 interface Count {
@@ -10,21 +10,21 @@ interface Count {
   n: number
 }
 
-/** Counts events of an address in a window of time: wrong guesses, or classes that were opened. */
+/** A fixed-window rate limiter by address, for events such as failed guesses or created classes. */
 export class WindowCounter {
   readonly #max: number
   readonly #windowMs: number
   readonly #reached: (address: string) => void
   readonly #counts = new Map<string, Count>()
 
-  /** `reached` hears of an address once in a window, when it has used up what it may. */
+  /** `reached` is called once per window, when an address reaches the limit. */
   constructor(max = FAILURES_MAX, windowMs = FAILURES_WINDOW_MS, reached: (address: string) => void = () => {}) {
     this.#max = max
     this.#windowMs = windowMs
     this.#reached = reached
   }
 
-  /** Whether the address has used up what it may. */
+  /** Returns whether the address has reached the limit in its current window. */
   isOver(address: string, nowMs: number): boolean {
     const count = this.#counts.get(address)
     return count !== undefined && nowMs - count.from < this.#windowMs && count.n >= this.#max
@@ -46,7 +46,7 @@ export class WindowCounter {
   }
 }
 
-/** A token bucket: so many messages at once, and so many a second after that. */
+/** A token bucket with a capacity of `most` tokens, refilled at `perSecond`. It starts full. */
 export class TokenBucket {
   readonly #most: number
   readonly #perSecond: number

@@ -4,16 +4,16 @@ import { networkInterfaces } from 'node:os'
 import type { NetworkInterfaceInfo } from 'node:os'
 
 const EVERYWHERE: readonly string[] = ['0.0.0.0', '::', '']
-/** Interfaces of virtual machines and containers: nobody in the classroom reaches those. */
+/** Interface names of virtual machines and containers, which students cannot reach. */
 const VIRTUAL = /^(docker|br-|bridge\d|veth|virbr|vmnet|vmenet|vnic|vboxnet|lx[cd]|podman|cni)|virtualbox|vmware/i
-/** A tunnel often takes all that leaves the laptop, and still nobody in the classroom comes in by it. */
+/** Interface names of VPN tunnels. A tunnel often has the default route, but students cannot reach it. */
 const TUNNEL = /^(utun|tun|tap|ppp|ipsec|zt|wg|gpd|cscotun|nordlynx)|vpn|tailscale|zerotier|wireguard/i
-/** An address that is kept for examples (RFC 5737), so that only the default route leads there. */
+/** An address reserved for documentation (RFC 5737), so that only the default route matches it. */
 const FAR_AWAY = '198.51.100.1'
 
 type Interfaces = { readonly [name: string]: readonly NetworkInterfaceInfo[] | undefined }
 
-/** The address from which this machine would send by its default route; null without one. Nothing is sent. */
+/** Returns the source address of this machine's default route, or null if there is none. Sends no packet. */
 function defaultRouteAddress(): Promise<string | null> {
   const socket = createSocket('udp4')
   return new Promise<string | null>(settle => {
@@ -24,14 +24,14 @@ function defaultRouteAddress(): Promise<string | null> {
 }
 
 /**
- * How unlikely a classroom shares this address, the lowest first. The network that the laptop itself uses leads. Who
- * has the first address of a network has mostly made it up, for virtual machines. Then home and school networks come
- * before the rest.
+ * Ranks an address by how likely students are to reach it; lower is better. The address of the default route comes
+ * first. An address ending in `.1` is penalised, because it usually belongs to a network that this machine created for
+ * virtual machines. Among the rest, private ranges come before public ones.
  */
 function rank(name: string, { address, netmask }: NetworkInterfaceInfo, routed: string | null): number {
   if (address.startsWith('169.254.')) return 30
   if (TUNNEL.test(name)) return 20
-  // A network of one address is a tunnel of any name, or that of a machine in a cloud.
+  // A /32 netmask indicates a tunnel with an unknown name, or a cloud machine.
   if (netmask === '255.255.255.255') return 4
   if (address === routed) return -1
   const range = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./, /./].findIndex(one => one.test(address))
@@ -39,8 +39,8 @@ function rank(name: string, { address, netmask }: NetworkInterfaceInfo, routed: 
 }
 
 /**
- * Where others on the same network reach a server that listens on `host`, the likeliest first and ready for a URL. None
- * when it listens to this machine alone.
+ * Returns the hosts at which others on the local network can reach a server that listens on `host`, likeliest first and
+ * formatted for a URL. Returns none if it listens only on loopback.
  */
 export async function reachableHosts(
   host: string,

@@ -1,31 +1,29 @@
+// Generates class codes, secrets and tokens with the operating system's secure random generator. The exceptions are the
+// co-instructor and projector keys, which are derived from the instructor's secret.
+
 import { createHash, createHmac, randomBytes, randomInt, timingSafeEqual } from 'node:crypto'
 import { CODE_ALPHABET, CODE_LENGTH } from '#shared/classroom/limits.ts'
 
-/**
- * Class codes, secrets and tokens: from the operating system's generator, but for the two keys that the host's secret
- * is known by.
- */
-
-/** 144 bits: nobody guesses one. */
+/** 144 bits. */
 const SECRET_BYTES = 18
-/** 144 bits too. */
+/** In base64url characters, so also 144 bits. */
 const KEY_LENGTH = 24
 const STUDENT_ID_BYTES = 6
 const SEED_MAX = 2 ** 47
 
-/** A class code, which students read from the wall: 31^6 of them, about 890 million. */
+/** Returns a random class code. There are 31^6 codes, about 890 million. */
 export function newCode(): string {
   return Array.from({ length: CODE_LENGTH }, () => CODE_ALPHABET[randomInt(CODE_ALPHABET.length)]).join('')
 }
 
-/** The instructor's secret, or the id of a recording: whoever has it may come in. */
+/** Returns a random bearer secret, such as an instructor's secret or a recording id. */
 export function newSecret(): string {
   return randomBytes(SECRET_BYTES).toString('base64url')
 }
 
 /**
- * The keys that the host hands on: the co-instructor's and the wall's. Who has one cannot find the secret, nor the
- * other key.
+ * Derives the keys for the co-instructor and the projector view from the instructor's secret. Neither key reveals the
+ * secret or the other key.
  */
 export function keysOf(secret: string): { co: string; wall: string } {
   const derived = (use: string): string =>
@@ -34,14 +32,14 @@ export function keysOf(secret: string): { co: string; wall: string } {
 }
 
 /**
- * A student's public id and the token that only their page has. The token begins with the id, so that one hash is
- * compared.
+ * Returns a student's public id and the secret token for their browser. The token begins with the id, so that
+ * authentication needs to compare only one hash.
  */
 export function newSeatToken(id = randomBytes(STUDENT_ID_BYTES).toString('hex')): { id: string; token: string } {
   return { id, token: `${id}.${newSecret()}` }
 }
 
-/** The id that a token claims to be of. */
+/** Returns the student id in a token, without verifying the token. */
 export function idOf(token: string): string {
   return token.slice(0, STUDENT_ID_BYTES * 2)
 }
@@ -50,12 +48,12 @@ export function newSeed(): number {
   return randomInt(SEED_MAX)
 }
 
-/** What is stored in place of a secret. A fast hash is enough: the secret is random and has 144 bits. */
+/** Hashes a secret for storage. A fast hash is enough, because the secret has 144 random bits. */
 export function hashOf(secret: string): string {
   return createHash('sha256').update(secret).digest('base64url')
 }
 
-/** Compares in constant time. */
+/** Returns whether `secret` matches the stored `hash`, comparing in constant time. */
 export function fits(secret: string, hash: string): boolean {
   return timingSafeEqual(
     createHash('sha256').update(hashOf(secret)).digest(),

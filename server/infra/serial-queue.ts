@@ -1,17 +1,17 @@
 /**
- * Work that is done one piece at a time, in the order in which it was asked for. A piece that fails is told to whoever
- * asked for it, and the next one has its turn all the same.
+ * Runs asynchronous tasks one at a time, in FIFO order. A failed task rejects its own promise and does not affect later
+ * tasks.
  */
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve()
   #size = 0
 
-  /** Pieces that wait or are being done. */
+  /** The number of queued and running tasks. */
   get size(): number {
     return this.#size
   }
 
-  /** Does `work` when its turn comes, and settles as it does. */
+  /** Runs `work` after all earlier tasks, and returns its result. */
   run<T>(work: () => Promise<T>): Promise<T> {
     this.#size++
     const done = this.#last.then(work).finally(() => this.#size--)
@@ -19,7 +19,7 @@ export class SerialQueue {
     return done
   }
 
-  /** When everything that was asked for until now is done. */
+  /** Resolves once all tasks queued so far have finished. */
   async idle(): Promise<void> {
     await this.#last
   }

@@ -2,12 +2,12 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { SerialQueue } from './serial-queue.ts'
 
 const SLICE_MS = 5
-/** One slice in a turn of the event loop, however many have long work to do. */
+/** Shared by all callers, so that at most one slice runs per turn of the event loop. */
 const slices = new SerialQueue()
 
 /**
- * Takes the steps of long work a few ms at a time, so that classes go on meanwhile, and gives its result. Rejects with
- * what a step throws, and with the signal's reason once it is aborted.
+ * Runs a long computation in slices of a few ms, so that it does not block the event loop, and resolves to its result.
+ * Rejects if a step throws, or with the signal's reason if it is aborted.
  */
 export async function runInSlices<R>(steps: Iterator<unknown, R>, signal?: AbortSignal): Promise<R> {
   const slice = async (): Promise<IteratorResult<unknown, R>> => {

@@ -20,18 +20,18 @@ import type { ServerParts, Timing } from './restore.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 
-/** Name of the one kind of room. */
+/** The name of the only Colyseus room type. */
 export const ROOM = 'class'
-/** Classes that one server has in memory. Any more that are open are dormant: on disk, until somebody comes. */
+/** Maximum number of classes in memory. Further open classes are dormant: they stay on disk until requested. */
 const CLASSES_MAX = 200
-/** A page that has knocked has its line within so long, in ms, or has given up. */
+/** How long a request for a class counts as recent. By then the browser has connected or given up. */
 const ASKED_FOR_MS = 20_000
-/** A code that is taken is drawn again; this often in a row happens to nobody. */
+/** Maximum number of attempts to generate an unused class code. */
 const DRAWS_MAX = 20
-/** A class that nobody is in and that was opened longer ago than this is over. */
+/** Minimum age at which an empty class is closed automatically. */
 const CLASS_LIFE_MS = 36 * 3_600_000
 const SWEEP_MS = 3_600_000
-/** And that was used within so long is not over yet. */
+/** Minimum time since its last use before an empty class is closed automatically. */
 const CLASS_EMPTY_MS = 2 * SWEEP_MS
 
 export const COMING_BACK = 'This class is being brought back. Wait a moment.'
@@ -40,31 +40,34 @@ const FULL = `This server has ${CLASSES_MAX} classes open and takes no more. Clo
 interface Open {
   session: ClassSession
   createdAtMs: number
-  /** When it came here, or somebody last asked for a way into it, by `performance.now`. */
+  /** When the class was loaded or last requested, on the clock of `performance.now()`. */
   askedAtMs: number
 }
 
 export type Opened = { ok: true; opened: OpenedClass } | { ok: false; status: number; reason: string }
 
-/** All classes that this server serves, by code. */
+/**
+ * The registry of the classes that this server owns, by class code. It creates and restores classes, evicts them from
+ * memory when the server is full, and periodically closes and deletes old ones.
+ */
 export class Classes {
-  /** A class that was not used for so long is deleted. */
+  /** Days after its last use until a class is deleted. */
   readonly keepDays: number
-  /** By which they are kept. */
+  /** The wall clock for retention. */
   readonly clock: WallClock
   readonly #store: Store
   readonly #unserved = new KeyedQueues()
   readonly #parts: ServerParts
-  /** On a store that several servers share: this server's lease on its classes. */
+  /** This server's lease, or null if the store is not shared with other servers. */
   readonly #lease: Lease | null
   readonly #open = new Map<string, Open>()
-  /** Codes of classes that are being opened or brought back. */
+  /** Codes of the classes that are being created or restored. */
   readonly #coming = new Set<string>()
-  /** Classes that a mistake of ours keeps from coming back: not tried again. */
+  /** Codes of the classes whose restore failed because of a bug. They are not retried. */
   readonly #broken = new Set<string>()
-  /** Codes of our classes that are open and have no place in memory. */
+  /** Codes of the open classes that this server owns but does not hold in memory. */
   readonly #dormant = new Set<string>()
-  /** By code: a whole class knocks in the same moment. */
+  /** Restores of dormant classes in progress, by code. All students join at once, and their requests share one. */
   readonly #waking = new Map<string, Promise<string | null>>()
   #sweeper: NodeJS.Timeout | null = null
   #disposed = false
@@ -80,7 +83,7 @@ export class Classes {
     this.clock = clock
     this.#store = store
     this.#lease = lease
-    // Without a lease the time of a class stands still: its world goes on where the log has it, here or at another
+    // A class's clock stops when the lease expires. Its simulation later resumes from the log, here or on another
     // server.
     this.#parts = {
       ...timing,
@@ -110,14 +113,14 @@ export class Classes {
     return this.#open.size + this.#coming.size >= CLASSES_MAX
   }
 
-  /** Whether those of the store were brought back, and none is being let go. */
+  /** Whether the server is ready: the stored classes have been restored, and shutdown has not begun. */
   get served(): boolean {
     return this.#sweeper !== null
   }
 
   /**
-   * Brings back these classes, one after the other. One that cannot be brought back keeps none of the others from it,
-   * and one that is here already stays as it is. Those for which there is no place are dormant.
+   * Restores the given classes one at a time, skipping those that are already loaded or dormant. One failure does not
+   * affect the others. Classes that do not fit in memory become dormant.
    */
   async bringBack(classIds: readonly string[]): Promise<void> {
     for (const classId of classIds) {
@@ -125,13 +128,13 @@ export class Classes {
     }
   }
 
-  /** Dormant classes that are not among these are another server's now, or closed. */
+  /** Forgets the dormant classes that are not in `owned`: they were closed or claimed by another server. */
   keepDormant(owned: ReadonlyMap<string, unknown>): void {
     for (const classId of this.#dormant) if (!owned.has(classId)) this.#dormant.delete(classId)
   }
 
   #mayRestore(classId: string): boolean {
-    // A room that was ours until just now takes leave of its pages first.
+    // If this server has just dropped the class, its old room must finish disconnecting first.
     const isHere =
       this.#open.has(classId) || this.#coming.has(classId) || matchMaker.getLocalRoomById(classId) !== undefined
     return !isHere && !this.#broken.has(classId) && this.#lease?.runs !== false && !this.#disposed
@@ -141,7 +144,7 @@ export class Classes {
     if (!this.#mayRestore(classId)) return
     try {
       if (this.#isFull) {
-        // The lease is the way to a class, to a dormant one too.
+        // Requests are routed by lease, so a dormant class must be claimed too.
         if (this.#lease !== null) await this.claim(classId)
         this.#dormant.add(classId)
         return
@@ -155,7 +158,7 @@ export class Classes {
       if (error instanceof StoreError && (error.code === 'leased' || error.code === 'unknown-class')) return
       if (!(error instanceof StoreError)) {
         this.#broken.add(classId)
-        // Another server, of another version perhaps, may do better.
+        // Release the class: another server, perhaps with another version, may be able to restore it.
         if (this.#lease !== null) await this.#store.claim(classId).catch(() => {})
       }
       journal.error({ class: classId, err: error }, 'A class cannot be brought back.')
@@ -164,7 +167,10 @@ export class Classes {
     }
   }
 
-  /** Brings a class back if it is dormant, for somebody of a network. Null unless it still is; then why. */
+  /**
+   * Records a request for a class from `network`, and restores the class if it is dormant. Returns a message for the
+   * user if it is still dormant afterwards, otherwise null.
+   */
   async wake(code: string, network: string): Promise<string | null> {
     const open = this.#open.get(code)
     if (open !== undefined) open.askedAtMs = performance.now()
@@ -180,17 +186,17 @@ export class Classes {
     return this.isDormant(code) ? COMING_BACK : null
   }
 
-  /** Runs the changes to a class that is not served one at a time: each claim ends the one before. */
+  /** Serialises changes to a class that has no session, because each claim invalidates the previous epoch. */
   inTurn<T>(classId: string, work: () => Promise<T>): Promise<T> {
     return this.#unserved.run(classId, work)
   }
 
-  /** Makes this server the owner of a class that it does not serve any more. */
+  /** Claims a class that has no session on this server, and returns the new epoch. */
   claim(classId: string): Promise<{ readonly ownerEpoch: number }> {
     return this.#store.claim(classId, this.#lease?.serverId)
   }
 
-  /** Closes and forgets what is old, now and every hour. */
+  /** Starts the sweep that closes and deletes old classes. It runs now and then every hour. */
   sweepOn(): void {
     const sweep = (): void => {
       this.#sweep().catch((error: unknown) => journal.warn({ err: error }, 'Old classes and links were not swept up.'))
@@ -212,13 +218,13 @@ export class Classes {
   }
 
   /**
-   * Closes what was opened long ago and nobody is in, and forgets links that ended long ago and classes that were not
-   * used for long. Nothing of this happens by a date that is doubted.
+   * Closes old, empty classes, and deletes expired share links and classes. Nothing expires while the date is
+   * distrusted.
    *
-   * A class that was closed never opens again, and a date that is ahead by a few days is not doubted. So the age goes
-   * by the date of which the clock is sure: when a server last ran on an earlier day. One start with a wrong date
-   * moves that no further than to the last run before it. The price: a class stays open for up to a day longer, and
-   * where the server runs once a week, until the week after. A date that is wrong for more than a day still ends it.
+   * Closing is irreversible, and a date that is only a few days ahead is still trusted. A class's age is therefore
+   * measured against the confirmed date, the last run on an earlier day. One start with a wrong date advances that only
+   * to the previous run. The cost is that a class stays open up to a day longer, or a week longer on a server that runs
+   * weekly. A date that stays wrong for more than a day still closes it.
    */
   async #sweep(): Promise<void> {
     const { clock } = this
@@ -235,9 +241,9 @@ export class Classes {
   async #isOver(classId: string, createdAtMs: number, record: ClassRecord | null): Promise<boolean> {
     const { clock } = this
     if (clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
-    // After a restart nobody is back yet.
+    // Check the last use too, because every class is empty just after a restart.
     const { usedAtMs } = (await this.#store.readKeeping(classId)) ?? { usedAtMs: null }
-    // A class that has work to do meets again next week: it stays open for as long as it is kept.
+    // A class with submitted work or homework will meet again, so it stays open for its whole retention period.
     const hasWork = (await this.#store.sizeOfWork(classId)).handedIn > 0
     const openDays = hasWork ? keepWorkDaysOf(this.keepDays) : hasHomework(record) ? this.keepDays : 0
     return usedAtMs === null || clock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)
@@ -246,7 +252,7 @@ export class Classes {
   async #sweepDormant(classId: string): Promise<void> {
     const row = await this.#store.readClass(classId)
     if (row?.open === true && !(await this.#isOver(classId, row.createdAtMs, recordOf(row)))) return
-    // Somebody may have come meanwhile.
+    // A request may have started to restore the class during the awaits above.
     if (this.#waking.has(classId) || !this.#dormant.delete(classId) || row?.open !== true) return
     await this.#store.closeClass(classId, (await this.claim(classId)).ownerEpoch, this.clock.nowMs())
   }
@@ -257,8 +263,8 @@ export class Classes {
   }
 
   /**
-   * Whether there is a place for one more class of a network, if need be that of a class which is dormant from now on.
-   * None is closed for it: nobody can tell a class that was prepared for tomorrow from one that only takes up room.
+   * Returns whether there is room for another class from `network`, making a class dormant if necessary. It never
+   * closes a class, because one prepared for tomorrow is indistinguishable from an abandoned one.
    */
   #makeRoom(network: string): boolean {
     if (!this.#isFull) return true
@@ -277,7 +283,9 @@ export class Classes {
     return !this.#isFull
   }
 
-  /** Opens a class and its room, for somebody of a network. The secret is said once; only its hash is kept. */
+  /**
+   * Creates a class and its room for a request from `network`. The secret is returned once; only its hash is stored.
+   */
   async open(rawTitle: string, network: string): Promise<Opened> {
     const title = cleanTitle(rawTitle, TITLE_LENGTH_MAX)
     if (!title.ok) return { ok: false, status: 400, reason: title.reason }
@@ -320,7 +328,7 @@ export class Classes {
     return { ok: false, status: 503, reason: 'No free class code was found. Try again.' }
   }
 
-  /** What the join page shows of a class, open or ended; null for a code without a class. */
+  /** Returns the summary of an open or closed class for the join page, or null if the code is unknown. */
   async glance(code: string): Promise<ClassGlance | null> {
     const session = this.find(code)
     const isDormant = this.isDormant(code)

@@ -1,3 +1,6 @@
+// The irreversible operations that an instructor can perform on an open or closed class. Each resolves to null on
+// success, or to a message that explains why it was refused.
+
 import type { Entry } from '#shared/recording/format.ts'
 import { closeClass } from '#shared/classroom/class-phases.ts'
 import { withoutTypedWords } from '#shared/recording/anonymise.ts'
@@ -6,11 +9,6 @@ import { deleteNow } from './retention.ts'
 import { readInParts } from '../store/read-in-parts.ts'
 import type { Rewritten, Store } from '../store/types.ts'
 
-/**
- * What a host may do to a class for good, open or closed. Each gives null when it is done, else a sentence that says
- * why nothing was.
- */
-
 interface Ports {
   classes: Classes
   store: Store
@@ -18,11 +16,11 @@ interface Ports {
 
 const PLAYING = 'A round is being played. End it first.'
 
-/** Deletes a class with all that it left behind. One that is open ends, and everybody is sent home. */
+/** Deletes a class and all its data. If the class is open, ends it and disconnects everyone. */
 export async function eraseClass({ classes, store }: Ports, classId: string): Promise<string | null> {
   const session = classes.find(classId)
   if (session?.record.phase === 'round') return PLAYING
-  // Nothing of the class is written after this, and nobody comes in any more.
+  // After this, the session writes nothing and accepts no joins.
   await session?.dispose()
   try {
     await classes.inTurn(classId, async () =>
@@ -35,8 +33,8 @@ export async function eraseClass({ classes, store }: Ports, classId: string): Pr
 }
 
 /**
- * Takes everything personal out of a class: its record with the names, titles and questions, all work with its marks,
- * and what was typed into its recordings. Who comes later would bring another name along, so one that is open ends.
+ * Erases all personal data from a class: its class record (names, titles, questions), all work and grades, and free
+ * text in its recordings. An open class is closed, because a later join would add a name again.
  */
 export async function eraseNames({ classes, store }: Ports, classId: string): Promise<string | null> {
   const session = classes.find(classId)
@@ -46,12 +44,12 @@ export async function eraseNames({ classes, store }: Ports, classId: string): Pr
     if (!closed.ok) return closed.reason
   }
   try {
-    // Nothing of the class is written after this but what stands here.
+    // After this, the session writes nothing, so the writes below are the last.
     await session?.dispose()
     await classes.inTurn(classId, async () => {
       const { ownerEpoch } = await classes.claim(classId)
       await store.closeClass(classId, ownerEpoch, classes.clock.nowMs())
-      // In steps, since rounds wait for the same disk; what comes meanwhile goes with the names.
+      // Deletes in batches, because running rounds share the disk. `rewrite` deletes any work that arrives meanwhile.
       let hasWork = true
       while (hasWork) hasWork = await store.trimWork(classId, ownerEpoch, [])
       await store.rewrite(classId, ownerEpoch, null, await rewritten(store, classId))
@@ -62,13 +60,13 @@ export async function eraseNames({ classes, store }: Ports, classId: string): Pr
   }
 }
 
-/** The records of a class in which words were typed, without them. */
+/** Returns the records of a class that contain text typed by users, with that text removed. */
 async function rewritten(store: Store, classId: string): Promise<Rewritten[]> {
   const changed: Rewritten[] = []
   const strip = withoutTypedWords()
   for await (const records of readInParts(part => store.read(classId, part))) {
     for (const { seq, body } of records) {
-      // What stands in the store was written by this program.
+      // The cast is safe because this program wrote the record.
       const entry = body as Entry
       const stripped = strip(entry)
       if (stripped !== entry) changed.push({ seq, body: stripped })

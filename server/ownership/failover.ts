@@ -5,31 +5,31 @@ import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 
 /**
- * Cut off from the database for so long beyond its lease, in ms, a server sends its pages away: they would else stay
- * with classes that others serve by now.
+ * How long after its lease expires a server that cannot reach the database disconnects its browsers. They would
+ * otherwise stay attached to classes that another server may have taken over.
  */
 const CUT_OFF_MS = 10_000
 /**
- * After a lease that ran out all others may have run out too, because the database was gone: each server has so long to
- * renew its own before anybody takes its classes.
+ * How long a server whose own lease has lapsed waits before it takes over other classes. A database outage expires all
+ * leases at once, and the other servers need time to renew theirs.
  */
 const PATIENCE_MS = 5_000
 
 /**
- * Several servers on one database: each keeps a lease on the classes that it serves, and whoever looks first brings
- * back those that no server serves. From now on this server does. `address`: where the others reach it. Resolves when
- * the classes that are free now are back; rejects when the database does not answer.
+ * Joins the servers that share a database. Acquires this server's lease, and after each renewal drops the classes that
+ * it has lost and restores those that no server holds. `address` is where other servers reach this one. Resolves once
+ * the classes that are free now are restored. Rejects if the database does not answer.
  */
 export async function shareClasses(classes: Classes, store: Store, lease: Lease, address: string): Promise<void> {
   const now: { looking: Promise<void> | null; patientUntilMs: number } = { looking: null, patientUntilMs: 0 }
 
-  /** Also those that are ours and did not come back the last time, because the database failed in the middle of it. */
+  /** Restores free classes, and owned classes whose restore was interrupted by a database failure. */
   const look = async (owned: readonly string[]): Promise<void> => {
     try {
       await classes.bringBack([...owned, ...(performance.now() < now.patientUntilMs ? [] : await store.freeClasses())])
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      complain(error) // asked again in a second
+      complain(error) // retried after the next renewal
     } finally {
       now.looking = null
     }
@@ -61,7 +61,7 @@ export async function shareClasses(classes: Classes, store: Store, lease: Lease,
 }
 
 function complain(error: unknown): void {
-  // The store's refusals are sentences; where they came from tells nobody anything.
+  // The message of a `StoreError` is enough; its stack trace adds nothing.
   journal.warn(
     { err: error instanceof StoreError ? error.message : error },
     'The lease on the classes of this server was not renewed.',

@@ -1,22 +1,26 @@
 import { ofHeaviestNetwork } from '../infra/networks.ts'
 
-/** A class that has a place on a full server. */
+/** A class in memory, as the eviction policy of a full server sees it. */
 export interface Occupant {
   readonly network: string
-  /** No page is open, and no round waits in memory for pages to come back. */
+  /** Whether the class has no connections and no round in memory. */
   readonly isIdle: boolean
-  /** Somebody asked for it just now: a page that knocked and has no line yet, or a wall, which never has one. */
+  /**
+   * Whether the class was requested recently: by a browser that has yet to connect, or by the polling projector view.
+   */
   readonly isAskedFor: boolean
   readonly hasPlayed: boolean
-  /** How many are here now. */
+  /** The number of connected students. */
   readonly students: number
 }
 
 /**
- * Which of these, the longest here first, leaves its place to a class of `network`; null when none has to.
+ * Chooses the class to evict to make room for a class from `network`, or returns null if none may be evicted.
+ * `occupants` must be ordered by time in memory, longest first.
  *
- * An idle class that nobody asks for goes first, since nobody notices. Else one of the network that has the most: if
- * that is the asker's own, or hardly larger, only one that is idle, or never played and has no students.
+ * An idle class without recent requests goes first, because nobody notices. Otherwise the victim comes from the network
+ * with the most classes. If that network has at most one class more than the requester's, the victim must be idle, or
+ * have no students and no rounds played.
  */
 export function whoGivesWay<T extends Occupant>(occupants: readonly T[], network: string): T | null {
   const leastUsedFirst = occupants.toSorted(

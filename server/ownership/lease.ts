@@ -1,26 +1,22 @@
+// One server's lease on all the classes that it serves (Gray and Cheriton, 1989). While the lease is valid, no other
+// server on the same database can claim those classes. A server that crashes or stalls loses them when it expires.
+//
+// The server counts the lease from the moment it sent the renewal, on a monotonic clock, so it normally considers the
+// lease expired before the database does. A suspended machine or a jump of the database's clock can break that order.
+// Each class's fencing epoch covers those cases: the database rejects writes from a former owner.
+
 import { journal } from '../infra/journal.ts'
 import type { Store } from '../store/types.ts'
 
-/**
- * The lease of one server on all classes that it serves, for several servers on one database (after Gray and Cheriton,
- * 1989). While it runs no other server can claim them. It is renewed long before it ends; a server that is gone, or
- * stands still for long, loses its classes when it is over.
- *
- * Its end is counted from before the database was asked, on a clock that runs on while the process stands still: so
- * this side takes the lease for over before the database does. Where that fails, because the machine slept or the
- * database's own clock leapt, the epochs of the classes stand behind it: an older owner can write nothing, and is told
- * of nothing as its own.
- */
-
 const LEASE_MS = 5_000
 const RENEW_MS = 1_000
-/** Two machines' clocks run at slightly different paces. */
+/** Allowance for drift between this machine's clock and the database's. */
 const MARGIN_MS = 100
 
 export interface LeaseEvents {
   /**
-   * Called before each question for the lease; what it returns is called with the answer: the open classes that the
-   * lease is on, by id, with their epochs.
+   * Called before each renewal. The function that it returns receives the result: the epoch of each open class that
+   * this server owns, by class id.
    */
   asked(): (owned: ReadonlyMap<string, number>) => void
   failed(error: unknown): void
@@ -39,7 +35,7 @@ export class Lease {
     this.serverId = serverId
   }
 
-  /** When it is over for this side, on the clock of `performance.now()`. */
+  /** The local expiry time, on the clock of `performance.now()`. */
   get untilMs(): number {
     return this.#untilMs
   }
@@ -48,7 +44,8 @@ export class Lease {
   }
 
   /**
-   * Takes the lease and keeps it. `address`: where other servers reach this one. Rejects when the first question fails.
+   * Acquires the lease and renews it periodically. `address` is where other servers reach this one. Rejects if the
+   * first renewal fails.
    */
   async begin(address: string, events: LeaseEvents): Promise<void> {
     await this.#renew(address, events)
@@ -72,10 +69,7 @@ export class Lease {
     answered(new Map(owned.map(({ classId, ownerEpoch }) => [classId, ownerEpoch])))
   }
 
-  /**
-   * Writes down that this server has a class: so the journals of all servers together show whether two ever had it at
-   * once.
-   */
+  /** Logs that this server owns a class. The logs of all servers together show whether two ever owned it at once. */
   note(classId: string, epoch: number): void {
     journal.debug(
       {
@@ -88,14 +82,16 @@ export class Lease {
     )
   }
 
-  /** Renews it no more; it runs on until it is over. */
+  /** Stops renewing. The lease stays valid until it expires. */
   async stop(): Promise<void> {
     this.#ended = true
     if (this.#timer !== null) clearTimeout(this.#timer)
     await this.#asking
   }
 
-  /** Lets others have the classes at once. Nothing of them may be done here any more. */
+  /**
+   * Releases the lease, so that other servers can claim the classes at once. The caller must have stopped serving them.
+   */
   async giveUp(): Promise<void> {
     this.#untilMs = 0
     journal.debug({ server: this.serverId }, 'This server gives its classes up.')

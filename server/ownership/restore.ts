@@ -10,8 +10,8 @@ import { refusals } from '../store/refusals.ts'
 import type { Store } from '../store/types.ts'
 
 /**
- * `newSeed`: the luck of each new round; absent: drawn. `wallMs`: the date by which classes are kept; absent: this
- * machine's.
+ * Clocks and randomness for a class. `newSeed` supplies the seeds of new rounds (default: random). `wallMs` is the wall
+ * clock for retention (default: the system clock).
  */
 export interface Timing {
   now(): number
@@ -20,13 +20,13 @@ export interface Timing {
   wallMs?: () => number
 }
 
-/** What a server gives to each of its classes. */
+/** The dependencies that all classes on a server share. */
 export type ServerParts = Timing & Pick<ClassParts, 'memory' | 'disk'>
 
 /**
- * Claims a class and brings back its roster and its phase. Its log and its round are read when somebody comes, so no
- * class is too large for a start. From then on this process owns the class. Null for one that was about to be closed,
- * and is closed now. Rejects with 'leased' when another server does.
+ * Claims a class and restores its roster and phase. The log and the round are loaded only when someone joins, so a
+ * large class does not delay startup. Returns null, after closing the class, if its closing or deletion had been
+ * interrupted. Rejects with 'leased' if another server holds it.
  */
 export async function restoreClass(
   store: Store,
@@ -38,16 +38,16 @@ export async function restoreClass(
   lease?.note(classId, ownerEpoch)
   let outcome = 'failed'
   try {
-    // Read only now: an owner before us wrote until the claim, and nothing after it.
+    // Read after the claim, because the previous owner can write until then.
     const row = await store.readClass(classId)
     if (row === null) throw refusals.unknownClass(classId)
-    // Killed between the writes that close a class, or delete one.
+    // The previous owner crashed partway through closing or deleting the class.
     if (recordOf(row)?.phase === 'closed' || row.body === null) {
       await store.closeClass(classId, ownerEpoch, Date.now())
       outcome = 'closed'
       return null
     }
-    // The body is what this program stored itself, at the version that it names.
+    // The cast is safe because this program stored the body, which carries its own version.
     const record = row.body as ClassRecord
     const session = new ClassSession({
       store,

@@ -1,3 +1,6 @@
+// The retention policy. A class that has not been used for long enough is moved to the bin (soft-deleted), from which
+// its instructor can restore it for a week. After that it is deleted permanently, in small batches.
+
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { journal } from '../infra/journal.ts'
 import { StoreError } from '../store/types.ts'
@@ -5,60 +8,61 @@ import type { Store } from '../store/types.ts'
 import { DAY_MS } from './wall-clock.ts'
 import type { WallClock } from './wall-clock.ts'
 
-/** How long what a class has left behind is kept. */
-
-/** Days after its last use when a class is deleted, unless `KEEP_DAYS` or its instructor say otherwise. */
+/** Days after its last use until a class is deleted, unless `KEEP_DAYS` or its instructor overrides this. */
 export const KEEP_DAYS_USUAL = 30
-/** The same for a class in which work was handed in: a term, and the weeks in which its marks are asked about. */
+/** Retention for a class with submitted work: a term, plus the weeks in which grades may be queried. */
 const KEEP_WORK_DAYS = 180
-/** Homework may come so much too late before its class is deleted. */
+/** Days for which a class is retained after its homework is due, to allow late submissions. */
 const LATE_DAYS = 7
-/** Ten years: who wants to keep more says so class by class. */
+/** Upper bound for `KEEP_DAYS`: ten years. Longer retention must be chosen for each class. */
 export const KEEP_DAYS_MAX = 3_650
-/** An instructor who keeps a class has it for so much longer, from now on. */
+/** Days for which a class is retained, counted from now, when its instructor extends its retention. */
 export const KEEP_LONGER_DAYS = 365
 
-/** How long a class with work is kept. Whoever set `KEEP_DAYS` lower than usual has a rule, which holds for all. */
+/**
+ * Returns the retention in days for a class with submitted work. A `KEEP_DAYS` below the default is taken to be a
+ * strict policy, and applies to these classes too.
+ */
 export const keepWorkDaysOf = (keepDays: number): number =>
   keepDays < KEEP_DAYS_USUAL ? keepDays : Math.max(keepDays, KEEP_WORK_DAYS)
 
 /**
- * An open class is closed by whoever serves it long before this is over, by the date of which the clock is sure, as
- * here. One that is still open then is served by nobody, and nobody can bring it back.
+ * Extra retention for an open class. Its owner closes it long before this ends, measuring against the same confirmed
+ * date (`sureMs`). A class that is still open by then has no server that can restore it.
  */
 const OPEN_LONGER_MS = 3 * DAY_MS
-/** What was deleted by date can be brought back for so long. */
+/** Days for which an expired class can be restored from the bin. */
 const BIN_DAYS = 7
 export const BIN_MS = BIN_DAYS * DAY_MS
-/** The clocks of several servers on one database differ by less. */
+/** Assumed upper bound on the clock skew between servers that share a database. */
 const CLOCKS_DIFFER_MS = 3_600_000
-/** So long after its end a link still says that it has expired; then it is unknown. */
+/** How long an expired share link is retained, so that it is reported as expired instead of unknown. */
 const EXPIRED_KEPT_MS = 30 * DAY_MS
-/** Between two steps of a deletion, in ms: classes that are played write to the same disk. */
+/** Pause between two batches of a deletion, because active classes write to the same disk. */
 const REST_MS = 20
 
 /**
- * Puts the classes that were not used for so long and that nobody keeps into the bin, and deletes those that were in
- * there for a week, one after the other. While the date is doubted it only ends deletions that a host began. Two
- * servers on one database may do so at the same time.
+ * Moves expired classes to the bin, and permanently deletes those that have been there for a week, one at a time. While
+ * the date is not trusted, it only finishes deletions that have already begun. Several servers may run this
+ * concurrently.
  */
 export async function forgetOldClasses(store: Store, keepDays: number, clock: WallClock): Promise<void> {
   const nowMs = clock.nowMs()
   const isDoubted = clock.doubt !== null
   if (!isDoubted) await binOldClasses(store, keepDays, nowMs, clock.sureMs)
-  // The week ends by a date from which the clock has gone on for a day: one that is ahead for once cuts no week short.
+  // The week is measured against the confirmed date, so that a clock that is briefly ahead cannot shorten it.
   const binned = { nowMs, binnedBeforeMs: isDoubted ? 0 : clock.sureMs - BIN_MS }
   for (let taken = await store.takeBinned(binned); taken !== null; taken = await store.takeBinned(binned)) {
-    // Two that took it from each other in turn would never end.
+    // Stop if another caller took the deletion over. Otherwise two servers could take it from each other forever.
     if (!(await deleteInSteps(store, taken.classId, taken.ownerEpoch, nowMs))) return
     journal.info({ class: taken.classId }, 'A class was deleted for good.')
   }
 }
 
 async function binOldClasses(store: Store, keepDays: number, nowMs: number, sureMs: number): Promise<void> {
-  // What an instructor chose is never made shorter: the end of a link, and the day until which a class is kept. A clock
-  // that is years behind is believed too after some days, and what it cut off would be lost for good. The price: what
-  // was chosen under a clock that was ahead lasts too long, until its instructor chooses again.
+  // Dates that an instructor chose (link expiry, retention) are never shortened. A clock that is years behind also
+  // becomes trusted after a few days, and clamping to it would lose them permanently. The cost is that a date chosen
+  // while the clock was ahead lasts too long, until the instructor changes it.
   for (const classId of await store.mendDates(nowMs + CLOCKS_DIFFER_MS))
     journal.info({ class: classId }, 'A class is back that a clock had deleted while it was ahead.')
   const keepMs = keepDays * DAY_MS
@@ -77,17 +81,18 @@ async function binOldClasses(store: Store, keepDays: number, nowMs: number, sure
 }
 
 /**
- * Deletes a class at its host's wish. Its names are gone first; if the server ends in the middle, the next sweep
- * deletes the rest, of this server or another. No clock has a say in it: one that begins in 2020 at every start would
- * never come to the end of any time that was set. So a sweep may also take over a deletion that is still going on, and
- * then ends it.
+ * Deletes a class at its instructor's request. First erases the body, which holds the names, and marks the deletion as
+ * begun. If the server stops midway, the next sweep on any server finishes the job.
+ *
+ * The mark has no timeout, because a clock that resets on every boot would never reach it. A sweep may therefore take
+ * over a deletion that is still in progress.
  */
 export async function deleteNow(store: Store, classId: string, ownerEpoch: number, nowMs: number): Promise<void> {
   await store.updateBody(classId, ownerEpoch, null, 0)
   await deleteInSteps(store, classId, ownerEpoch, nowMs)
 }
 
-/** Of a class whose deletion was begun. False: somebody else took it over, and deletes what is left. */
+/** Deletes a class that is marked for deletion, in batches. Returns false if another caller took the deletion over. */
 async function deleteInSteps(store: Store, classId: string, ownerEpoch: number, nowMs: number): Promise<boolean> {
   try {
     await store.closeClass(classId, ownerEpoch, nowMs)
@@ -103,7 +108,7 @@ async function deleteInSteps(store: Store, classId: string, ownerEpoch: number, 
   }
 }
 
-/** The end of the link that lasts longest of all to a class's recordings, in ms since 1970; null without one. */
+/** Returns the latest expiry of the share links to a class's recordings, in Unix ms, or null if there are none. */
 export async function linksEndMs(store: Store, classId: string): Promise<number | null> {
   const links = await Promise.all(
     (await store.listRecordings(classId)).map(({ recordingId }) => store.listShares(recordingId)),
@@ -112,20 +117,21 @@ export async function linksEndMs(store: Store, classId: string): Promise<number 
 }
 
 /**
- * Until when a class is kept for its homework, in ms since 1970: a week after the last day, at most a year from now.
- * Null without homework. Students who leave it to the last day do not use the class before.
+ * Returns the time until which homework keeps a class from expiring, in Unix ms: a week after the last due date, but at
+ * most a year from now. Returns null if there is no homework. Without this, a class could expire unused before students
+ * start on the last day.
  */
 export function homeworkEndMs(record: ClassRecord | null, nowMs: number): number | null {
   const days = record?.exercises?.map(({ dueAtMs }) => dueAtMs) ?? []
   return days.length === 0 ? null : Math.min(Math.max(...days) + LATE_DAYS * DAY_MS, nowMs + KEEP_LONGER_DAYS * DAY_MS)
 }
 
-/** Keeps a class until then at least, in ms since 1970. */
+/** Extends the retention of a class to at least `untilMs` (Unix ms). */
 export async function keepUntil(store: Store, classId: string, untilMs: number): Promise<void> {
   if (((await store.readKeeping(classId))?.keepUntilMs ?? 0) < untilMs) await store.keepClass(classId, untilMs)
 }
 
-/** Forgets links that ended long ago. */
+/** Deletes share links that expired long ago. */
 export async function forgetOldShares(store: Store, wallMs: number): Promise<void> {
   await store.removeSharesBefore(wallMs - EXPIRED_KEPT_MS)
 }

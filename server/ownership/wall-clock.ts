@@ -1,47 +1,48 @@
+// Protects retention against a wrong system date, for example after a dead battery or a mistake in the settings. One
+// wrong reading must not delete data. But on the first day, it is indistinguishable from a server that was switched off
+// over the summer.
+//
+// The rule: a date far from the server's last run is distrusted, and nothing is deleted by date meanwhile. It becomes
+// trusted once the server has run with it on three successively later days. Correcting the clock also ends the
+// distrust.
+//
+// The rule counts days instead of hours, because a laptop used for one lesson a week runs for an hour at a time. It
+// requires three, because someone who corrects a date may get it wrong twice. As a result, personal data stays two days
+// longer after the holidays, or two weeks longer on that laptop. A clock that resets on every boot never becomes
+// trusted: nothing is deleted by date until it is set, and every start prints a warning.
+//
+// If several servers share a database, each check by a server with a correct clock resets the count, so a server with a
+// wrong clock never becomes trusted.
+
 import { journal } from '../infra/journal.ts'
 import type { SeenDates, Store } from '../store/types.ts'
 
-/**
- * The date of a machine is wrong now and then: an empty battery, a slip in the settings, an evening of trying things
- * out. Nothing may be lost because a clock says so once. But a server that was off over the summer meets the same leap
- * of its date, and nobody can tell the two apart on the first day. So this is the rule:
- *
- * A date that is far from when the server last ran is doubted, and nothing is deleted by it. It is believed when the
- * server has run on three days by it, each later than the one before; or the clock is put right, and no more is said.
- *
- * Days and not hours, since a laptop that is used for one lesson a week runs for an hour at a time; and three, since
- * somebody who corrects a date may well get it wrong twice. So names stay two days longer after the holidays, and on
- * that laptop two weeks. Only a clock that begins anew at every start, because its battery is empty, gets nowhere:
- * there nothing is deleted by date until somebody sets it, and each start says so.
- *
- * Where several servers share a database, those that are right keep the one that is wrong from being believed: its days
- * are counted from the beginning after each look of another.
- */
-
 export const DAY_MS = 86_400_000
-/** Two weeks without a lesson are nothing special. */
+/** The largest forward jump that is trusted at once. Two weeks without a lesson are normal. */
 const AHEAD_MS_MAX = 15 * DAY_MS
 const BELIEVED_DAYS = 3
 
 /**
- * Whether a clock can say `nowMs` when it said `thenMs` before. Several servers' clocks differ, so it may go back a
- * little.
+ * Returns whether `nowMs` is a plausible reading after `thenMs`. It may be up to a day earlier, because the clocks of
+ * different servers differ.
  */
 const follows = (thenMs: number, nowMs: number): boolean => nowMs >= thenMs - DAY_MS && nowMs <= thenMs + AHEAD_MS_MAX
 
 /**
- * What is remembered once a clock says `nowMs`; `before`: null in a store that no server has looked after yet.
+ * Returns the clock history after a reading of `nowMs`. `before` is null for a new store.
  *
- * `ranMs`: when a server last ran, by a date that is believed. `sureMs`: when it last ran on a day before that one, so
- * a date from which the clock has gone on for a day. `dayMs`: when the latest day began, believed or not.
- * `doubtedDays`: on how many days the date was doubted; 0: it is believed.
+ * - `ranMs`: when a server last ran with a trusted date.
+ * - `sureMs`: the confirmed date, which is the last run on an earlier day. The clock has advanced a day beyond it.
+ * - `dayMs`: when the latest counted day began, whether trusted or not.
+ * - `doubtedDays`: on how many days the date has been distrusted, or 0 if it is trusted.
  */
 export function seen(before: SeenDates | null, nowMs: number): SeenDates {
   if (before === null) return { ranMs: nowMs, sureMs: nowMs, dayMs: nowMs, doubtedDays: 0 }
   const { ranMs, sureMs, dayMs, doubtedDays } = before
   const isLaterDay = nowMs >= dayMs + DAY_MS
   const wentBack = nowMs < dayMs - DAY_MS
-  // Also a clock that was ahead by a few days, which nobody doubted, and is put right on the same day.
+  // The second test covers a clock that was a few days ahead, too little to be distrusted, and was corrected on the
+  // same day.
   if (follows(ranMs, nowMs) || follows(sureMs, nowMs)) {
     if (doubtedDays === 0 && !isLaterDay && !wentBack) return { ...before, ranMs: nowMs }
     return {
@@ -57,7 +58,7 @@ export function seen(before: SeenDates | null, nowMs: number): SeenDates {
   return { ranMs: nowMs, sureMs: Math.min(ranMs, nowMs), dayMs: nowMs, doubtedDays: 0 }
 }
 
-/** A date that is doubted, and the one when the server last ran, in ms since 1970. */
+/** A distrusted clock reading, and the time when a server last ran, in Unix ms. */
 export interface Doubt {
   readonly saysMs: number
   readonly ranMs: number
@@ -65,23 +66,23 @@ export interface Doubt {
 
 const dayOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
 
-/** For whoever runs the server. */
+/** Formats the warning for the operator. */
 export const sentenceOf = ({ saysMs, ranMs }: Doubt): string =>
   `The clock of this machine says ${dayOf(saysMs)}, but Netsplit last ran on ${dayOf(ranMs)}: nothing is deleted by date until the clock is right, or has said so on ${BELIEVED_DAYS} days.`
 
-/** The date by which classes and links are kept, and whether it is believed. */
+/** The wall clock for the retention of classes and share links, with a check of whether its date can be trusted. */
 export class WallClock {
   readonly #store: Store
   readonly #wallMs: () => number
   #seen: SeenDates | null = null
 
-  /** `wallMs`: the machine's own clock, in ms since 1970. */
+  /** `wallMs` reads the system clock, in Unix ms. */
   constructor(store: Store, wallMs: () => number = Date.now) {
     this.#store = store
     this.#wallMs = wallMs
   }
 
-  /** Compares the date with when a server last ran, and notes that one runs now. To be called now and then. */
+  /** Checks the date against the stored history, and records that a server is running now. Call it periodically. */
   async look(): Promise<void> {
     const wasDoubted = (this.#seen?.doubtedDays ?? 0) > 0
     this.#seen = seen(await this.#store.readDates(), this.#wallMs())
@@ -91,7 +92,7 @@ export class WallClock {
     if (doubt === null && wasDoubted) journal.warn({}, `The date ${dayOf(this.#wallMs())} is believed.`)
   }
 
-  /** Null while the date is believed. A clock that was set a moment ago is doubted before anybody has looked. */
+  /** Null while the date is trusted. Reads the clock afresh, so it detects a jump before the next `look`. */
   get doubt(): Doubt | null {
     const saysMs = this.#wallMs()
     const now = this.#seen === null ? null : seen(this.#seen, saysMs)
@@ -99,15 +100,16 @@ export class WallClock {
   }
 
   /**
-   * The date to write down and to compare with. A clock that went back is not followed while it is doubted: what is
-   * used or shared meanwhile would else be too old as soon as it is put right.
+   * Returns the time to store and to compare with, in Unix ms. While a backward jump is distrusted, returns the time of
+   * the last run instead. Otherwise, classes used and links created meanwhile would expire as soon as the clock is
+   * corrected.
    */
   nowMs(): number {
     const { doubt } = this
     return doubt === null ? this.#wallMs() : Math.max(doubt.saysMs, doubt.ranMs)
   }
 
-  /** A date from which the clock has gone on for a day. */
+  /** The confirmed date: the last run on an earlier day, which a single wrong reading cannot move forward. */
   get sureMs(): number {
     return this.#seen?.sureMs ?? 0
   }

@@ -1,19 +1,19 @@
 import { StoreError } from '../store/types.ts'
 import type { NewRecord, Store, StoredRecord } from '../store/types.ts'
 
-/** Why nothing was stored, in a sentence for a page. The class may go on. */
+/** An append that stored nothing. The message is meant for the user, and the error is not fatal to the class. */
 export class NotStored extends Error {
   override name = 'NotStored'
 }
 
 export interface LogEvents {
-  /** The disk does not answer as it should: stand still until `recovered`. */
+  /** Called when the storage fails. The class should pause until `recovered` is called. */
   failed(why: string): void
-  /** It answers again. `wasFull`: it failed because it had no room left. */
+  /** Called when the storage responds again. `wasFull` says whether it had run out of space. */
   recovered(wasFull: boolean): void
-  /** The class is not ours any more, or is gone: stop serving it. */
+  /** Called when this server has lost the class, or the class is gone. The server must stop serving it. */
   lost(why: string): void
-  /** These are to be appended: null lets them, a sentence refuses them. Absent: all may be. */
+  /** An optional check before each append. Returns null to accept the records, or a message to reject them. */
   admit?(records: readonly NewRecord[]): string | null
 }
 
@@ -25,22 +25,22 @@ interface Waiting {
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
-/** Between two questions whether the disk works again, in ms. */
+/** Interval between polls of the store after a failure. */
 const RETRY_MS = 500
-/** Appends of one class that may wait; one more is refused at once. */
+/** Maximum number of queued appends per class. Further appends are rejected immediately. */
 const WAITING_MAX = 1_024
 
 /**
- * The log of one class, in order. One write is out at a time and what arrives meanwhile is the next one, so a refused
- * write leaves no gap behind it. After a failure of the disk nobody knows whether that write is stored: the log asks
- * until it is told, and only then says yes or no.
+ * The ordered log of one class. One write is in flight at a time, and the appends that arrive meanwhile form the next
+ * write, so a rejected write leaves no gap in the sequence numbers. After a storage failure the outcome of a write is
+ * unknown, so the log polls the store and settles the appends only once it knows.
  */
 export class ClassLog {
   readonly #store: Store
   readonly #classId: string
   readonly #ownerEpoch: number
   readonly #events: LogEvents
-  /** What each author has sent that is stored or on its way: a second one is not applied. */
+  /** The stored and in-flight inputs by author and sequence number, for deduplication. */
   readonly #sent = new Map<string, Map<number, Promise<void>>>()
   #lastSeq = 0
   #waiting: Waiting[] = []
@@ -54,31 +54,33 @@ export class ClassLog {
     this.#events = events
   }
 
-  /** The number of the last record that is known to be stored; 0 for none. */
+  /** The sequence number of the last record known to be stored, or 0 if there is none. */
   get lastSeq(): number {
     return this.#lastSeq
   }
 
-  /** Takes note of the next part of what an owner before us stored. Nothing may be appended before the last part. */
+  /** Loads the next batch of previously stored records. All batches must be loaded before the first append. */
   recall(stored: readonly StoredRecord[]): void {
     const done = Promise.resolve()
     this.#lastSeq = stored.at(-1)?.seq ?? this.#lastSeq
     for (const record of stored) this.#note(record, done)
   }
 
-  /** What became of an author's input `seq`, if it was sent before; else undefined. */
+  /** Returns the promise of the earlier append of an author's input `seq`, or undefined if there was none. */
   sent(author: string, seq: number): Promise<void> | undefined {
     return this.#sent.get(author)?.get(seq)
   }
 
-  /** The next number that this author has not used. */
+  /** Returns the author's highest sequence number plus one. */
   nextSeq(author: string): number {
     let last = 0
     for (const seq of this.#sent.get(author)?.keys() ?? []) if (seq > last) last = seq
     return last + 1
   }
 
-  /** Resolves when all of the records are on disk; rejects with `NotStored` when none of them is or will be. */
+  /**
+   * Appends the records atomically. Resolves once they are durable. Rejects with `NotStored` if they were not stored.
+   */
   append(records: readonly NewRecord[]): Promise<void> {
     if (this.#closed) return Promise.reject(new NotStored('This class is not served here any more.'))
     if (this.#waiting.length >= WAITING_MAX)
@@ -89,8 +91,8 @@ export class ClassLog {
       this.#waiting.push({ records, resolve, reject })
     })
     for (const record of records) this.#note(record, done)
-    // Whoever appends looks at the outcome; this keeps a refusal from counting as unhandled where it is looked at
-    // later.
+    // Forgets failed inputs so that they can be resent. The handler also prevents an unhandled rejection if the caller
+    // awaits the promise later.
     done.catch(() => {
       for (const record of records) this.#forget(record)
     })
@@ -98,12 +100,12 @@ export class ClassLog {
     return done
   }
 
-  /** When nothing waits for the disk any more. */
+  /** Resolves once no write is pending. */
   async settled(): Promise<void> {
     await this.#writing
   }
 
-  /** Lets what waits be written, then takes nothing more. */
+  /** Rejects further appends and waits for the pending ones. */
   async close(): Promise<void> {
     this.#closed = true
     await this.#writing
@@ -121,7 +123,7 @@ export class ClassLog {
   }
 
   async #write(): Promise<void> {
-    // Everything asked for in this turn of the event loop goes into one write.
+    // Yield once, so that appends made in the same synchronous run are batched into one write.
     await Promise.resolve()
     while (this.#waiting.length > 0) {
       const group = this.#waiting
@@ -136,7 +138,7 @@ export class ClassLog {
     this.#writing = null
   }
 
-  /** Stores all or none; null when stored, else why not. */
+  /** Stores the records atomically. Returns null on success, otherwise a message for the user. */
   async #storeAll(records: readonly NewRecord[]): Promise<string | null> {
     if (records.length === 0) return null
     try {
@@ -155,7 +157,7 @@ export class ClassLog {
     return 'This class is not served here any more.'
   }
 
-  /** After a failure: asks until the store says whether the write is there. */
+  /** After a storage failure, polls the store until it learns whether the write of `count` records was stored. */
   async #settle(count: number, failure: StoreError): Promise<string | null> {
     this.#events.failed(failure.message)
     for (;;) {

@@ -2,29 +2,29 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { SeatPages } from './seat-pages.ts'
 
-/** A timer may wait at most this long: it looks again. */
+/** Maximum timer delay. When such a timer fires, the next wake-up is computed again. */
 const TIMER_MS_MAX = 60_000
 
 export interface PumpEvents {
-  /** Wall time in ms, never going back. */
+  /** Returns the monotonic wall time in ms. */
   now(): number
-  /** Whether anything may happen at all: not in a round that is broken or disposed of. */
+  /** Returns whether clusters may advance, which is false once the round has failed or been disposed of. */
   mayMove(): boolean
-  /** A cluster ran as far as it may by now, and its students know it. */
+  /** Called after a cluster has advanced as far as it may and its students have been updated. */
   ran(cluster: Cluster): void
-  /** Said whenever it is looked at a cluster that has ended. */
+  /** Called on every run of a cluster that has ended, so possibly more than once. */
   ended(cluster: Cluster): void
-  /** Our own mistake inside a cluster. */
+  /** Called on an internal error in a cluster. */
   broke(cluster: Cluster, error: unknown): void
 }
 
-/** Runs each cluster when something is due in it, by one timer for each, and tells its students' pages at once. */
+/** Advances each cluster when an event is due, using one timer per cluster, and updates its students immediately. */
 export class ClusterPump {
   readonly #seats: SeatPages
   readonly #events: PumpEvents
   readonly #timers = new Map<Cluster, NodeJS.Timeout>()
   /**
-   * Where a step leads that is not over: an input of a plan may be on its way to the disk, in the middle of the leap.
+   * The target time of each unfinished single step. A step can be held up midway while a planned input is persisted.
    */
   readonly #leaping = new Map<Cluster, SimMs>()
 
@@ -33,7 +33,7 @@ export class ClusterPump {
     this.#events = events
   }
 
-  /** Runs a cluster as far as it may, tells everybody, and sets its timer for what comes next. */
+  /** Advances a cluster as far as it may, sends the updates, and sets the timer for its next event. */
   run(cluster: Cluster): void {
     const events = this.#events
     if (!events.mayMove()) return
@@ -52,7 +52,7 @@ export class ClusterPump {
     if (cluster.ended) events.ended(cluster)
   }
 
-  /** Runs a cluster after so many ms of wall time, and not before unless somebody asks for it. */
+  /** Schedules the next run of a cluster in `ms` of wall time, replacing its current timer. */
   runIn(cluster: Cluster, ms: number): void {
     this.#stop(cluster)
     if (this.#events.mayMove())
@@ -62,7 +62,7 @@ export class ClusterPump {
       )
   }
 
-  /** Runs a cluster to `toMs` in one step, however long that takes it, and tells its pages then that time leapt. */
+  /** Advances a cluster to `toMs` for a single step. Once it gets there, notifies its students of the time jump. */
   leap(cluster: Cluster, toMs: SimMs): void {
     this.#leaping.set(cluster, toMs)
     this.run(cluster)
@@ -79,7 +79,7 @@ export class ClusterPump {
     this.#timers.delete(cluster)
   }
 
-  /** Lets go of all timers. */
+  /** Cancels all timers. */
   dispose(): void {
     for (const timer of this.#timers.values()) clearTimeout(timer)
     this.#timers.clear()

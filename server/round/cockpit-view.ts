@@ -9,20 +9,20 @@ import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
 
 /**
- * Facts in one message: a cockpit that opens in the middle of a round is told the past in pieces, and nobody's delivery
- * waits for it.
+ * Maximum number of facts per message. An instructor view that opens mid-round receives the history in batches, so that
+ * it does not delay deliveries to students.
  */
 const FACTS_PER_MESSAGE = 400
 /**
- * A page asks for everything again when it has missed something. That is a lot in a large class: the next time it waits
- * so long, in ms.
+ * Minimum interval between two full snapshots to the same page. A page requests one when it has missed an update, and
+ * snapshots are expensive in a large class.
  */
 const SHOW_EVERY_MS = 5_000
 
-/** Which round it is: its number, mission and level. */
+/** The round's number, mission and help level. */
 type Named = Omit<ToClient['cockpit'], 'clusters'>
 
-/** One page of an instructor, and how far it was told. */
+/** An instructor's page, and what it has been sent so far for each cluster. */
 interface Told {
   readonly page: Page
   readonly shownAtMs: number
@@ -36,8 +36,8 @@ const packed = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
   facts.map(fact => packer.pack(visibleTo(fact, { kind: 'all' })))
 
 /**
- * What the instructors' pages are sent: every fact of every cluster, in order, from wherever each page is, which plans
- * run, and which moments were marked.
+ * Streams a round to the instructor views: every fact of every cluster in order, the running fault plans, and the
+ * bookmarks. Each page has its own position in the stream.
  */
 export class CockpitView {
   readonly #clusters: readonly Cluster[]
@@ -50,7 +50,7 @@ export class CockpitView {
     this.#round = round
   }
 
-  /** A page opens, or asks for everything again. */
+  /** Sends a full snapshot to a page that has connected or requested one. A repeat that comes too soon is deferred. */
   show(page: Page, wallMs: number): void {
     const before = this.#told.get(page)
     const restMs = before === undefined ? 0 : before.shownAtMs + SHOW_EVERY_MS - wallMs
@@ -80,7 +80,7 @@ export class CockpitView {
     for (const cluster of this.#clusters) this.#flush(cluster, told)
   }
 
-  /** A page is gone. */
+  /** Stops sending to a page. */
   forget(page: Page): void {
     this.#told.delete(page)
   }
@@ -102,8 +102,8 @@ export class CockpitView {
   }
 
   /**
-   * Tells what is new of a cluster once the students were told of theirs, whose clusters may be due in this very
-   * moment.
+   * Schedules sending a cluster's updates. They are deferred so that students, whose clusters may be due at the same
+   * instant, are served first.
    */
   flushSoon(cluster: Cluster): void {
     if (this.#told.size === 0) return
@@ -118,7 +118,7 @@ export class CockpitView {
     for (const one of due) for (const told of this.#told.values()) this.#flush(one, told)
   }
 
-  /** Tells a page what is new of a cluster now; where that is too much for one message, the rest soon. */
+  /** Sends a cluster's updates to one page. If they exceed one message, schedules the rest. */
   #flush(cluster: Cluster, told: Told): void {
     const { page, next, plans, marks } = told
     if (plans[cluster.index] !== cluster.plans) {
@@ -148,7 +148,7 @@ export class CockpitView {
     if (!isLast) this.flushSoon(cluster)
   }
 
-  /** Tells what time it is in every cluster. */
+  /** Sends the pending updates and the current time of every cluster. */
   tick(wallMs: number): void {
     this.#flushDue()
     const nowMs = this.#clusters.map(cluster => cluster.shownMs(wallMs))

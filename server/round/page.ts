@@ -1,12 +1,12 @@
 import type { ToClient } from '#shared/wire/messages.ts'
 
-/** A page that is connected now: the only thing that the room knows of a socket. */
+/** A connected browser page. Code outside `server/socket` sees a WebSocket only through this interface. */
 export interface Page {
-  /** Where it comes from, as `networkOf` names it; absent: not known. */
+  /** The network that the connection comes from, as `networkOf` returns it, if known. */
   readonly network?: string
-  /** A student's: names the page as it was loaded, over all its lines; absent: not known. */
+  /** For a student, an id of the page load that stays the same across reconnects, if known. */
   readonly load?: string | undefined
   send<K extends keyof ToClient>(type: K, body: ToClient[K]): void
-  /** Ends the line for good. `reason` is a sentence for the page. */
+  /** Closes the connection. `reason` is a message for the user. */
   close(code: number, reason: string): void
 }

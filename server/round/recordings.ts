@@ -1,3 +1,5 @@
+// Stores what a round needs besides the class's log: a recording row for each cluster, and the cached facts.
+
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { Playing } from '#shared/classroom/class-record.ts'
@@ -11,18 +13,16 @@ import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
 
-/** What the store keeps of a round beside the log of its class: a recording for each cluster, and its facts. */
-
 const pack = promisify(gzip)
 
-/** A class, by the code that students type, and the store to which we may write as its owner. */
+/** A class that this server owns: its class code, its store, and the fencing epoch for writes. */
 export interface OwnedClass {
   readonly id: string
   readonly store: Store
   readonly ownerEpoch: number
 }
 
-/** The headers of a round's recordings: a function of the class's record alone. */
+/** Returns the header of each cluster's recording. The headers depend only on the class record. */
 export function headersOf(playing: Playing): Header[] {
   const { scenario: id, level, clusterSize, chosen, position } = playing.setUp
   const scenario = scenarios[id]
@@ -43,9 +43,8 @@ export function headersOf(playing: Playing): Header[] {
 }
 
 /**
- * Names those recordings of a round in the store that are not there yet. The round does not depend on it: its log is
- * kept under the class, and what a failing disk leaves out is made up for when the round is over or the server
- * restarts.
+ * Creates those recording rows of a round that do not exist yet. Store errors are only logged: the round writes to the
+ * class's log and does not need the rows, and missing ones are created when it ends or the server restarts.
  */
 export async function createRecordings({ id, store, ownerEpoch }: OwnedClass, playing: Playing | null): Promise<void> {
   if (playing === null) return
@@ -63,9 +62,9 @@ export async function createRecordings({ id, store, ownerEpoch }: OwnedClass, pl
 }
 
 /**
- * Keeps the facts of a finished round beside its recordings, so that another version of this program can show it as it
- * was: the JSON array that pages read, packed with gzip as it travels. A cache: what the disk refuses is let go, since
- * the recording holds all that it follows from.
+ * Caches the facts of a finished round with its recordings, so that a later version of this program can show the round
+ * as it happened. The format is the gzipped JSON array that is sent to browsers. Store errors are only logged, because
+ * the facts can be derived from the recording.
  */
 export async function keepFacts(store: Store, playing: Playing | null, clusters: readonly Cluster[]): Promise<void> {
   for (const [index, cluster] of clusters.entries()) {

@@ -6,13 +6,13 @@ import type { ClusterPump } from './cluster-pump.ts'
 import { ignoreNotStored } from './round-log.ts'
 import type { Asked, RoundLog } from './round-log.ts'
 
-/** What the room puts in by itself and the disk refused is tried again after so long, in wall ms. */
+/** Delay before a planned input that could not be persisted is retried. */
 const RETRY_WALL_MS = 250
 
-/** Makes the input of one cluster, stamped with the time that it is given. */
+/** Builds the input for one cluster, with the timestamp `atMs`. */
 export type Make = (atMs: SimMs, cluster: Cluster) => Input
 
-/** Puts inputs into clusters: each takes its place in the order, is written down, and only then acts. */
+/** Submits inputs to clusters. Each input is queued in order, then persisted, and only then applied. */
 export class RoundInputs {
   readonly #log: RoundLog
   readonly #pump: ClusterPump
@@ -22,7 +22,10 @@ export class RoundInputs {
     this.#pump = pump
   }
 
-  /** Puts one input into each of these clusters, all or none. Resolves when it is durable; rejects with `NotStored`. */
+  /**
+   * Atomically submits one input to each of the clusters that has not ended. Resolves once the inputs are durable.
+   * Rejects with `NotStored`.
+   */
   async enter(clusters: readonly Cluster[], make: Make, asked: Asked, wallMs: number): Promise<void> {
     const prepared = clusters
       .filter(cluster => !cluster.ended)
@@ -44,7 +47,9 @@ export class RoundInputs {
     }
   }
 
-  /** Puts in what the room itself has to. What the disk refuses comes again soon, since nobody else asks for it. */
+  /**
+   * Submits an input that the server generated. If the write fails it schedules a retry, since no user will resend it.
+   */
   async enterPlanned(cluster: Cluster, input: Input): Promise<void> {
     const place = cluster.prepare(input)
     try {
@@ -53,8 +58,7 @@ export class RoundInputs {
       place.settle(false)
       cluster.replan(input)
       ignoreNotStored(error)
-      // Not at once: a log that has no room says so at once, and nothing else would ever get its turn, not even the
-      // disk.
+      // Retry after a delay. A full log rejects immediately, so an immediate retry would starve the event loop.
       this.#pump.runIn(cluster, RETRY_WALL_MS)
       return
     }

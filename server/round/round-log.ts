@@ -2,20 +2,20 @@ import type { Entry, Header } from '#shared/recording/format.ts'
 import { NotStored } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 
-/** What stands in the log for one cluster: its header and its entries. */
+/** The header and the log entries of one cluster. */
 export interface Logged {
   header: Header
   entries: readonly Entry[]
 }
-/** Who asked: an input is never applied twice for the same author and number. Null where nobody retries. */
+/** The idempotency key of a request: its author and sequence number. Null for inputs that are never resent. */
 export type Asked = { author: string; seq: number } | null
-/** An entry of one cluster, by its index, or of all of them where that is null. */
+/** A log entry for the cluster with the given index, or for all clusters if `cluster` is null. */
 export interface ClusterEntry {
   readonly cluster: number | null
   readonly entry: Entry
 }
 
-/** What one round writes into the log of its class. */
+/** Appends the entries of one round to the log of its class. */
 export class RoundLog {
   readonly #log: ClassLog
   readonly #round: number
@@ -25,18 +25,18 @@ export class RoundLog {
     this.#round = round
   }
 
-  /** Resolves when all of the entries are durable; rejects with `NotStored` when none of them is. */
+  /** Appends the entries atomically. Resolves once they are durable, or rejects with `NotStored` if none was stored. */
   append(entries: readonly ClusterEntry[], asked: Asked = null): Promise<void> {
     return this.#log.append(
       entries.map(({ cluster, entry }, index) => {
-        // Named in the first record alone: the records are stored together or not at all.
+        // Only the first record carries the idempotency key. That suffices because the append is atomic.
         const by = index === 0 ? asked : null
         return { round: this.#round, cluster, author: by?.author ?? null, clientSeq: by?.seq ?? null, body: entry }
       }),
     )
   }
 
-  /** Writes down what could be reckoned again: if it fails, nothing is lost. */
+  /** Appends an entry that can be recomputed, without waiting for it. A failed write is ignored. */
   jot(cluster: number, entry: Entry): void {
     this.append([{ cluster, entry }]).catch(ignoreNotStored)
   }

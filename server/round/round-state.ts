@@ -1,27 +1,27 @@
 import { assert } from '#shared/sim/model/assert.ts'
 
-/** Whether the world of a round moves, and if not, why. The functions below are the only ways from one to another. */
+/** Whether a round's simulation is advancing, and if not, why. The functions below are its transitions. */
 export type RoundState =
   | { readonly is: 'running' }
   /**
-   * `why`: a sentence for people where nobody paused it, '' where somebody did. Each standstill is an object of its
-   * own, by which whoever wants to go on sees whether the round was made to stand still again meanwhile.
+   * Paused. `why` is a message for users if the server stopped the round, or '' if a user did. Each pause is a new
+   * object, so that a resume can detect by identity whether the round was paused again meanwhile.
    */
   | { readonly is: 'still'; why: string }
-  /** We made a mistake inside of a cluster. Nothing moves any more, and all that can be done is to end the round. */
+  /** Stopped by an internal error in a cluster. The round can only be ended. */
   | { readonly is: 'broken'; why: string }
-  /** Nobody plays it any more, and it tells nobody anything. */
+  /** Discarded. The round neither advances nor sends updates. */
   | { readonly is: 'disposed' }
 
 export const paused = (): RoundState => ({ is: 'still', why: '' })
 
-/** From `standstill` on it runs. */
+/** Resumes a round. Throws unless it is paused. */
 export function running(standstill: RoundState): RoundState {
   assert(standstill.is === 'still', `a round that is ${standstill.is} cannot begin to run`)
   return { is: 'running' }
 }
 
-/** Stands still from now on, `why` as above. What is broken or disposed of stays so. */
+/** Pauses a round with the reason `why`. A failed or disposed round stays failed or disposed. */
 export function still(state: RoundState, why: string): RoundState {
   if (state.is === 'disposed') return state
   return { is: state.is === 'broken' ? 'broken' : 'still', why }
@@ -31,7 +31,7 @@ export function broken(state: RoundState): RoundState {
   return state.is === 'disposed' ? state : { is: 'broken', why: '' }
 }
 
-/** Gives a standstill another reason; it stays the same one. */
+/** Changes the reason in place, so that the state keeps its identity and does not count as a new pause. */
 export function explain(state: RoundState, why: string): void {
   if (state.is === 'still' || state.is === 'broken') state.why = why
 }

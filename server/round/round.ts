@@ -21,33 +21,33 @@ import { onTick } from './shared-tick.ts'
 import { Watermarks } from './watermarks.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 
-/** The instructor's page is told the time this often, in wall ms. */
+/** Interval between time updates to the instructor view. */
 const TIMES_WALL_MS = 500
-/** The lobby is looked through this often for no other reason than that time passes, in wall ms. */
+/** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
 const LOBBY_WALL_MS = 5_000
 export interface RoundPorts {
   log: ClassLog
-  /** Wall time in ms, never going back. */
+  /** Returns the monotonic wall time in ms. */
   now(): number
-  /** The page of the student who sits there, if it is open. */
+  /** Returns the page of the student in this seat, or null if none is connected. */
   pageAt(cluster: number, seat: number): Page | null
-  /** Something that the lobby shows has changed. */
+  /** Called when something that the lobby shows has changed. */
   changed(): void
-  /** Time has passed, and that is all. */
+  /** Called when only the elapsed time has changed. */
   passed(): void
-  /** A seat has changed hands. */
+  /** Called once the change of a seat's player is durable. */
   handed(cluster: number, seat: number, to: PlayedBy): void
-  /** Every cluster has ended, and the log says so. */
+  /** Called once every cluster has ended and the writes that record this have finished. */
   over(): void
-  /** Our own mistake inside a cluster: the round stands still. */
+  /** Called on an internal error in a cluster. The round is stopped permanently. */
   broke(cluster: string, error: unknown): void
 }
 
-/** A round being played: its clusters, what is put into them, and when their world runs. */
+/** A round in progress. Owns its clusters, submits inputs to them and controls the passing of simulated time. */
 export class Round {
   readonly clusters: readonly Cluster[]
   readonly number: number
-  /** What its students' pages are told. */
+  /** Sends each student the updates of their own node. */
   readonly seatPages: SeatPages
   readonly #ports: RoundPorts
   readonly #log: RoundLog
@@ -56,18 +56,18 @@ export class Round {
   readonly #inputs: RoundInputs
   readonly #watermarks: Watermarks
   #state: RoundState = state.paused()
-  /** Clusters whose end is in the log, or on its way there. */
+  /** The clusters whose `closed` entry has been written or is being written. */
   readonly #closing = new Set<Cluster>()
   #closed = 0
-  /** Ends the ticks at which a running round looks whether watermarks are due. */
+  /** Unsubscribes from the shared tick, on which a running round checks whether watermarks are due. */
   #endTicks: (() => void) | null = null
   #lastTimesMs = 0
   #lastLobbyMs = 0
-  /** Somebody else plays a seat, and the lobby does not show it yet. */
+  /** Whether a seat has changed its player since the lobby was last notified. */
   #reseated = false
   #speed: number
 
-  /** Takes up what is logged, paused. A new round has no entries yet. */
+  /** Restores a round from its log, in the paused state. For a new round, the entries are empty. */
   constructor(logged: readonly Logged[], speed: number, plan: OwnPlan, ports: RoundPorts, replayer?: Replayer) {
     this.#ports = ports
     assert(logged[0] !== undefined, 'a round has a cluster')
@@ -126,7 +126,7 @@ export class Round {
   get running(): boolean {
     return this.#state.is === 'running' && !this.over
   }
-  /** Why it stands still though nobody paused it, in words for people; '' when somebody did. */
+  /** A message that explains why the server stopped the round, or '' if it is running or was paused by a user. */
   get why(): string {
     return 'why' in this.#state ? this.#state.why : ''
   }
@@ -136,11 +136,11 @@ export class Round {
   get durationMs(): SimMs {
     return this.clusters[0]?.durationMs ?? 0
   }
-  /** The round's timer: that of the cluster which is furthest. */
+  /** The round's elapsed time: that of the cluster that is furthest ahead. */
   get elapsedMs(): SimMs {
     return Math.max(0, ...this.clusters.map(cluster => cluster.shownMs(this.#ports.now())))
   }
-  /** About how much memory it takes. */
+  /** An estimate of the round's memory use. */
   get heapBytes(): number {
     return this.clusters.reduce((sum, { footprint }) => sum + footprint.bytes, 0)
   }
@@ -152,7 +152,7 @@ export class Round {
     return this.clusters[cluster]?.sim.world.nodes[seat]?.playedBy ?? 'bot'
   }
 
-  // Who is told what.
+  // Instructor view.
 
   showCockpit(page: Page): void {
     this.#cockpit.show(page, this.#ports.now())
@@ -162,16 +162,16 @@ export class Round {
     this.#cockpit.forget(page)
   }
 
-  // What goes in.
+  // Inputs.
 
-  /** Puts one input into each of these clusters, all or none. Resolves when it is durable; rejects with `NotStored`. */
+  /** Atomically submits one input to each cluster. Resolves once they are durable, or rejects with `NotStored`. */
   async enter(clusters: readonly Cluster[], make: Make, asked: Asked): Promise<void> {
     await this.#inputs.enter(clusters, make, asked, this.#ports.now())
   }
 
   /**
-   * A student's action on their node. Tells why when it cannot even be tried; whether physics allows it the node finds
-   * out.
+   * Submits a student's action. Resolves to null once it is durable, or to the reason why it cannot be submitted. The
+   * simulation decides later whether the node can actually perform it.
    */
   async act(cluster: number, seat: number, action: SentAction, asked: Asked): Promise<string | Refused | null> {
     const one = this.clusters[cluster]
@@ -184,7 +184,9 @@ export class Round {
     return null
   }
 
-  /** A seat changes hands. Nothing happens if it is in those hands. */
+  /**
+   * Hands a seat to a student or a bot. Has no effect on the simulation if the seat already has that kind of player.
+   */
   async hand(cluster: number, seat: number, playedBy: PlayedBy, reason?: SeatReason): Promise<void> {
     const one = this.clusters[cluster]
     if (one !== undefined && !one.ended) {
@@ -201,7 +203,7 @@ export class Round {
     await this.enter(clusters, atMs => ({ kind: 'halt', atMs }), asked)
   }
 
-  /** Ends the round now; `over` follows. */
+  /** Ends the round now. `RoundPorts.over` is called afterwards. */
   async end(asked: Asked): Promise<void> {
     await this.enter(this.clusters, atMs => ({ kind: 'end', atMs }), asked)
     if (this.#state.is === 'broken') this.#ports.over()
@@ -214,22 +216,22 @@ export class Round {
     if (standstill.is === 'broken')
       throw new NotStored('A cluster of this round has failed. End the round and start another one.')
     await this.enter(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'running' }), asked)
-    // Whoever asked for a pause while this was written down asked later.
+    // A pause that was requested during the write is newer and takes precedence.
     if (standstill !== this.#state || standstill.is !== 'still') return
     this.#state = state.running(standstill)
     for (const cluster of this.clusters) cluster.pace.run(this.#ports.now())
     this.#watch()
   }
 
-  /** Stands still at once, whether or not the disk can note it. */
+  /** Pauses immediately, even if the pause cannot be persisted. */
   async pause(asked: Asked): Promise<void> {
     this.freeze('')
     await this.enter(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'paused' }), asked)
   }
 
   /**
-   * Stands still at once, without a word in the log: for when the log is what fails. `why`: in words for people; ''
-   * when somebody paused it.
+   * Pauses immediately without writing to the log, so it also works when the log is failing. `why` is a message for
+   * users, or '' if a user paused the round.
    */
   freeze(why: string): void {
     this.#state = state.still(this.#state, why)
@@ -237,7 +239,7 @@ export class Round {
     this.#watch()
   }
 
-  /** Says anew why it stands still. */
+  /** Replaces the message that explains why the round is stopped. */
   explain(why: string): void {
     state.explain(this.#state, why)
   }
@@ -250,8 +252,8 @@ export class Round {
   }
 
   /**
-   * Runs the world to the first event in one of these clusters, while it stands still. All clusters go there: one timer
-   * holds for the class.
+   * Advances a paused round to the next event in any of the given clusters. All clusters advance to that time, because
+   * the class shares one round timer.
    */
   async step(clusters: readonly Cluster[], asked: Asked): Promise<void> {
     const nextMs = clusters.flatMap(cluster => cluster.stepMs() ?? [])
@@ -274,7 +276,7 @@ export class Round {
     this.#ports.changed()
   }
 
-  /** Lets go of all timers; whatever the disk says from now on, nothing moves. */
+  /** Cancels all timers. Writes that complete later no longer advance the simulation. */
   dispose(): void {
     this.#state = { is: 'disposed' }
     for (const cluster of this.clusters) cluster.standStill(this.#ports.now())
@@ -283,15 +285,17 @@ export class Round {
     this.#endTicks = null
   }
 
-  /** After taking up a round: notes the end of clusters that had ended, and says so if the round is over. */
+  /** Call after a restore. Logs the end of clusters that had already ended, and reports if the round is over. */
   closeEnded(): void {
     for (const cluster of this.clusters) if (cluster.ended) this.#close(cluster)
     if (this.#closed === this.clusters.length) this.#ports.over()
   }
 
-  // The machinery.
+  // Internals.
 
-  /** While the world runs: asks for watermarks, and tells the time. */
+  /**
+   * Runs all clusters after a change of state or speed, and starts or stops the tick for watermarks and time updates.
+   */
   #watch(): void {
     for (const cluster of this.clusters) this.#pump.run(cluster)
     this.#ports.changed()
@@ -317,14 +321,14 @@ export class Round {
     this.#ports.changed()
   }
 
-  /** Tells the lobby who plays now: an input that is written down is done a moment later, while the world runs. */
+  /** Notifies the lobby of seat changes. In a running round, an input is applied slightly after it is persisted. */
   #tellReseated(): void {
     if (!this.#reseated) return
     this.#reseated = false
     this.#ports.changed()
   }
 
-  /** Notes the end of a cluster, once; when all are noted the round is over. */
+  /** Logs the end of a cluster, once. The round is over when this has finished for all clusters. */
   #close(cluster: Cluster): void {
     if (this.#closing.has(cluster)) return
     this.#closing.add(cluster)

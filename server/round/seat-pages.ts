@@ -5,19 +5,20 @@ import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
 
-/** What the students' pages are told of a round: each of them the steps of its own node. */
+/** Holds the `SeatView` of every seat in a round, and sends each student the updates of their own node. */
 export class SeatPages {
-  /** By cluster and seat. */
+  /** Indexed by cluster, then by seat. */
   readonly #views: SeatView[][] = []
   readonly #pageAt: (cluster: number, seat: number) => Page | null
 
-  /** `pageAt`: the page of the student who sits there, if it is open. */
+  /** `pageAt` returns the page of the student in a seat, or null if none is connected. */
   constructor(pageAt: (cluster: number, seat: number) => Page | null) {
     this.#pageAt = pageAt
   }
 
   /**
-   * The views of a cluster. Made with its first fact, and told of each as it happens: clocks may have been bent since.
+   * Returns the views of a cluster, creating them on first use. A view must exist from the first fact and receive each
+   * fact as it occurs, because a node's clock may be skewed later.
    */
   open(cluster: Cluster): readonly SeatView[] {
     return (this.#views[cluster.index] ??= cluster.header.nodes.map((_, seat) => new SeatView(cluster, seat)))
@@ -27,33 +28,33 @@ export class SeatPages {
     for (const view of this.open(cluster)) view.take(fact)
   }
 
-  /** Tells the pages of a cluster what is new of their nodes. */
+  /** Sends the pending updates of a cluster's nodes to their students. */
   flush(cluster: number): void {
     for (const [seat, view] of (this.#views[cluster] ?? []).entries())
       if (view.hasNews) view.flush(this.#pageAt(cluster, seat))
   }
 
-  /** Tells the pages of a cluster that time leapt. */
+  /** Notifies the students of a cluster that time has jumped. */
   leapt(cluster: number): void {
     for (const [seat, view] of (this.#views[cluster] ?? []).entries()) view.leapt(this.#pageAt(cluster, seat))
   }
 
-  /** Tells a page everything that its node knows. */
+  /** Sends a page the full state of its node. */
   show(cluster: number, seat: number, page: Page): void {
     this.#views[cluster]?.[seat]?.tellAll(page)
   }
 
-  /** The page that sat there is gone, or has another seat. */
+  /** Resets a seat's view after its student has disconnected or moved to another seat. */
   leave(cluster: number, seat: number): void {
     this.#views[cluster]?.[seat]?.forget()
   }
 
-  /** What a student at this node is told, were one to come now; null where there is no such seat. */
+  /** Returns the snapshot that a student who took this seat now would receive, or null if there is no such seat. */
   lookAt(cluster: number, seat: number): SelfSnapshot | null {
     return this.#views[cluster]?.[seat]?.snapshot() ?? null
   }
 
-  /** The node as its student's page knows it; null while there is none. */
+  /** Returns the node's state as last sent to its student, or null if none is connected. */
   toldAt(cluster: number, seat: number): Self | null {
     return this.#views[cluster]?.[seat]?.told ?? null
   }

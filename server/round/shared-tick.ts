@@ -1,14 +1,11 @@
-/**
- * One tick for all rounds of this server. What they write in the same turn of the event loop is one group, and waits
- * for the disk once: with a tick of its own for each round, fifty of them would ask the disk two hundred times a
- * second.
- */
+// One timer shared by all rounds on this server. Their writes then fall into the same turn of the event loop and share
+// a group commit. With a timer per round, fifty rounds would cause about two hundred commits a second.
 
 const listeners = new Set<() => void>()
 const TICK_WALL_MS = 100
 let timer: NodeJS.Timeout | null = null
 
-/** Calls `hear` at every tick, about every 100 ms, until the returned function is called. */
+/** Calls `hear` about every 100 ms. Returns a function that unsubscribes it. */
 export function onTick(hear: () => void): () => void {
   listeners.add(hear)
   timer ??= setInterval(() => {

@@ -1,22 +1,22 @@
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
 
-/** How far ahead of now the log says that time may run, in wall ms: more than a slow disk needs. */
+/** How far ahead of the current time a watermark is written. It exceeds the write latency of a slow disk. */
 const LEAD_WALL_MS = 1_000
-/** Below this a new watermark is asked for. */
+/** The remaining lead below which a new watermark is written. */
 const LEAD_WALL_MS_MIN = 300
-/** Watermarks are multiples of this, so that clusters in step share one record. */
+/** Watermarks are rounded up to a multiple of this, so that clusters in lockstep can share one record. */
 const QUANTUM_MS = 50
 
-/** `cluster` null: for every cluster of the round. */
+/** Permission for simulated time to advance to `toMs`. A null `cluster` means every cluster of the round. */
 export interface Watermark {
   cluster: number | null
   toMs: SimMs
 }
 
 /**
- * Watermarks are written ahead, so that timed deliveries never wait for the disk. A cluster asks for one at a time: if
- * the disk stands still for long, time shall not have been promised far ahead when it goes on.
+ * Writes watermarks ahead of time, so that scheduled deliveries need not wait for the disk. Each cluster has at most
+ * one watermark in flight. Otherwise a long disk stall would queue watermarks far ahead of the simulation.
  */
 export class Watermarks {
   readonly #clusters: readonly Cluster[]
@@ -24,7 +24,7 @@ export class Watermarks {
   readonly #settled: (cluster: Cluster) => void
   readonly #asked = new Set<Cluster>()
 
-  /** `append` resolves when they are durable; `settled` is then told of each cluster that may run on. */
+  /** `append` resolves once the watermarks are durable. `settled` is then called for each cluster that may advance. */
   constructor(
     clusters: readonly Cluster[],
     append: (watermarks: readonly Watermark[]) => Promise<void>,
@@ -35,7 +35,7 @@ export class Watermarks {
     this.#settled = settled
   }
 
-  /** Asks for the watermarks that are needed by now. To be called more often than every 200 ms while a cluster runs. */
+  /** Writes the watermarks that are due. Call it at intervals of less than 200 ms while a cluster runs. */
   writeAhead(wallMs: number): void {
     const due = this.#clusters.flatMap(cluster => {
       const toMs = this.#wanted(cluster, wallMs)
@@ -57,13 +57,13 @@ export class Watermarks {
         }
       },
       () => {
-        // Not stored: the world waits where it may be, and the next look asks again.
+        // Not stored. The simulation waits at the previous watermark, and the next call retries.
         for (const { cluster } of due) this.#asked.delete(cluster)
       },
     )
   }
 
-  /** To where a cluster's next watermark should be, or null when the one before it is far enough ahead. */
+  /** Returns the time of a cluster's next watermark, or null if none is needed now. */
   #wanted(cluster: Cluster, wallMs: number): SimMs | null {
     if (!cluster.pace.running || cluster.ended || this.#asked.has(cluster)) return null
     const { durableMs, durationMs, pace } = cluster

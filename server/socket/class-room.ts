@@ -18,18 +18,16 @@ import { inputs } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
 import { networkOfLine } from './transport.ts'
 
-/** Messages that were too many before the line is closed. */
+/** The number of messages over the rate limit that is tolerated before the connection is closed. */
 const EXCESS_MAX = 200
 /**
- * What a page may leave unread before it is let go: it comes back and is told everything anew. Only an instructor is
- * told of every cluster.
+ * Maximum size of a connection's send buffer, by role. Beyond it the connection is closed, and the browser reconnects
+ * and gets a full snapshot. The instructor's limit is higher, because that view receives every cluster.
  */
 const UNREAD_BYTES_MAX = { host: 16 * 1024 * 1024, student: 1024 * 1024 } as const
-/**
- * A page says that it is there as soon as the room greets it, in ms at most. Until then all that it is told waits here.
- */
+/** Time limit for a browser to acknowledge the join. Until it does, Colyseus buffers all messages to it. */
 const GREETING_MS_MAX = 10_000
-/** Lets a page try again, as after a broken line. */
+/** WebSocket close code that tells the browser to reconnect. */
 const CODE_COME_BACK = 4010
 const TOO_SLOW = 'Your network is too slow for this page.'
 
@@ -39,13 +37,16 @@ interface Joined {
   excess: number
 }
 
-/** The Colyseus room of one class: sockets in, pages out. What it does it is told by its `ClassSession`. */
+/**
+ * The Colyseus room of one class. It validates and rate-limits WebSocket messages, wraps each connection as a `Page`,
+ * and leaves all other decisions to the `ClassSession`.
+ */
 export class ClassRoom extends Room<{ state: Lobby }> {
   override state = new Lobby()
   override autoDispose = false
   /**
-   * Once a day is never: what everybody may know is sent when it changes, before the answer to what changed it. Told
-   * null, Colyseus ticks sixty times a second for each class.
+   * Effectively disables periodic patches. The lobby state is broadcast explicitly on each change, before the reply to
+   * the message that caused it. Null is no alternative: Colyseus would then tick 60 times a second for each class.
    */
   override patchRate = 86_400_000
   #session: ClassSession | null = null
@@ -53,12 +54,13 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   constructor() {
     super()
-    // Colyseus binds this when a page joins: what is no frame of ours ends the line before anything reads it.
+    // Colyseus binds `_onMessage` on each join. Wrap it, so that an invalid frame closes the connection before Colyseus
+    // decodes it.
     const read: (client: Client, bytes: unknown) => void = this['_onMessage'].bind(this)
     this['_onMessage'] = (client: Client, bytes: unknown) => {
-      // Whoever was shown out may go on talking until the line is down: nobody listens any more.
+      // Ignore frames that arrive while the connection is closing.
       if (socketOf(client).readyState !== WebSocket.OPEN) return
-      // A page says once that it is there, and nothing before.
+      // The join acknowledgement must be the first frame, and must not be repeated.
       const isOurs = isPageFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING)
       if (isOurs && bytes[0] !== Protocol.ROOM_DATA) return read(client, bytes)
       const message = isOurs ? messageIn(bytes) : null
@@ -79,7 +81,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
           writeLobby(this.state, session)
           this.broadcastPatch()
         }),
-      // Whom the class sent home is gone already; whoever is left may look for it elsewhere.
+      // If the class has ended, its connections are already closed. Any others reconnect, possibly to another server.
       gone: () => {
         this.disconnect(CODE_COME_BACK).catch((error: unknown) => session.failures.mistake('The room', error))
       },
@@ -100,7 +102,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     )
     try {
       writeLobby(this.state, session, true)
-      // To all at once: a page counts on from the time that it is told, and would count from an old one.
+      // Broadcast now, because browsers extrapolate the timer from when they receive it, and a later patch would carry
+      // a stale time.
       this.broadcastPatch()
       const who = await session.join(join.value, page)
       this.#joined.set(client.sessionId, { page, who, excess: 0 })
@@ -117,8 +120,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     this.#joined.delete(client.sessionId)
     if (joined === undefined) return
     this.#session?.leave(joined.who, joined.page)
-    // The page took leave when its place was given away, so somebody was there: a laptop that wakes up finds only its
-    // own dead line, and is told nothing.
+    // The replaced page echoed the close code, so it was still alive and the new page gets a warning. A laptop that
+    // wakes from sleep replaces only its own dead connection, and gets none.
     if (code === CLOSED.replaced) this.#session?.connections.tellOfOther(joined.who)
   }
 
@@ -126,7 +129,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     await this.#session?.dispose()
   }
 
-  /** Without this, one handler that throws would end the process, and every class with it. */
+  /** Without this handler, an exception in one room would terminate the process and every class in it. */
   override onUncaughtException(error: Error, method: string): void {
     if (!(error.cause instanceof ServerError)) this.#session?.failures.mistake(method, error)
   }
@@ -153,9 +156,9 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     session.receive(who, page, message.value).catch((error: unknown) => session.failures.mistake('A message', error))
   }
 
-  /** Ends a line that does harm. `reason` is a sentence for the page. */
+  /** Closes a misbehaving connection and records why. `reason` is a message for the user. */
   #cut(client: Client, why: CutFor, code: number, reason: string): void {
-    // One that is going already is told no more, and counted once.
+    // Skip a connection that is already closing, so that it is counted only once.
     if (socketOf(client).readyState !== WebSocket.OPEN) return
     const who = this.#joined.get(client.sessionId)?.who
     const session = this.#session
@@ -173,7 +176,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   }
 }
 
-/** What our transport gives a client; Colyseus names no more of it than that it has events. */
+/** Returns a connection's `ws` socket. Colyseus types `ref` only as an event emitter. */
 const socketOf = ({ ref }: Client): Socket => ref as Socket
 
 function pageOf(client: Client, unreadBytesMax: number, tooSlow: () => void, load: string | undefined): Page {

@@ -3,7 +3,7 @@ import { journal } from '../infra/journal.ts'
 import type { About } from '../infra/journal.ts'
 import { linesCut } from '../infra/metrics.ts'
 
-/** Why the server ends a line by itself: the word under which it is counted, and the sentence in the journal. */
+/** The reasons for which the server closes a connection. Each key is a metric label, and its value is the log text. */
 const REASONS = {
   silent: 'it left our questions unanswered',
   chatter: 'it sent signs of life that nobody asked for',
@@ -14,15 +14,12 @@ const REASONS = {
 } as const
 export type CutFor = keyof typeof REASONS
 
-/**
- * In the journal these are so many at once and so many a second after that: whoever breaks lines by the thousand shall
- * not fill the disk.
- */
+/** Burst size and rate for logging these disconnects, so that an attacker cannot fill the disk with log lines. */
 const TOLD_AT_ONCE = 20
 const TOLD_PER_SECOND = 0.2
 const told = new TokenBucket(TOLD_AT_ONCE, TOLD_PER_SECOND, performance.now())
 
-/** Counts a line that the server ends, and notes it. */
+/** Counts a connection that the server closed, and logs it subject to the rate limit. */
 export function noteCut(why: CutFor, about: About = {}): void {
   linesCut.inc({ why })
   if (told.take(performance.now())) journal.info(about, `A line was ended: ${REASONS[why]}.`)

@@ -1,7 +1,4 @@
-/**
- * What the libraries have to say goes into the journal, one line each and no more than a few a minute: whoever sends
- * broken frames by the thousand shall not fill the disk with their traces.
- */
+/** Rate limit for library log messages, so that a flood of malformed frames cannot fill the disk with stack traces. */
 const LINES_PER_MINUTE = 20
 const LINE_LENGTH_MAX = 300
 
@@ -13,7 +10,10 @@ export interface Logger {
   error(...parts: unknown[]): void
 }
 
-/** `write` takes a sentence, `now` tells wall ms. */
+/**
+ * Returns a logger for Colyseus that forwards only warnings and errors to `write`, rate-limited and truncated to one
+ * line each. `now` returns the wall time in ms.
+ */
 export function quietLogger(write: (sentence: string) => void, now: () => number): Logger {
   let fromMs = -Infinity
   let lines = 0

@@ -1,4 +1,4 @@
-/** Kinds of MessagePack values whose length stands in their first byte alone: how many bytes follow it. */
+/** The fixed-size MessagePack types: the number of payload bytes, by type byte. */
 const FOLLOWING: { readonly [first: number]: number } = {
   0xc0: 0,
   0xc2: 0,
@@ -14,20 +14,24 @@ const FOLLOWING: { readonly [first: number]: number } = {
 }
 const UNDEFINED = 0x00
 const RECORD = 0x72
-/** Values of one message. A plan has the most: fewer than one for every four of its 7,000 characters. */
+/**
+ * Maximum number of values in a message. A fault plan has the most: fewer than one per four of its 7,000 characters.
+ */
 const VALUES_MAX = 2_048
 
 /**
- * Whether bytes are one MessagePack value as our pages write them: plain JSON, `undefined`, and records, which name
- * their fields once for all objects of their kind. Anything else is refused unread. MessagePack has words for patterns,
- * errors and sets too, and one that lets a value stand in many places at once: a message of 6 KB then unfolds to a
- * million million values, and whoever looks through them stands still for hours. Takes a step a byte at most.
+ * Returns whether `bytes` is exactly one MessagePack value in the subset that the browser code sends: JSON types,
+ * `undefined`, and msgpackr records (objects that share one definition of their fields). Runs in linear time and
+ * decodes nothing.
+ *
+ * The decoder also supports regular expressions, errors, sets and shared references. With references, a 6 KB message
+ * can expand to 10^12 values and block the server for hours when it is traversed.
  */
 export function isPlain(bytes: Uint8Array): boolean {
-  /** By the byte that begins them: how many fields the records of a kind have. */
+  /** The number of fields of each record definition, by the byte that identifies it. */
   const fields = new Map<number, number>()
   const short = (at: number): number => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0)
-  /** How long a text is that begins here, its head included; 0 when none does. */
+  /** Returns the encoded length of the string at `at`, including its header, or 0 if no string starts there. */
   const textAt = (at: number): number => {
     const first = bytes[at] ?? 0
     return first >= 0xa0 && first <= 0xbf
@@ -66,7 +70,7 @@ export function isPlain(bytes: Uint8Array): boolean {
       due += count
     } else if (first <= 0x9f || first >= 0xe0) {
       at++
-      // Small numbers, unless such a record was named before; small objects; small lists.
+      // A fixint (or a record, if this byte was defined as one), a fixmap or a fixarray.
       due +=
         first < 0x80 ? (fields.get(first) ?? 0) : first < 0x90 ? 2 * (first - 0x80) : first < 0xa0 ? first - 0x90 : 0
     } else return false

@@ -1,4 +1,4 @@
-/** The package has no types for its build that compiles nothing. */
+/** msgpackr ships no types for its no-eval build. */
 declare module 'msgpackr/unpack-no-eval' {
   export function unpack(bytes: Uint8Array): unknown
 }

@@ -10,17 +10,21 @@ import type { Trust } from '../infra/proxies.ts'
 import { playRoom } from './trial-join.ts'
 
 /**
- * Lines that are open at a time, on the server and from one network: a whole class tries at once, behind one address.
+ * Maximum numbers of open preflight connections, in total and per network. A whole class may test at once from one
+ * address.
  */
 const LINES_MAX = 400
 const LINES_PER_NETWORK_MAX = 200
-/** Who was told that too many are open is heard no more after this, in ms. */
+/** Time after which a connection that was closed as busy is terminated. */
 const GOODBYE_MS = 1_000
-/** Questions of one line: so many at once, and so many a second after that. The page asks five times a second. */
+/** Burst size and rate of probes per connection. The preflight page sends five a second. */
 const QUESTIONS_AT_ONCE = 20
 const QUESTIONS_PER_SECOND = 8
 
-/** Lines that lead into no class: they send back what comes, so that a page can tell how good its network is. */
+/**
+ * WebSocket connections for the preflight check, which belong to no class. They echo probes or imitate a room join, so
+ * that a browser can test its network.
+ */
 export class PreflightLines {
   readonly #server = new WebSocketServer({
     noServer: true,
@@ -36,11 +40,11 @@ export class PreflightLines {
   }
 
   /**
-   * Takes an upgrade. Beyond the limits the page is told so: from a line that is refused it could not tell that from a
-   * network that blocks it.
+   * Handles an upgrade request. Over the limits, it still accepts the connection and closes it with a "busy" code,
+   * because a browser cannot distinguish a refused upgrade from a network that blocks WebSockets.
    */
   take(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-    // Those who are being told are counted too: beyond them nobody is told anything.
+    // A hard limit that includes the connections being closed as busy. Beyond it, drop the socket without a reply.
     if (this.#server.clients.size >= LINES_MAX * 2) return void socket.destroy()
     const network = networkOf(askerAddress(request, this.#trust))
     const open = this.#open.get(network) ?? 0
@@ -63,7 +67,7 @@ export class PreflightLines {
     })
   }
 
-  /** Ends them all. */
+  /** Terminates all preflight connections. */
   end(): void {
     for (const line of this.#server.clients) line.terminate()
   }
@@ -74,7 +78,7 @@ function answer(line: WebSocket): void {
   const over = setTimeout(() => line.terminate(), PREFLIGHT_MS_MAX).unref()
   line.once('close', () => clearTimeout(over))
   line.on('message', (question: Buffer) => {
-    // Whoever reads nothing is asked for nothing: at most a few answers wait.
+    // Terminate on a malformed probe, on too many probes, or if the peer does not read the replies.
     if (
       question.length !== QUESTION_BYTES ||
       !questions.take(performance.now()) ||
@@ -85,6 +89,6 @@ function answer(line: WebSocket): void {
     bytes.set(question)
     line.send(bytes)
   })
-  // Browsers send none; each would be answered.
+  // Browsers never send pings, and `ws` would answer each one.
   line.on('ping', () => line.terminate())
 }

@@ -12,37 +12,36 @@ import type { Trust } from '../infra/proxies.ts'
 
 type Options = NonNullable<ConstructorParameters<typeof WebSocketTransport>[0]>
 
-/** Each line is asked this often whether it still stands, in ms. */
+/** Interval between heartbeat pings on each connection. */
 const PING_MS = 3_000
-/** All of them are drawn; Node draws such names many at a time. */
+/** Length of a ping's nonce. A UUID's first eight characters are all random, and Node generates UUIDs in batches. */
 const WORD_LENGTH = 8
-/** A line that left so many of these unanswered is taken for broken. */
+/** The number of unanswered pings after which a connection is considered dead. */
 const UNANSWERED_MAX = 2
-/** Whoever is shown out and does not go is cut off after so long, in ms: until then what they left unread is kept. */
+/** Time limit for the closing handshake. Until it ends, the connection's send buffer stays in memory. */
 const CLOSE_MS = 5_000
-/**
- * Signs of life that nobody asked for, as browsers never send them: so many at once, and so many a second after that.
- */
+/** Burst size and rate of tolerated pings and unsolicited pongs from a peer. Browsers send neither. */
 const UNASKED_AT_ONCE = 20
 const UNASKED_PER_SECOND = 2
-/** The golden ratio: multiples of it, whole turns left out, lie evenly spread however many there are. */
+/** The fractional part of the golden ratio. Its multiples modulo 1 are spread evenly for any number of them. */
 const GOLDEN = 0.618_033_988_749_895
 
 const networks = new WeakMap<WebSocket, string>()
-/** The network that a line comes from, as `networkOf` names it. */
+/** Returns the network that a connection comes from, in the form of `networkOf`. */
 export const networkOfLine = (line: WebSocket): string => networks.get(line) ?? networkOf(undefined)
 
 /**
- * The transport of Colyseus, but every line is asked for its pulse at a moment of its own. Asked all at once, as
- * Colyseus does, five hundred lines and their answers keep every cluster waiting for 10 to 20 ms, every three seconds.
+ * The Colyseus WebSocket transport with staggered heartbeats. Colyseus pings all connections at once, and with 500
+ * connections that blocks every cluster for 10 to 20 ms every three seconds.
  */
 export class PulsedTransport extends WebSocketTransport {
   #lines = 0
 
   constructor(options: Options, trust: Trust) {
-    // Lines take turns, one message each: who sends sixty at once does not keep every class waiting for all of them.
+    // Without synchronous events, each connection handles one message per turn of the event loop, so a burst from one
+    // browser does not block the others.
     super(Object.assign({}, options, { pingInterval: 0, closeTimeout: CLOSE_MS, allowSynchronousEvents: false }))
-    // Before Colyseus hears of the line: its room asks where it comes from.
+    // Runs before Colyseus's listener, because the room needs the connection's network.
     this.wss.prependListener('connection', (line: WebSocket, request: IncomingMessage) => {
       networks.set(line, networkOf(askerAddress(request, trust)))
     })
@@ -50,7 +49,7 @@ export class PulsedTransport extends WebSocketTransport {
   }
 
   #watch(line: WebSocket): void {
-    // Each question holds a word to be said after it: a page that reads nothing cannot pretend to live.
+    // Each ping carries a nonce that the pong must echo, so a peer that reads nothing cannot fake liveness.
     let unanswered: string[] = []
     const unasked = new TokenBucket(UNASKED_AT_ONCE, UNASKED_PER_SECOND, performance.now())
     const cut = (why: CutFor): void => {
@@ -74,7 +73,7 @@ export class PulsedTransport extends WebSocketTransport {
       line.ping(word)
       timer = setTimeout(ask, PING_MS)
     }
-    // Pages that come back together, as after a restart, are asked one after the other all the same.
+    // Stagger the first ping, so that pings are spread out even if all browsers reconnect at once after a restart.
     let timer = setTimeout(ask, PING_MS * ((++this.#lines * GOLDEN) % 1))
     line.once('close', () => {
       lines.dec()

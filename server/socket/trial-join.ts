@@ -4,18 +4,19 @@ import type { WebSocket } from 'ws'
 import { Lobby } from '#shared/wire/lobby.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 
-/** A trial is over after so long, in ms, whatever its page does. */
+/** Maximum lifetime of a test join's connection. */
 const TRIAL_MS_MAX = 10_000
 
 const lobby = new Encoder(new Lobby())
-/** Copies: both libraries write every frame into the same memory. */
+/** The frames are copied, because both libraries reuse their encoding buffer. */
 const GREETING = Buffer.from(getMessageBytes[Protocol.JOIN_ROOM]('trial', 'schema', Reflection.encode(lobby)))
 const STATE = Buffer.from([Protocol.ROOM_STATE, ...lobby.encodeAll()])
 const MESSAGE = Buffer.from(getMessageBytes.raw(Protocol.ROOM_DATA, 'pong', { n: 0 } satisfies ToClient['pong']))
 
 /**
- * Says to `/preflight` what a room says to a page that joins: its greeting, and once the page has answered, an empty
- * lobby and one message. No room stands behind it: forty students who test their laptops must not open forty classes.
+ * Imitates a room join for the `/preflight` page. Sends the join frame and, after the browser acknowledges it, an empty
+ * lobby state and one message. No real room is involved, so that forty students who test their laptops do not create
+ * forty classes.
  */
 export function playRoom(line: WebSocket): void {
   const end = (): void => line.terminate()

@@ -1,3 +1,6 @@
+// Filters WebSocket upgrades and frames, so that rooms receive only what the browser code sends. Everything else is
+// rejected before a library can parse it, log it or allocate state for it.
+
 import type { Server } from 'node:http'
 import { Protocol } from '@colyseus/core'
 import { unpack } from 'msgpackr/unpack-no-eval'
@@ -8,20 +11,16 @@ import { PreflightLines } from './preflight.ts'
 import type { Trust } from '../infra/proxies.ts'
 import { isOurs } from '../http/site/same-origin.ts'
 
-/**
- * What may reach the rooms' sockets: exactly what our pages send. Everything else is turned away before a library tries
- * to make sense of it, and prints or remembers something for whoever sends it.
- */
-
-/** `/<process>/<class code>?sessionId=...`, as the SDK asks for it. */
+/** The URL that the Colyseus SDK requests: `/<process>/<class code>?sessionId=...`. */
 const ROOM_PATH = /^\/[\w-]{1,30}\/([2-9A-Z]{6})\?(?=(?:.*&)?sessionId=[\w-]{9,30}(?:&|$))[\w=&.%-]{1,300}$/
-/** First byte of a MessagePack text of up to 31 bytes: a message's type is one. */
+/** The type byte of an empty MessagePack fixstr (up to 31 bytes). A message's type is encoded as a fixstr. */
 const TEXT_FIRST = 0xa0
 const TEXT_LENGTH_MAX = 31
 
 /**
- * Lets only upgrades into a class, by our own pages and by programs, pass to those who listen for them now; lines that
- * try the network out end here, and `elsewhere` takes those into a class of another server. Gives what ends the former.
+ * Wraps the server's current upgrade listeners. They receive only upgrades to a class that come from this site's pages
+ * or from programs other than browsers. Preflight connections are handled here, and `elsewhere` forwards connections to
+ * classes on other servers. Returns a function that terminates the preflight connections.
  */
 export function guardUpgrades(http: Server, elsewhere: Forwarder['line'] | null, trust: Trust): () => void {
   const listeners = http.listeners('upgrade')
@@ -48,8 +47,8 @@ export function guardUpgrades(http: Server, elsewhere: Forwarder['line'] | null,
 }
 
 /**
- * Whether these bytes are a frame as our pages send them: joined, leaving, or a message with its type in plain letters
- * and a plain body.
+ * Returns whether `bytes` is a frame that the browser code could send: a join acknowledgement, a leave, or a message
+ * with a printable ASCII type and an optional body that passes `isPlain`.
  */
 export function isPageFrame(bytes: unknown): bytes is Uint8Array {
   if (!(bytes instanceof Uint8Array)) return false
@@ -71,8 +70,8 @@ export function isPageFrame(bytes: unknown): bytes is Uint8Array {
 }
 
 /**
- * The type and the body of a message for which `isPageFrame` holds; null when it cannot be unpacked. Colyseus would
- * compile a reader for each kind of record in it, and one frame can name hundreds.
+ * Decodes the type and body of a message that passed `isPageFrame`, or returns null if decoding fails. It avoids
+ * Colyseus's decoder, which compiles a reader for each record definition, of which one frame can hold hundreds.
  */
 export function messageIn(frame: Uint8Array): { type: string; body: unknown } | null {
   const bodyAt = 2 + (frame[1] ?? 0) - TEXT_FIRST

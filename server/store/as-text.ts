@@ -30,8 +30,8 @@ function passThrough(groups: Groups): Pick<Store, PassThroughName> {
 }
 
 /**
- * The store that callers see, over groups of calls in which JSON travels as text. `release` gives back what the store
- * held, once it is closed.
+ * Builds the public `Store` on top of group commit, converting JSON values to and from text. `release` is called after
+ * the store has closed, to free resources such as the directory lock.
  */
 export function storeOver(groups: Groups, release: () => void = () => {}): Store & { counts(): Counts } {
   let closing: Promise<void> | null = null

@@ -1,3 +1,6 @@
+// The store's calls in the form in which they are sent to a database backend. JSON travels as text, so that no object
+// trees are cloned between threads.
+
 import type {
   NewClass,
   NewRecord,
@@ -10,7 +13,7 @@ import type {
   StoreErrorCode,
 } from './types.ts'
 
-/** The store's calls as they travel to a database: JSON as text, so that no thread copies trees. */
+/** `T` with the fields `K` serialised as JSON text. */
 type WithText<T, K extends keyof T> = Omit<T, K> & { readonly [P in K]: string }
 type ClassText = WithText<NewClass, 'body'>
 export type ClassRowText = ClassText & { readonly closedAtMs: number | null }
@@ -18,7 +21,7 @@ export type RecordText = WithText<NewRecord, 'body'>
 export type StoredText = RecordText & { readonly seq: number }
 export type RecordingText = WithText<NewRecording, 'header'>
 
-/** A share as a row: 1 or 0 in place of a boolean, which SQLite does not know. */
+/** A share link as a table row. SQLite has no boolean type, so `names` is 0 or 1. */
 export type ShareRow = Omit<Share, 'names'> & { readonly names: 0 | 1 }
 
 /**
@@ -54,20 +57,20 @@ export type Calls = ConvertedCalls & PassThroughCalls
 export type CallName = keyof Calls
 export type Call = { [K in CallName]: { readonly name: K; readonly args: Parameters<Calls[K]> } }[CallName]
 
-/** What the worker is started with. */
+/** The `workerData` of the SQLite worker thread. */
 export interface WorkerOptions {
   readonly file: string
   readonly databaseBytesMax: number | null
 }
 
-/** The calls of one group, in order; 'close' ends the worker. */
+/** A message to the SQLite worker: a group of calls to run in order, or a request to exit. */
 export type ToWorker = { readonly kind: 'group'; readonly calls: readonly Call[] } | { readonly kind: 'close' }
 
 export type Outcome =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly code: StoreErrorCode; readonly message: string; readonly expectedSeq: number | null }
 
-/** What is told of a call that was refused. */
+/** Converts a `StoreError` to the outcome of a failed call. */
 export const refused = ({ code, message, expectedSeq }: StoreError): Outcome => ({
   ok: false,
   code,
@@ -75,7 +78,7 @@ export const refused = ({ code, message, expectedSeq }: StoreError): Outcome => 
   expectedSeq,
 })
 
-/** One outcome for each call of the group, sent when all that succeeded is durable. */
+/** The worker's reply: one outcome per call of the group, sent once the successful calls are durable. */
 export interface FromWorker {
   readonly outcomes: readonly Outcome[]
 }

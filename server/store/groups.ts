@@ -4,28 +4,28 @@ import { PENDING_BYTES_MAX, PENDING_CALLS_MAX } from './limits.ts'
 import { refusals } from './refusals.ts'
 import { StoreError } from './types.ts'
 
-/** What runs the calls of a store: the worker that has SQLite's file, or a connection to PostgreSQL. */
+/** A backend that executes store calls: the SQLite worker thread or a PostgreSQL connection. */
 export interface Engine {
   /**
-   * Runs one group of calls, in order and in one transaction. Gives an outcome for each when all that succeeded is
-   * durable; rejects, saying why, when nobody knows what became of them.
+   * Runs a group of calls in order, in one transaction. Resolves with one outcome per call once the successful calls
+   * are durable. Rejects if the outcome of the group is unknown.
    */
   run(calls: readonly Call[]): Promise<readonly Outcome[]>
-  /** Called once, when nothing is running. */
+  /** Called once, when no group is running. */
   close(): Promise<void>
 }
 
-/** What a store has done since it was opened. */
+/** The numbers of groups and calls sent to the engine since the store was opened. */
 export interface Counts {
   readonly groups: number
   readonly calls: number
 }
 
 export interface Groups {
-  /** `bytes`: how much of what may wait at once this call takes up. */
+  /** Queues a call and resolves with its result. `bytes` counts towards the limit on pending bytes. */
   ask<K extends CallName>(call: Call & { name: K }, bytes?: number): Promise<ReturnType<Calls[K]>>
   counts(): Counts
-  /** Finishes what was asked before. */
+  /** Finishes the pending calls, then closes the engine. */
   close(): Promise<void>
 }
 
@@ -37,9 +37,9 @@ interface Pending {
 }
 
 /**
- * Group commit: one group of calls is out at a time, and what arrives meanwhile is the next group, so that a group
- * costs one wait for the disk. An engine that fails takes what waits down with it: rejected, and not known to be
- * stored.
+ * Implements group commit. One group is in flight at a time, and the calls that arrive meanwhile form the next group,
+ * so that they share one fsync. If the engine rejects, all in-flight and queued calls reject with 'storage-failed', and
+ * callers cannot tell whether they were stored.
  */
 export function groupCommit(engine: Engine): Groups {
   let out: readonly Pending[] = []
@@ -95,7 +95,7 @@ export function groupCommit(engine: Engine): Groups {
         const isFull = out.length + waiting.length >= PENDING_CALLS_MAX || bytesHeld + bytes > PENDING_BYTES_MAX
         if (isFull) return reject(refusals.overloaded())
         bytesHeld += bytes
-        // An engine answers a call by its name with that call's result: `Calls` is its type on both sides.
+        // The cast is safe because the engine returns the result type that `Calls` declares for this call name.
         waiting.push({ call, bytes, resolve: resolve as (value: unknown) => void, reject })
         sendNext()
       }),

@@ -1,36 +1,36 @@
-/** Calls that may wait for the disk at once; one more is refused with 'overloaded'. */
+/** Maximum number of pending store calls. Further calls reject with 'overloaded'. */
 export const PENDING_CALLS_MAX = 4_096
 
-/** Characters of JSON (bytes of facts) that may wait for the disk at once. */
+/** Maximum total size of the pending calls, in characters of JSON or bytes of compressed facts. */
 export const PENDING_BYTES_MAX = 32 * 1024 * 1024
 
-/** How long SQLite waits for a lock that an outside program, a backup say, holds on the file. */
+/** How long SQLite waits for a file lock held by another program, such as a backup. */
 export const BUSY_TIMEOUT_MS = 2_000
 
-/** How long a connection to PostgreSQL may take to come about. */
+/** Timeout for connecting to PostgreSQL. */
 export const CONNECT_TIMEOUT_MS = 5_000
 
-/** How long PostgreSQL may take for one statement, waiting for other servers' locks included; then it gives up. */
+/** PostgreSQL's timeout for one statement, including waits for other servers' locks. */
 export const STATEMENT_TIMEOUT_MS = 10_000
 
-/** When no answer has come by then, the line is dead and not the statement slow. */
+/** Client-side query timeout. It exceeds the statement timeout, so it indicates a dead connection. */
 export const ANSWER_TIMEOUT_MS = 12_000
 
 /**
- * A server that stands still in the middle of a transaction, and so keeps others from its classes, loses it after so
- * long.
+ * Time after which PostgreSQL aborts an idle transaction, so that a stalled server cannot hold the locks on its
+ * classes.
  */
 export const IDLE_TRANSACTION_TIMEOUT_MS = 3_000
 
 /**
- * Recordings, and then records, of a class that are deleted in one step: rounds that are played wait for the same disk,
- * and have 300 ms to spare.
+ * Batch sizes for deleting a class: first its recordings, then its records. Running rounds share the disk and tolerate
+ * a delay of about 300 ms.
  */
 export const RECORDINGS_TRIMMED = 4
 export const RECORDS_TRIMMED = 2_000
 
-/** Records that are read in one step: some 30 KB as a rule, and 2 MB if each is as long as a message may be. */
+/** Batch size for reading records: typically 30 KB, or 2 MB if every record has the maximum message size. */
 export const RECORDS_READ = 250
 
-/** What stands for "without end" where a class is kept, in ms since 1970: the last day that a date can name. */
+/** The retention date that means "forever": the largest time that a `Date` can represent, in Unix ms. */
 export const WITHOUT_END_MS = 8_640_000_000_000_000

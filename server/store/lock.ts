@@ -2,9 +2,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { StoreError } from './types.ts'
 
-/**
- * A process is its number and the moment it started, because numbers come round again, in containers at every start.
- */
+/** The process that holds the lock. The start time is needed because pids are reused, in containers on every start. */
 interface Holder {
   readonly pid: number
   readonly startedAt: string | null
@@ -12,12 +10,13 @@ interface Holder {
 
 const heldHere = new Set<string>()
 
-/** When a process started, in the kernel's words; null where the system does not say (anything but Linux). */
+/** Returns an opaque string for the start time of a process, or null if it is unavailable (outside Linux). */
 function startOf(pid: number): string | null {
   try {
     const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
     const status = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    // The program's name may hold spaces and brackets, so count from the last bracket: field 22 is the start time.
+    // The start time is field 22. Count from the last parenthesis, because the command name may contain spaces and
+    // parentheses.
     return `${bootId}:${status.slice(status.lastIndexOf(')') + 2).split(' ')[19]}`
   } catch {
     return null
@@ -29,7 +28,7 @@ function isAlive(pid: number): boolean {
     process.kill(pid, 0)
     return true
   } catch (error) {
-    return error instanceof Error && 'code' in error && error.code === 'EPERM' // alive, and somebody else's
+    return error instanceof Error && 'code' in error && error.code === 'EPERM' // alive, but owned by another user
   }
 }
 
@@ -52,9 +51,9 @@ function holds({ pid, startedAt }: Holder, file: string): boolean {
 }
 
 /**
- * Marks the folder as this process's own, and returns what gives it back. A mark left by `kill -9` is taken over.
- * It is there for the clear message; against a race of two starters SQLite's own lock on the file stands behind it.
- * Throws `StoreError` 'in-use', or what the file system throws.
+ * Writes a lock file into the data directory and returns a function that removes it. Takes over a stale lock file, such
+ * as one left by `kill -9`. The file exists only to give a clear error message: if two processes race, SQLite's own
+ * file lock decides. Throws a `StoreError` with 'in-use', or a file system error.
  */
 export function lockFolder(folder: string): () => void {
   const file = join(folder, 'netsplit.lock')

@@ -1,6 +1,6 @@
 /**
- * The tables, in SQLite's words. One entry a version, never changed once released; each database counts those applied.
- * A record's input is unique in its class, which is what makes a client's retry harmless.
+ * The schema in SQLite's dialect, one entry per version. Never change a released entry: each database stores only how
+ * many it has applied. The unique index `records_input` makes it safe for a browser to resend an input.
  */
 const migrations: readonly string[] = [
   `CREATE TABLE classes (
@@ -29,10 +29,11 @@ const migrations: readonly string[] = [
   `CREATE TABLE servers (server_id TEXT PRIMARY KEY, address TEXT NOT NULL, until_ms INTEGER NOT NULL) STRICT;
    ALTER TABLE classes ADD COLUMN server_id TEXT;
    CREATE INDEX classes_open ON classes (created_at_ms, class_id) WHERE closed_at_ms IS NULL;`,
-  // Null where nobody has noted it yet, as in every class from before this.
+  // `used_at_ms` is null until a use is recorded, as it is for all classes that predate this migration.
   `ALTER TABLE classes ADD COLUMN used_at_ms INTEGER;
    ALTER TABLE classes ADD COLUMN keep_until_ms INTEGER;`,
-  // A server ran when a class was last used: so a wrong date is doubted at the first start of this version too.
+  // Seeds `seen_dates` with the latest use of any class, so that a wrong clock is detected even on the first start
+  // after this migration.
   `ALTER TABLE classes ADD COLUMN binned_at_ms INTEGER;
    CREATE TABLE seen_dates (
      one INTEGER PRIMARY KEY CHECK (one = 1), ran_ms INTEGER NOT NULL, sure_ms INTEGER NOT NULL,
@@ -40,7 +41,7 @@ const migrations: readonly string[] = [
    ) STRICT;
    INSERT INTO seen_dates SELECT 1, at_ms, at_ms, at_ms, 0
      FROM (SELECT max(COALESCE(used_at_ms, created_at_ms)) AS at_ms FROM classes) AS latest WHERE at_ms IS NOT NULL;`,
-  // The long texts stand last, so that a list reads none of them.
+  // The large text columns come last, so that listing work does not read them.
   `CREATE TABLE work (
      class_id TEXT NOT NULL REFERENCES classes ON DELETE CASCADE, student TEXT NOT NULL, item TEXT NOT NULL,
      version INTEGER NOT NULL, bytes INTEGER NOT NULL, handed_in INTEGER NOT NULL, head TEXT NOT NULL,
@@ -49,8 +50,8 @@ const migrations: readonly string[] = [
 ]
 
 /**
- * The same for PostgreSQL, which has other names for types. Texts are ordered by their bytes there too, whatever the
- * database's language.
+ * Translates a migration to PostgreSQL's type names. Text gets the "C" collation, so that it sorts bytewise as in
+ * SQLite, whatever the database's locale.
  */
 export function forPostgres(migration: string): string {
   return migration
@@ -62,7 +63,7 @@ export function forPostgres(migration: string): string {
 
 export const SCHEMA_VERSION = migrations.length
 
-/** Says what is to be applied to a database at this version. Throws for one that is newer than this program. */
+/** Returns the migrations that a database at `version` lacks. Throws if the database is newer than this program. */
 export function migrationsFrom(version: number): readonly string[] {
   if (version > migrations.length) throw new Error('its data was written by a newer version of Netsplit.')
   return migrations.slice(version)

@@ -1,3 +1,12 @@
+// The PostgreSQL backend, which lets several servers share the same classes. Each group of calls is one transaction on
+// one connection, with a savepoint per call.
+//
+// Fencing relies on row locks: a transaction that writes to a class or claims it first locks the class's row and holds
+// the lock until it commits. Under READ COMMITTED, a transaction that waited for the lock reads the updated row, so
+// claims and appends are serialised and a stale epoch is always rejected. SERIALIZABLE would also be correct, but it
+// works by aborting: conflicting groups of different servers would have to be retried, even for unrelated classes, and
+// would not learn until then whether their epoch is stale.
+
 import { Client, DatabaseError } from 'pg'
 import { storeOver } from './as-text.ts'
 import { refused } from './calls.ts'
@@ -12,55 +21,41 @@ import type { Steps, Value } from './sql/steps.ts'
 import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
 
-/**
- * The same calls over PostgreSQL, for more than one server on the same classes. A group is one transaction on one
- * connection; each call has a savepoint.
- *
- * What keeps an older owner out is the lock on the class's row: whoever writes to a class, or claims it, locks its row
- * first and holds it until the commit. Under READ COMMITTED who had to wait reads the row as it is by then, so a claim
- * and an append are always one after the other, and an older epoch gets its refusal. SERIALIZABLE would do as well, but
- * by aborting: every group that meets another server's, also over classes that have nothing to do with each other,
- * would have to be run again, and until then nobody could say whether its epoch is old.
- */
-// in order, so that two groups never wait for each other
+// Locks the rows in id order, so that two groups cannot deadlock on them.
 const LOCK = 'SELECT 1 FROM classes WHERE class_id = ANY($1) ORDER BY class_id FOR UPDATE'
 
-/** Set whatever the database's own defaults are. `synchronous_commit` makes a commit wait for the disk. */
+/** Session settings that override the database's defaults. `synchronous_commit` makes a commit wait for the disk. */
 const SESSION = `SET synchronous_commit = on; SET default_transaction_isolation = 'read committed';
   SET statement_timeout = ${STATEMENT_TIMEOUT_MS}; SET idle_in_transaction_session_timeout = ${IDLE_TRANSACTION_TIMEOUT_MS}`
 
 /**
- * PostgreSQL's classes of errors that come from one call's values and not from the database: data, constraints, limits
- * of a value.
+ * SQLSTATE classes that are caused by one call's values and fail only that call: data exception, integrity constraint
+ * violation, program limit exceeded.
  */
 const ONE_CALL_CLASSES: ReadonlySet<string> = new Set(['22', '23', '54'])
-/** PostgreSQL's code for a disk without room. */
 const DISK_FULL = '53100'
-/** Not the transaction's moment, which stands still: a claim waits in there for the lease that it looks at. */
+/** Uses `clock_timestamp()` because `now()` is fixed for the transaction, and a claim may wait for the lease's lock. */
 const NOW_MS = '(extract(epoch FROM clock_timestamp()) * 1000)::bigint'
-/** The type BIGINT, which would else be read as text. None of our numbers is above 2^53. */
+/** The type OID of BIGINT, which `pg` returns as a string by default. No stored number exceeds 2^53. */
 const BIGINT = 20
-/** Any number that other programs on the same database are unlikely to lock. */
+/** An arbitrary advisory lock key that other programs on the same database are unlikely to use. */
 const MIGRATION_LOCK = 0x6e657473
 
 /**
- * Without user and password, no @ may be left: else one of them has a character that ends it too early, and a part of
- * the password would pass for a host's name.
+ * Allows no `@` after the credentials. One there means that an unescaped character ended the user name or password
+ * early, and part of the password could be taken for the host name.
  */
 const URL_FORM = /^postgres(?:ql)?:\/\/(?:[^@/?#]*@)?[^@]*$/
 
 export interface PostgresOptions {
   /**
-   * postgres://USER:PASSWORD@HOST:PORT/DATABASE; what else it may say is the package `pg`'s to know. No message repeats
-   * it.
+   * A connection string as the `pg` package accepts it: postgres://USER:PASSWORD@HOST:PORT/DATABASE. It never appears
+   * in error messages.
    */
   readonly url: string
 }
 
-/**
- * Opens the store of a database and makes its tables. Rejects with 'storage-failed' and one clear sentence if that
- * cannot be done.
- */
+/** Opens the PostgreSQL store and migrates its schema. Rejects with 'storage-failed' if that is not possible. */
 export async function openPostgresStore({ url }: PostgresOptions): Promise<Store & { counts(): Counts }> {
   if (!URL_FORM.test(url)) {
     throw new StoreError(
@@ -79,8 +74,8 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
 }
 
 /**
- * One connection. When it fails the group is refused, and the next group opens another: so a class that asks whether
- * its storage is back finds out.
+ * Runs groups on a single connection. If the connection fails, every call of the group fails and the next group
+ * reconnects, so a caller that polls the store notices when the database is back.
  */
 function connectionEngine(url: string): Engine {
   let open: Client | null = null
@@ -101,7 +96,7 @@ function connectionEngine(url: string): Engine {
       try {
         return await runGroup(await opened(), calls)
       } catch (error) {
-        // Whatever the transaction was in the middle of, it ends with its connection.
+        // Closing the connection aborts any open transaction.
         const last = open
         open = null
         last?.end().catch(() => {})
@@ -116,7 +111,7 @@ function connectionEngine(url: string): Engine {
   }
 }
 
-/** The system tells of several addresses in one error without words. */
+/** Returns an error's message. A connection that fails on several addresses gives an `AggregateError` without one. */
 function reasonOf(error: unknown): string {
   if (error instanceof AggregateError && error.message === '') return error.errors.map(reasonOf).join(', ')
   return error instanceof Error ? error.message : String(error)
@@ -132,7 +127,7 @@ async function connect(url: string): Promise<Client> {
     pipeline: true,
   })
   client.setTypeParser(BIGINT, Number)
-  client.on('error', () => {}) // whoever waits for an answer is told; nobody else has to be
+  client.on('error', () => {}) // pending queries reject by themselves; an unhandled event would crash
   try {
     await client.connect()
     await client.query(SESSION)
@@ -144,7 +139,7 @@ async function connect(url: string): Promise<Client> {
   }
 }
 
-/** Servers that start at the same moment take turns. */
+/** Migrates the schema under an advisory lock, because several servers may start at the same time. */
 async function migrate(client: Client): Promise<void> {
   await client.query(`BEGIN; SELECT pg_advisory_xact_lock(${MIGRATION_LOCK})`)
   await client.query('CREATE TABLE IF NOT EXISTS netsplit_schema (version BIGINT NOT NULL)')
@@ -157,8 +152,9 @@ async function migrate(client: Client): Promise<void> {
 }
 
 /**
- * Whose row a call must have to itself. `lastSeq` too: it is asked after a commit whose answer was lost, and may not
- * say "not stored" while that transaction is still on its way. Its lock makes it wait for the end of it.
+ * Returns the id of the class whose row a call must lock, or null. This includes `lastSeq`, which is called after the
+ * reply to a commit was lost. The lock makes it wait for that transaction to end, so that it cannot report a write as
+ * missing that is about to commit.
  */
 function classOf(call: Call): string | null {
   switch (call.name) {
@@ -184,7 +180,7 @@ function classOf(call: Call): string | null {
 
 async function runGroup(client: Client, calls: readonly Call[]): Promise<readonly Outcome[]> {
   const classIds = new Set(calls.map(classOf).filter(id => id !== null))
-  // Sent together, answered in order. The locks come before the savepoint, or a refused call would give them back.
+  // Pipelined. The locks are taken before the savepoint, because rolling back to it would otherwise release them.
   await Promise.all([
     client.query('BEGIN'),
     client.query(LOCK, [[...classIds].map(sendable)]),
@@ -192,14 +188,14 @@ async function runGroup(client: Client, calls: readonly Call[]): Promise<readonl
   ])
   const outcomes: Outcome[] = []
   for (const call of calls) outcomes.push(await runOne(client, call))
-  // Sent only once all else is answered: nothing is committed that this side has given up.
+  // COMMIT is not pipelined, so that a group that has already failed on this side is never committed.
   const { command } = await client.query('COMMIT')
-  // how PostgreSQL answers when it had failed
+  // PostgreSQL replies ROLLBACK to the COMMIT of a failed transaction.
   if (command !== 'COMMIT') throw new Error('the transaction was taken back.')
   return outcomes
 }
 
-/** Begins and ends with a fresh savepoint. */
+/** Runs one call. Expects a fresh savepoint `one_call`, and leaves one for the next call. */
 async function runOne(client: Client, call: Call): Promise<Outcome> {
   try {
     const value = await take(client, stepsOf(call))
@@ -227,7 +223,7 @@ async function take<T>(client: Client, steps: Steps<T>): Promise<T> {
 }
 
 /**
- * PostgreSQL's texts hold no NUL. No id of ours has one, so one with it, asked for from outside, is one that is not
- * there; bodies are JSON, which escapes it.
+ * Replaces NUL, which PostgreSQL rejects in text. No stored id contains NUL, so a lookup of such an id from a request
+ * simply finds nothing. Bodies are JSON, which escapes it.
  */
 const sendable = (value: Value): Value => (typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value)

@@ -1,8 +1,8 @@
 import { RECORDS_READ } from './limits.ts'
 
 /**
- * Goes through records of any number, a part at a time (keyset pagination): between two parts the disk and the thread
- * serve others. `read` gives the first `limit` records from `fromSeq` on, in order; what it throws ends the reading.
+ * Yields records in batches (keyset pagination), so that a long read blocks neither the disk nor the event loop. `read`
+ * must return the first `limit` records from `fromSeq` on, in order. Its errors propagate.
  */
 export async function* readInParts<T extends { readonly seq: number }>(
   read: (part: { fromSeq: number; limit: number }) => Promise<T[]>,

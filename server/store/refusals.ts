@@ -1,6 +1,6 @@
 import { StoreError } from './types.ts'
 
-/** The sentences of the refusals, so that every backend says the same. */
+/** Factories for `StoreError`, so that all backends use the same messages. */
 export const refusals = {
   staleOwner: (classId: string, given: number, current: number) =>
     new StoreError(
@@ -36,7 +36,7 @@ export const refusals = {
     new StoreError(isFull ? 'storage-full' : 'storage-failed', `The storage failed: ${what}`),
 }
 
-/** The first record that repeats an earlier one of the same list, or null. */
+/** Returns the first record whose (author, clientSeq) pair occurs earlier in the list, or null. */
 export function repeatedInput<T extends { author: string | null; clientSeq: number | null }>(
   records: readonly T[],
 ): T | null {

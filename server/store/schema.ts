@@ -3,10 +3,12 @@ import { BUSY_TIMEOUT_MS } from './limits.ts'
 import { migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
 
 /**
- * Opens the file, or makes it, at the newest version of the schema.
- * `locking_mode = EXCLUSIVE` lets the operating system keep a second process out, and frees the file on `kill -9`.
- * `synchronous = FULL` makes a commit wait for the disk; `secure_delete` overwrites names that were deleted.
- * Throws what SQLite throws, and an Error for a file of a newer version.
+ * Opens or creates the SQLite file and migrates it to the latest schema. Throws SQLite's errors, or an `Error` if the
+ * file has a newer schema.
+ *
+ * - `locking_mode = EXCLUSIVE` keeps other processes out with an OS lock, which is released even on `kill -9`.
+ * - `synchronous = FULL` makes every commit fsync.
+ * - `secure_delete` overwrites deleted data, such as names.
  */
 export function openDatabase(file: string, databaseBytesMax: number | null): DatabaseSync {
   const db = new DatabaseSync(file, { enableForeignKeyConstraints: true, timeout: BUSY_TIMEOUT_MS })

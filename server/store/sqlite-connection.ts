@@ -23,20 +23,20 @@ interface Open {
 }
 
 /**
- * SQLite's results that concern one call's values and leave the transaction whole: TOOBIG, CONSTRAINT, MISMATCH, RANGE.
+ * SQLite result codes that fail only one call and leave the transaction intact: TOOBIG, CONSTRAINT, MISMATCH, RANGE.
  */
 const ONE_CALL_CODES: ReadonlySet<number> = new Set([18, 19, 20, 25])
 const SQLITE_BUSY = 5
-/** The disk has no room left, or the file is as large as it may be. */
+/** The disk is full, or the file has reached its size limit. */
 const SQLITE_FULL = 13
-/** Calls after which nothing may be left of what was there before. */
+/** Calls that erase data, of which no copy may remain in the write-ahead log. */
 const ERASING: ReadonlySet<CallName> = new Set<CallName>(['deleteClass', 'rewrite', 'takeBinned', 'trimWork'])
 
 function sqliteCode(error: unknown): number | null {
   return error instanceof Error && 'errcode' in error && typeof error.errcode === 'number' ? error.errcode & 0xff : null
 }
 
-/** A mistake in one call's values (a wrong type, say), not the disk's: it fails that call alone. */
+/** Returns whether an error comes from one call's values, such as a wrong type, and so fails only that call. */
 function concernsOneCall(error: unknown): boolean {
   const code = sqliteCode(error)
   return (
@@ -80,7 +80,7 @@ export function sqliteConnection(options: WorkerOptions): SqliteConnection {
     try {
       db?.close()
     } catch {
-      // It failed already, and whoever waited hears of that first failure.
+      // Ignored: after a failure, callers receive the original error.
     }
   }
 
@@ -98,12 +98,12 @@ export function sqliteConnection(options: WorkerOptions): SqliteConnection {
     }
   }
 
-  /** What was deleted must not live on in the log file. */
+  /** Truncates the write-ahead log, so that deleted data does not survive in it. */
   function emptyLog(db: DatabaseSync): void {
     try {
       db.exec('PRAGMA wal_checkpoint(TRUNCATE)')
     } catch {
-      letGo() // The group is durable all the same; opening the file anew does the rest.
+      letGo() // The group is already durable. Closing and reopening the file checkpoints the log.
     }
   }
 

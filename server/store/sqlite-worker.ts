@@ -1,10 +1,10 @@
+// The worker thread that owns the SQLite file, so that the main thread never blocks on disk I/O.
+
 import { parentPort, workerData } from 'node:worker_threads'
 import type { FromWorker, ToWorker, WorkerOptions } from './calls.ts'
 import { sqliteConnection } from './sqlite-connection.ts'
 
-/** This worker thread owns the database file, so that the main thread never waits for the disk. */
-
-const options = workerData as WorkerOptions // set by sqlite.ts, the only one that starts this file
+const options = workerData as WorkerOptions // set by sqlite.ts, the only module that starts this worker
 const connection = sqliteConnection(options)
 
 parentPort?.on('message', (message: ToWorker) => {

@@ -10,14 +10,15 @@ import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
 
 export interface SqliteOptions {
-  /** Made if it is missing. Holds `netsplit.sqlite`, its log, and `netsplit.lock`. */
+  /** The data directory, created if missing. Holds `netsplit.sqlite`, its write-ahead log and `netsplit.lock`. */
   readonly folder: string
-  /** Above this size of the file writes are refused with 'storage-full'; null for as large as the disk. */
+  /** Maximum size of the database file, beyond which writes reject with 'storage-full'. Null means no limit. */
   readonly databaseBytesMax?: number | null
 }
 
 /**
- * One level at a time: where the system refuses with ENOENT below a folder that exists, `recursive` never comes back.
+ * Creates a directory one level at a time. With `recursive`, `mkdirSync` hangs if the system returns ENOENT inside a
+ * directory that exists.
  */
 function makeFolder(path: string): void {
   if (existsSync(path)) return
@@ -26,8 +27,8 @@ function makeFolder(path: string): void {
 }
 
 /**
- * Opens the store of a folder and checks that it can be written. Rejects with one clear sentence: 'in-use' if another
- * live process has the folder, 'storage-failed' if it cannot be made, written or read.
+ * Opens the SQLite store in a directory and checks that it is writable. Rejects with 'in-use' if another live process
+ * holds the directory, or with 'storage-failed' if it cannot be created, written or read.
  */
 export async function openSqliteStore({
   folder,
@@ -54,7 +55,7 @@ export async function openSqliteStore({
   return storeOver(groups, unlock)
 }
 
-/** The worker that has the file. One that dies takes the group down with it; the next group starts another. */
+/** Runs groups in a worker thread. If the worker dies, the current group fails and the next group starts a new one. */
 function workerEngine(options: WorkerOptions): Engine {
   let worker: Worker | null = null
   let asked: { answer(outcomes: readonly Outcome[]): void; lose(why: Error): void } | null = null
@@ -66,9 +67,9 @@ function workerEngine(options: WorkerOptions): Engine {
       why = error instanceof Error ? error : new Error(String(error))
     })
     started.on('message', ({ outcomes }: Partial<FromWorker>) => {
-      // Under `node --watch`, Node itself tells on this port which files the thread has read.
+      // Under `node --watch`, Node uses this port to report the files that the thread has loaded.
       if (outcomes === undefined) return
-      started.unref() // an idle store keeps no process alive
+      started.unref() // an idle store must not keep the process alive
       asked?.answer(outcomes)
     })
     started.on('exit', () => {

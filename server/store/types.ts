@@ -1,17 +1,16 @@
+// The storage interface, which the SQLite and PostgreSQL backends implement. A store holds classes, their logs of
+// records, recordings, share links and students' work. The bodies of classes and records are opaque to it. Both
+// backends must pass the contract tests in test/server/store/contract.ts.
+
 import type { WorkStore } from './work/types.ts'
 
 /**
- * The storage of a class: one interface, several backends, one contract suite (test/server/store/contract.ts).
- * A store keeps classes and their log of records; what a record or a class body says is opaque to it.
- */
-
-/**
- * What JSON can say. `object` and not an index signature, so that interfaces such as an input fit without a cast;
- * what is read back is to be parsed by its owner, as everything from outside.
+ * A JSON value. It uses `object` instead of an index signature so that interface types fit without a cast. Callers must
+ * validate what they read back, like any external data.
  */
 export type JsonValue = null | boolean | number | string | object
 
-/** One class. `body` holds all that is personal (names, hashes of tokens, settings), so that it can be emptied. */
+/** A stored class. All personal data (names, token hashes, settings) is in `body`, so that it can be erased at once. */
 export interface ClassRow {
   readonly classId: string // the class code that students type
   readonly createdAtMs: number
@@ -21,15 +20,14 @@ export interface ClassRow {
   readonly closedAtMs: number | null
 }
 
-/** What is needed to open a class: a new class is open by definition. */
 export type NewClass = Pick<ClassRow, 'classId' | 'createdAtMs' | 'hostSecretHash' | 'body'>
 
-/** One record of a class's log: an input, a watermark, a digest, a round's header. */
+/** A record of a class's log: an input, a watermark, a digest or a round's header. */
 export interface NewRecord {
   readonly round: number
-  readonly cluster: number | null // null: belongs to every cluster of its round
+  readonly cluster: number | null // null: applies to every cluster of the round
   readonly author: string | null // 'host', 'seat:3'; null for watermarks, digests and headers
-  readonly clientSeq: number | null // the author's own count; null where nobody retries
+  readonly clientSeq: number | null // the author's sequence number; null if the record is never retried
   readonly body: JsonValue
 }
 
@@ -37,15 +35,15 @@ export interface StoredRecord extends NewRecord {
   readonly seq: number // 1, 2, 3, ... without gaps within a class
 }
 
-/** Which records of a class to read; a field left out does not narrow. */
+/** A filter on the records of a class. Omitted fields match everything. */
 export interface RecordFilter {
   readonly round?: number | undefined
-  readonly cluster?: number | null | undefined // exactly this cluster; null: exactly those that belong to every cluster
-  readonly fromSeq?: number | undefined // this one and later
-  readonly limit?: number | undefined // the first so many
+  readonly cluster?: number | null | undefined // null matches only the records that apply to every cluster
+  readonly fromSeq?: number | undefined // inclusive
+  readonly limit?: number | undefined
 }
 
-/** Names one cluster's part of one round, so that a replay can be linked to. */
+/** Assigns an id to one cluster's part of one round, so that its replay can be linked to. */
 export interface NewRecording {
   readonly recordingId: string
   readonly classId: string
@@ -54,15 +52,15 @@ export interface NewRecording {
   readonly header: JsonValue
 }
 
-/** A record's body as the JSON text that is stored, for whoever has it parsed in another thread. */
+/** A record whose body is still JSON text, for callers that parse it in another thread. */
 export interface RawRecord {
   readonly seq: number
   readonly body: string
 }
 
 /**
- * A link to a recording: its id stands in place of the recording's until `untilMs`, in ms since 1970. `names`: whether
- * it tells the students' names.
+ * A share link. Its id can be used in place of the recording's id until `untilMs` (Unix ms). `names` says whether the
+ * link reveals the students' names.
  */
 export interface Share {
   readonly shareId: string
@@ -72,34 +70,34 @@ export interface Share {
 }
 
 /**
- * A server on a database that several share. Its lease is on all of its classes at once; each class has its epoch as a
- * fencing token besides.
+ * One of several servers that share a database. A single lease covers all of its classes, and each class also has an
+ * epoch as a fencing token.
  */
 interface LeaseHolder {
   readonly serverId: string
-  /** Where the other servers reach it: `http://10.0.0.5:2567`. */
+  /** The URL at which other servers reach this one, such as `http://10.0.0.5:2567`. */
   readonly address: string
 }
 
-/** An open class, and the address of the server whose lease on it runs; null: of none at the moment. */
+/** The location of an open class: the address of the server with a valid lease on it, or null if there is none. */
 export interface Home {
   readonly address: string | null
 }
 
 /**
- * How long a class is kept, in ms since 1970. `usedAtMs`: null until it is first noted. `keepUntilMs`: as its
- * instructor chose; null: nothing was chosen.
+ * The retention state of a class, in Unix ms. `usedAtMs` is null until the first use is recorded. `keepUntilMs` is the
+ * date that the instructor chose, or null for the default retention.
  */
 export interface Keeping {
   readonly usedAtMs: number | null
   readonly keepUntilMs: number | null
-  /** Since when it is in the bin; null: it is not. */
+  /** When the class was moved to the bin (soft-deleted), or null if it is not in the bin. */
   readonly binnedAtMs: number | null
 }
 
 /**
- * What is remembered of the dates that the servers' clocks have said, in ms since 1970. What it means, and when a date
- * is believed, is said in `server/ownership/wall-clock.ts`.
+ * The persisted history of the servers' wall clocks, used to detect a wrong date. Times are Unix ms. See
+ * `server/ownership/wall-clock.ts` for the fields and the rule.
  */
 export interface SeenDates {
   readonly ranMs: number
@@ -108,22 +106,22 @@ export interface SeenDates {
   readonly doubtedDays: number
 }
 
-/** Which classes were not used for long: closed ones not since `closedBeforeMs`, open ones not since `openBeforeMs`. */
+/** Cutoffs for expiry: a closed class expires if unused since `closedBeforeMs`, an open one since `openBeforeMs`. */
 interface Unused {
   readonly nowMs: number
   readonly closedBeforeMs: number
   readonly openBeforeMs: number
-  /** A class in which work was handed in has to be unused for so much longer; absent: no longer. */
+  /** Extra retention for a class with submitted work. Default: 0. */
   readonly withWorkLongerMs?: number
 }
 
-/** Which classes are to be deleted: those in the bin since before `binnedBeforeMs`. */
+/** Cutoff for permanent deletion: selects classes that were moved to the bin at or before `binnedBeforeMs`. */
 interface Binned {
   readonly nowMs: number
   readonly binnedBeforeMs: number
 }
 
-/** Another body for a record that is stored. */
+/** A replacement body for a stored record. */
 export interface Rewritten {
   readonly seq: number
   readonly body: JsonValue
@@ -131,26 +129,26 @@ export interface Rewritten {
 
 export type StoreErrorCode =
   | 'stale-owner' // another process has claimed the class since: stop serving it
-  | 'sequence-gap' // firstSeq is not the next number; `expectedSeq` says which is
-  | 'duplicate-input' // (author, clientSeq) is stored already: acknowledge it again, do not apply it
+  | 'sequence-gap' // firstSeq is not the next sequence number; see `expectedSeq`
+  | 'duplicate-input' // (author, clientSeq) is already stored: acknowledge it again, but do not apply it
   | 'class-taken'
   | 'recording-taken'
   | 'share-taken'
-  | 'work-changed' // another write of the same piece came first: read it again
-  | 'leased' // another server serves the class, and its lease still runs
+  | 'work-changed' // a concurrent write to the same work item came first: read it again
+  | 'leased' // another server holds a valid lease on the class
   | 'unknown-class'
   | 'unknown-recording'
   | 'class-closed'
-  | 'overloaded' // too much is waiting for the disk: nothing was stored, try again later
-  | 'in-use' // another live process has this folder open
-  | 'storage-failed' // the disk or the file failed: nothing was acknowledged; works again when the cause is gone
-  | 'storage-full' // as 'storage-failed', and the cause is that there is no room left
+  | 'overloaded' // too many pending calls or bytes: nothing was stored, retry later
+  | 'in-use' // another live process has the data directory open
+  | 'storage-failed' // the disk or database failed: the write may or may not be stored; retry once it recovers
+  | 'storage-full' // like 'storage-failed', caused by a lack of space
   | 'store-closed'
 
-/** Every rejection of a store is one of these. `message` is one plain sentence for a log or an instructor. */
+/** The error with which every store call rejects. `message` is a sentence fit for the log or for an instructor. */
 export class StoreError extends Error {
   readonly code: StoreErrorCode
-  /** With 'sequence-gap': the number that the next record must carry. */
+  /** For 'sequence-gap', the sequence number that the next record must have. */
   readonly expectedSeq: number | null
 
   constructor(code: StoreErrorCode, message: string, expectedSeq: number | null = null) {
@@ -160,109 +158,111 @@ export class StoreError extends Error {
     this.expectedSeq = expectedSeq
   }
 
-  /** Whether the store may take the same call later: the class is still its owner's. */
+  /** Whether the error is transient: the caller has not lost the class, and the same call may succeed later. */
   get isPassing(): boolean {
     return this.code === 'overloaded' || this.hasFailed
   }
 
-  /** Whether the storage itself failed, so that nobody knows yet what it has kept of the call. */
+  /** Whether the storage itself failed, so that the outcome of the call is unknown. */
   get hasFailed(): boolean {
     return this.code === 'storage-failed' || this.code === 'storage-full'
   }
 }
 
-/** What a store knows of how long a class is kept, of the bin, and of the dates that were seen. */
+/** The store's calls for retention, the bin (soft deletion) and the clock history. */
 export interface KeepingStore {
   readKeeping(classId: string): Promise<Keeping | null>
-  /** Null: as long as any other. No epoch: whoever serves the class has no say in it. Rejects with 'unknown-class'. */
+  /**
+   * Sets the date until which a class is retained; null restores the default. It takes no epoch, because retention does
+   * not depend on the owner. Rejects with 'unknown-class'.
+   */
   keepClass(classId: string, untilMs: number | null): Promise<void>
   /**
-   * Puts one class into the bin, the oldest first, that was not used for so long and that nobody wants to keep; gives
-   * its id, or null for none. It is closed, and neither it nor its recordings are found any more. A class whose use was
-   * never noted counts as used now.
+   * Moves the least recently used expired class to the bin and returns its id, or null if there is none. A class whose
+   * `keepUntilMs` has not passed is exempt, and one with no recorded use counts as used now. A binned class is closed,
+   * and lookups no longer find it or its recordings.
    */
   binUnused(unused: Unused): Promise<string | null>
-  /** A class in the bin; null for any other. */
+  /** Returns the class if it is in the bin, otherwise null. */
   readBinned(classId: string): Promise<ClassRow | null>
   /**
-   * Takes a class out of the bin, as it was, and notes that it was used now. Rejects with 'unknown-class' for any
-   * other.
+   * Takes a class out of the bin and marks it as used at `nowMs`. It stays closed. Rejects with 'unknown-class' if it
+   * is not in the bin.
    */
   unbin(classId: string, nowMs: number): Promise<void>
   /**
-   * Takes one class out of the bin to delete it, the one that was used first before the others; null for none. Its
-   * names are gone then and no key opens it any more: the caller owns it and is to delete it. One whose deletion was
-   * begun, `usedAtMs` 0, is taken first, even from somebody who is still at it.
+   * Claims the least recently used binned class for permanent deletion, or returns null if none is due. Erases its body
+   * and secret hash at once; the caller becomes its owner and must delete the rest. A class whose deletion has already
+   * begun (`usedAtMs` is 0) comes first, even if another caller is still deleting it.
    */
   takeBinned(binned: Binned): Promise<{ readonly classId: string; readonly ownerEpoch: number } | null>
-  /** Null in a store that no server has looked after yet. */
+  /** Returns null if no server has recorded its clock yet. */
   readDates(): Promise<SeenDates | null>
   noteDates(dates: SeenDates): Promise<void>
   /**
-   * Mends what a clock wrote while it was ahead: a class that was used after `nowMs` counts as used then, and one that
-   * was put into the bin after it is taken out; gives the ids of these. What somebody chose stays: how long a class is
-   * kept, and the end of a share.
+   * Repairs timestamps written by a clock that was ahead. Clamps last-use times to `nowMs`, takes classes binned after
+   * `nowMs` out of the bin, and returns the ids of the latter. Dates that a user chose (retention, expiry of share
+   * links) are left alone.
    */
   mendDates(nowMs: number): Promise<string[]>
 }
 
 /**
- * Calls take effect in the order in which they are made: an append may be sent before the one before it is durable, and
- * is refused with 'sequence-gap' if that one failed. A write resolves only when it survives a power cut. After
- * 'storage-failed' or 'storage-full' the caller cannot know whether that write is stored: ask `lastSeq` before going
- * on.
+ * Calls take effect in the order in which they are made. An append may be issued before the previous one is durable,
+ * and rejects with 'sequence-gap' if that one failed. A write resolves only once it would survive a power failure.
+ * After 'storage-failed' or 'storage-full' the outcome of the write is unknown: call `lastSeq` before continuing.
  */
 export interface Store extends KeepingStore, WorkStore {
   /**
-   * Opens a class with epoch 1, on this server's lease if one is named. Rejects with 'class-taken' for an id that is or
-   * ever was in use and not deleted.
+   * Creates an open class with epoch 1, under the lease of `serverId` if given. Rejects with 'class-taken' if a class
+   * with this id exists, even a closed one.
    */
   createClass(row: NewClass, serverId?: string): Promise<{ readonly ownerEpoch: number }>
   /**
-   * Makes the caller the owner: every write with an older epoch is refused from now on with 'stale-owner'. Who names a
-   * server is refused with 'leased' while another one's lease on the class runs; who names none has the store to
-   * itself.
+   * Makes the caller the owner by incrementing the epoch. From then on, writes with an older epoch reject with
+   * 'stale-owner'. With a `serverId`, rejects with 'leased' while another server's lease on the class is valid. Without
+   * one, leases are ignored: the caller is assumed to be the only server.
    */
   claim(classId: string, serverId?: string): Promise<{ readonly ownerEpoch: number }>
   /**
-   * Begins or renews a server's lease: for so many ms from now, by the store's clock, no other server can claim its
-   * classes. Gives the open classes that are still its own, with their epochs: what is missing was claimed by another
-   * one while the lease did not run.
+   * Acquires or renews a server's lease. For the next `forMs` on the store's clock, no other server can claim its
+   * classes. Returns the open classes that it still owns, with their epochs. A missing class was claimed by another
+   * server while the lease had lapsed.
    */
   renewLease(server: LeaseHolder, forMs: number): Promise<{ readonly classId: string; readonly ownerEpoch: number }[]>
-  /** Gives a server's classes up: others may claim them at once. */
+  /** Releases a server's lease, so that other servers can claim its classes at once. */
   endLease(serverId: string): Promise<void>
-  /** Ids of open classes on which no lease runs, the oldest first. */
+  /** Returns the ids of the open classes that no valid lease covers, oldest first. */
   freeClasses(): Promise<string[]>
-  /** Where a class is served; null for a code without an open class. */
+  /** Returns where a class is served, or null if no open class has this id. */
   homeOf(classId: string): Promise<Home | null>
-  /** All classes not yet closed, the oldest first: what a restarted server must bring back. */
+  /** Returns all open classes, oldest first. A restarted server restores these. */
   openClasses(): Promise<ClassRow[]>
-  /** Null for one in the bin too: nobody finds it any more. */
+  /** Returns null if the class is unknown or in the bin. */
   readClass(classId: string): Promise<ClassRow | null>
   /**
-   * Allowed on a closed class too, so that names can be removed afterwards. `usedAtMs`: notes that the class was used
-   * then; absent: it was not.
+   * Replaces the body of a class. Also allowed on a closed class, so that names can be removed later. If `usedAtMs` is
+   * given, records it as the time of last use.
    */
   updateBody(classId: string, ownerEpoch: number, body: JsonValue, usedAtMs?: number): Promise<void>
   /**
-   * Replaces the body of the class and those of some records, all or none, on a closed class too; with a body
-   * of null all work goes too. A store with files of its own leaves no trace of what was there in them; a database lets
-   * go of it in its own time.
+   * Atomically replaces the body of the class and the bodies of the given records, also on a closed class. A null
+   * `body` also deletes all students' work. SQLite leaves no trace of the old data in its files; PostgreSQL reclaims it
+   * later.
    */
   rewrite(classId: string, ownerEpoch: number, body: JsonValue, records: readonly Rewritten[]): Promise<void>
   /**
-   * Deletes a part of the work, the recordings and the log of a class; true while there is more. All classes wait for
-   * the same disk, so a long one is deleted in parts before `deleteClass`.
+   * Deletes one batch of a class's work, recordings or log. Returns false once nothing is left. Call it repeatedly
+   * before `deleteClass`, so that one large deletion does not block the writes of other classes.
    */
   trimClass(classId: string, ownerEpoch: number): Promise<boolean>
-  /** Refuses later appends with 'class-closed'; reading goes on. Closing twice keeps the first time. */
+  /** Closes a class: later appends reject with 'class-closed', but reads still work. A repeat keeps the first time. */
   closeClass(classId: string, ownerEpoch: number, atMs: number): Promise<void>
-  /** Removes the class, its work, its log, its recordings and their shares, irrevocably. */
+  /** Permanently deletes the class with its work, log, recordings and share links. */
   deleteClass(classId: string, ownerEpoch: number): Promise<void>
   /**
-   * Stores all of the records or none, numbered firstSeq, firstSeq + 1, ...; firstSeq must be lastSeq + 1.
-   * A repeated (classId, author, clientSeq), both set, is refused with 'duplicate-input'.
+   * Atomically appends the records, numbered from `firstSeq`, which must be `lastSeq` + 1. Rejects with
+   * 'duplicate-input' if a non-null (author, clientSeq) pair already occurs in the class.
    */
   append(
     classId: string,
@@ -270,40 +270,41 @@ export interface Store extends KeepingStore, WorkStore {
     firstSeq: number,
     records: readonly NewRecord[],
   ): Promise<{ readonly lastSeq: number }>
-  /** In order of `seq`; empty for an unknown class. */
+  /** Returns the matching records in `seq` order, or an empty array for an unknown class. */
   read(classId: string, filter?: RecordFilter): Promise<StoredRecord[]>
   /**
-   * 0 for a class without records. Rejects with 'unknown-class', and with 'stale-owner' whoever names an epoch that is
-   * over: what stands there may be another's.
+   * Returns the last sequence number, or 0 for an empty log. Rejects with 'unknown-class', or with 'stale-owner' if
+   * `ownerEpoch` is given and outdated, because the last records may then be another owner's.
    */
   lastSeq(classId: string, ownerEpoch?: number): Promise<number>
   createRecording(recording: NewRecording, ownerEpoch: number): Promise<void>
-  /** Null for one that is unknown, or whose class is in the bin. */
+  /** Returns null if the recording is unknown or its class is in the bin. */
   readRecording(recordingId: string): Promise<NewRecording | null>
   /**
-   * The first `limit` records of a recording from `fromSeq` on, in order: those of its class and round with its cluster
-   * or with none. Rejects with 'unknown-recording', so that one that was deleted meanwhile does not seem to end here.
+   * Returns up to `limit` records of a recording from `fromSeq` on, in order: the records of its round that belong to
+   * its cluster or to all clusters. Rejects with 'unknown-recording', so that a recording deleted during a read does
+   * not look complete.
    */
   readRecorded(recordingId: string, fromSeq: number, limit: number): Promise<RawRecord[]>
-  /** The facts of a finished round, compressed by the caller: a cache that may be thrown away. Null for none. */
+  /** Returns the cached facts of a finished round as the caller compressed them, or null. The cache is disposable. */
   readFacts(recordingId: string): Promise<Uint8Array | null>
-  /** By round and cluster. */
+  /** Returns the recordings of a class, ordered by round and cluster. */
   listRecordings(classId: string): Promise<NewRecording[]>
-  /** Replaces what was there. No epoch: facts follow from the records, whoever computed them. */
+  /** Replaces the cached facts. It takes no epoch, because every server derives the same facts from the records. */
   saveFacts(recordingId: string, facts: Uint8Array): Promise<void>
   /**
-   * No epoch for shares: they are the recording's, which nobody changes any more, and of a closed class too. Rejects
-   * with 'share-taken' for an id in use.
+   * Creates a share link. It takes no epoch, because a link belongs to an immutable recording and may be created for a
+   * closed class. Rejects with 'share-taken' if the id is in use.
    */
   createShare(share: Share): Promise<void>
-  /** Whether or not its time is over; null for one that is unknown or removed. */
+  /** Returns the link even if it has expired, or null if it is unknown or was removed. */
   readShare(shareId: string): Promise<Share | null>
-  /** By `untilMs`, then by id; empty for an unknown recording. */
+  /** Returns the links ordered by `untilMs`, then by id. Empty for an unknown recording. */
   listShares(recordingId: string): Promise<Share[]>
-  /** Removes it from this recording; nothing happens when there is no such share. */
+  /** Removes a link of this recording. Does nothing if there is no such link. */
   removeShare(recordingId: string, shareId: string): Promise<void>
-  /** Removes all whose time was over before this moment. */
+  /** Removes all links that expired before `atMs`. */
   removeSharesBefore(atMs: number): Promise<void>
-  /** Finishes what was asked before, then lets the folder go. Later calls reject with 'store-closed'. */
+  /** Finishes the pending calls, then releases the storage. Later calls reject with 'store-closed'. */
   close(): Promise<void>
 }

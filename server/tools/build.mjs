@@ -19,8 +19,8 @@ const sources = ['client', 'shared', 'package-lock.json', 'tsconfig.json', 'vite
 const stamp = join(top, 'dist', '.stamp')
 
 /**
- * A hash of all that the pages are made of: contents and not times, so that a fresh checkout of the same commit is not
- * stale.
+ * Hashes the sources of the pages. It uses contents instead of modification times, so that a fresh checkout of the same
+ * commit needs no rebuild.
  */
 function sourceHash() {
   const hash = createHash('sha256')
@@ -44,9 +44,7 @@ function filesBelow(folder) {
     .sort()
 }
 
-/**
- * Vite reads paths as addresses and patterns. This is the first character of ours that means something there, if any.
- */
+/** The first character of the project's path that Vite would interpret as URL or glob syntax, if there is one. */
 export const oddCharacter = /[#?%*$[\]{}]/.exec(top)?.[0]
 
 function runVite(folder, nodeFlags = []) {
@@ -55,12 +53,15 @@ function runVite(folder, nodeFlags = []) {
   return spawnSync(pinnedNode, [...nodeFlags, program, 'build', ...config, '--logLevel', 'warn'], {
     cwd: folder,
     stdio: ['ignore', 2, 2],
-    // Whoever asks may run tests or develop; the pages are for the server all the same.
+    // Always build for production, even when called from tests or in development.
     env: { ...process.env, NODE_ENV: 'production' },
   })
 }
 
-/** A project in `#1 Distributed` is shown to Vite under a plain name. On Windows a junction needs no rights. */
+/**
+ * Runs Vite through a temporary symlink, to hide a path such as `#1 Distributed` from it. On Windows, a junction needs
+ * no special privileges.
+ */
 function runViteThroughLink() {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-'))
   const link = join(folder, 'top')
@@ -74,8 +75,8 @@ function runViteThroughLink() {
 }
 
 /**
- * Builds the pages into dist/ when their sources changed since the last build; words go to stderr. Exits the process
- * when the build fails.
+ * Builds the pages into dist/ if their sources have changed since the last build. All output goes to stderr. Exits the
+ * process if the build fails.
  */
 export function ensureBuilt() {
   const hash = sourceHash()

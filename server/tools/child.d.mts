@@ -1,7 +1,7 @@
 import type { SpawnOptions } from 'node:child_process'
 
-/** Runs a program on the pinned Node with this terminal and passes signals on. Returns a promise of its exit code. */
+/** Runs a program on the pinned Node, inheriting stdio and forwarding signals. Resolves to its exit code. */
 export function runOnPinnedNode(args: readonly string[], options?: SpawnOptions): Promise<number>
 
-/** Options of Node itself for a process that serves classes. */
+/** Node flags for the server process. */
 export const serverFlags: readonly string[]

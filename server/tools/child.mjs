@@ -6,10 +6,12 @@ import { pinnedNode, top } from './install.mjs'
 const passedOn = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 /**
- * For Node where it serves classes. New objects live in 8 MB, not 16: the garbage collector then stops the server for
- * shorter moments. Old objects are looked through only when there are four times as many as were needed, and not before
- * 512 MB: that costs a full school up to 200 ms, in which all that falls due comes late. New ones are looked through by
- * the server's own thread: on the one core that it has, helpers would cost more than they do.
+ * Garbage collector flags for the server process, chosen for short pauses.
+ *
+ * - A semi-space of 8 MB instead of 16 MB makes each scavenge shorter.
+ * - Scavenges run on the main thread, because on a single core helper threads cost more than they save.
+ * - A full collection runs only when the heap is four times its live size, and not below 512 MB. Under the load of a
+ *   whole school it takes up to 200 ms, and delays everything that is due meanwhile.
  */
 export const serverFlags = [
   '--max-semi-space-size=8',
@@ -18,14 +20,12 @@ export const serverFlags = [
   '--heap-growing-percent=300',
 ]
 
-/** Where Node keeps what it compiled: a program of ours starts in two thirds of the time with it. */
+/** The directory of Node's compile cache, which cuts startup time by about a third. */
 const compiled = join(top, 'node_modules', '.cache', 'netsplit')
 
 /**
- * Runs a program on the pinned Node with this terminal, in the top folder.
- *
- * Signals are passed on and the child is waited for, so none outlives its starter.
- * Returns a promise of the exit code; a death by signal gives 128 + its number, as a shell does.
+ * Runs a program on the pinned Node in the project root, inheriting stdio. Forwards signals and waits for the child, so
+ * that it does not outlive its parent. Resolves to the exit code, or to 128 plus the signal number as in a shell.
  */
 export function runOnPinnedNode(args, options = {}) {
   const env = { NODE_COMPILE_CACHE: compiled, ...process.env }

@@ -1,5 +1,5 @@
-// Two programs for development: the server, restarted when its code changes, and Vite, which serves the pages and
-// passes the rest on.
+// Runs the two development processes: the server, which restarts when its code changes, and Vite, which serves the
+// pages and proxies all other requests to the server.
 import { join } from 'node:path'
 import { runOnPinnedNode } from './child.mjs'
 
@@ -16,7 +16,7 @@ const runs = programs.map(args =>
     killSignal: 'SIGTERM',
   }),
 )
-// When one ends the other is of no use: stop both, and hand on the first one's exit code.
+// When either process exits, stop the other and exit with the first one's code.
 const code = await Promise.race(runs)
 stop.abort()
 await Promise.allSettled(runs)

@@ -1,24 +1,24 @@
-// Plain JavaScript for Node 20 without packages: this runs before anything is installed.
+// Plain JavaScript for Node 20 without dependencies, because it runs before anything is installed.
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** The folder that holds package.json. */
+/** The project root, which holds package.json. */
 export const top = resolve(fileURLToPath(new URL('../..', import.meta.url)))
 
 const windows = process.platform === 'win32'
 
-/** The pinned Node that comes with the packages; what runs the server, the tools and the tests. */
+/** The pinned Node binary, installed as a package. It runs the server, the tools and the tests. */
 export const pinnedNode = windows
   ? join(top, 'node_modules', 'node', 'bin', 'node.exe')
   : join(top, 'node_modules', '.bin', 'node')
 
 /**
- * Says what the package folder lacks against the lock file, or null when it is complete.
+ * Describes what node_modules lacks compared with the lock file, or returns null if it is complete.
  *
- * npm writes its own list of what it installed as its very last step, so an interrupted install is seen here.
- * Optional packages are not compared: npm leaves out those of other platforms.
+ * npm writes its list of installed packages last, so this also detects an interrupted install. Optional packages are
+ * skipped, because npm omits those for other platforms.
  */
 function missingPackage() {
   const installedList = join(top, 'node_modules', '.package-lock.json')
@@ -32,7 +32,7 @@ function missingPackage() {
   return null
 }
 
-/** npm must not run on the Node that it is about to replace, so the package folder leaves the search path. */
+/** Returns the environment without node_modules/.bin in PATH, so that npm does not run on the Node that it replaces. */
 function environmentForNpm() {
   const path = (process.env.PATH ?? '')
     .split(delimiter)
@@ -40,7 +40,7 @@ function environmentForNpm() {
   return { ...process.env, PATH: path.join(delimiter) }
 }
 
-/** Installs the packages when any is missing; all of npm's words go to stderr. Exits the process when npm fails. */
+/** Runs `npm ci` if any package is missing. All output goes to stderr. Exits the process if npm fails. */
 export function ensureInstalled() {
   const missing = missingPackage()
   if (missing === null) return

@@ -33,7 +33,7 @@ async function runSteps(steps) {
   return exitCode
 }
 
-/** Runs the fast tier. With arguments it runs only Vitest, which gets them. */
+/** Runs the fast tier of checks and tests. With arguments, runs only Vitest and passes them on. */
 function test(...args) {
   if (args.length > 0) return vitest(...args)
   return runSteps({

@@ -5,22 +5,28 @@ import { readOccasion } from '#shared/wire/work.ts'
 import type { Item, ItemKind } from '#shared/wire/work.ts'
 import { checkRound } from './homework.ts'
 
-/** What is about to be handed in. Its size and depth are within the bounds; what it says nobody has looked at yet. */
+/** A submission to validate. Its size and depth have been checked, but not its content. */
 interface Offer {
   readonly record: ClassRecord
   readonly item: Item
   readonly content: Json
-  /** Takes the steps of long work, so that others run meanwhile. */
+  /** Runs a long computation in time slices, so that it does not block the event loop. */
   readonly replay: <R>(steps: Iterator<unknown, R>) => Promise<R>
 }
 
-/** `found` stands in every list beside the piece: a few hundred bytes. `reason`: a sentence for who handed it in. */
+/**
+ * The result of a check. `found` is a summary that is included in every listing of the submission, so it should be at
+ * most a few hundred bytes. `reason` is shown to the submitter.
+ */
 type Checked = { ok: true; found: Json } | { ok: false; reason: string }
 
-/** Runs before anything is stored. */
+/** Validates a submission before it is stored. */
 export type Check = (offer: Offer) => Checked | Promise<Checked>
 
-/** Whether the class has had the occasion of a sheet. Each item that is handed in is a column of the term's table. */
+/**
+ * Returns whether a worksheet's occasion, a round or homework, exists in the class. Every submitted item becomes a
+ * column of the gradebook, so arbitrary occasions are refused.
+ */
 function wasSet({ round, exercises = [] }: ClassRecord, { name, occasion }: Item): boolean {
   const when = readOccasion(occasion)
   if (when === null) return false
@@ -29,7 +35,10 @@ function wasSet({ round, exercises = [] }: ClassRecord, { name, occasion }: Item
     : exercises.some(({ id, sheets }) => id === when.homework && sheets.includes(name))
 }
 
-/** A sheet is the one that its item names. What is counted on it, whoever reads it counts again. */
+/**
+ * Checks that the content is a valid worksheet that matches its item. Counts on the worksheet are not verified here,
+ * because readers recompute them.
+ */
 function checkSheet({ record, item, content }: Offer): Checked {
   const read = readWork(content)
   if (!read.ok) return { ok: false, reason: read.error }
@@ -38,5 +47,5 @@ function checkSheet({ record, item, content }: Offer): Checked {
     : { ok: false, reason: 'This is another worksheet than the one that was set.' }
 }
 
-/** What a hand-in has to pass, by the kind of its item. */
+/** The check for each kind of item. */
 export const checks: { readonly [K in ItemKind]: Check } = { round: checkRound, sheet: checkSheet }

@@ -24,10 +24,10 @@ import { Replays } from './replays.ts'
 import { namesake, Roll } from './roll.ts'
 import type { Visit } from './roll.ts'
 
-/** Writes of one student that may wait at once. A page has one under way for each sheet that is open. */
+/** Maximum number of queued writes per student. A page has at most one in flight per open worksheet. */
 const WAITING_MAX = 8
 
-/** A content as the text that is stored. */
+/** Serialises content for storage. Throws `WorkRefused` (413) if it exceeds the limit for its kind of item. */
 function textOf({ kind }: Item, content: Json): string {
   const text = JSON.stringify(content)
   if (Buffer.byteLength(text) > CONTENT_BYTES_MAX[kind])
@@ -35,7 +35,10 @@ function textOf({ kind }: Item, content: Json): string {
   return text
 }
 
-/** What an instructor may know of a piece; refuses one that was not handed in, whether or not it has a draft. */
+/**
+ * Returns the instructor's view of a piece of work. Throws `WorkRefused` if nothing was submitted, without revealing
+ * whether there is a draft.
+ */
 export function handedPiece(piece: Piece): HandedPiece {
   const told = forInstructor(piece.student, piece)
   if (told === null) throw new WorkRefused(UNFIT, 'Nothing was handed in for this.')
@@ -43,15 +46,18 @@ export function handedPiece(piece: Piece): HandedPiece {
 }
 
 /**
- * Where work is handed in and marked. Each call resolves when what it did is on disk, and may be made twice. It rejects
- * with `WorkRefused`, or with `StoreError` when nobody knows whether it was done: then it is to be made again.
+ * Stores students' drafts, submissions and grades. Each write is idempotent and resolves once it is persisted. It
+ * rejects with `WorkRefused`, or with `StoreError` if the outcome is unknown, in which case the caller should retry.
  */
 export class Desk {
   readonly roll: Roll
   readonly #classes: Classes
   readonly #store: Store
   readonly #quota: WorkQuota
-  /** By class and student: students share a commit, and no sheet waits for another's round. */
+  /**
+   * One queue per class and student, so that writes of different students can share a commit and do not wait for each
+   * other's replays.
+   */
   readonly #turns = new KeyedQueues()
   readonly #replays = new Replays()
 
@@ -66,7 +72,7 @@ export class Desk {
     return pieceOf(student, item, await this.#store.readWork(code, student, itemKey(item)))
   }
 
-  /** A student's draft or hand-in. */
+  /** Stores a student's draft or submission. On a conflict, returns the newer stored version instead. */
   async write(visit: Visit, student: string, item: Item, write: Write): Promise<Written> {
     const { code } = visit
     const { content } = write
@@ -88,13 +94,15 @@ export class Desk {
     })
   }
 
-  /** An instructor hands in for somebody. What is refused puts no name on the list. */
+  /**
+   * Submits work on a student's behalf, for an instructor. A new name is enrolled only if the work passes its check.
+   */
   async putIn(visit: Visit, item: Item, { who, content }: PutIn): Promise<HandedPiece> {
     const { code, record } = visit
     const text = textOf(item, content)
     const known = 'name' in who ? namesake(record, who.name) : record.students.find(({ id }) => id === who.student)
     if (known === undefined && !('name' in who)) throw notInClass()
-    // A page that stopped waiting for the check asks again, and would stop waiting for each new one.
+    // Skip the check for a retry. Otherwise a page that timed out during the check would time out on every attempt.
     const there = known === undefined ? null : await this.read(code, known.id, item)
     if (there?.content === text) return handedPiece(there)
     const nowMs = this.#nowMs
@@ -115,7 +123,7 @@ export class Desk {
       const told = handedPiece(before)
       if (told.handed.n !== of) return { outcome: 'changed', piece: told }
       const piece = marked(before, level === null ? null : { level, line, of, atMs: this.#nowMs })
-      // A student who has used up their room can still be marked.
+      // Grades are exempt from the quota, so that a student who has used it up can still be graded.
       await this.#keep(visit, piece, 'free')
       return { outcome: 'kept', piece: handedPiece(piece) }
     })
@@ -138,7 +146,7 @@ export class Desk {
     return this.#turns.run(`${code} ${student}`, work)
   }
 
-  /** What the check of an item's kind found. */
+  /** Runs the check for the item's kind and returns its summary. Throws `WorkRefused` if the check fails. */
   async #check({ code, record, network }: Visit, item: Item, content: Json): Promise<Json> {
     const checked = await checks[item.kind]({
       record,

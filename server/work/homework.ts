@@ -18,20 +18,21 @@ import type { ExerciseChange, Pass } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { Item } from '#shared/wire/work.ts'
 
-/** The exercises in a class's record, and what a round has to pass that is handed in for one. */
-
 export const NO_HOMEWORK = 'This class has no such homework. It may have been withdrawn.'
 
-/** 40 bits. It is no secret: it keeps a code from fitting the same exercise of another class. */
+/** Returns a random 40-bit id. It is not secret; it stops a homework code from matching another class's exercise. */
 export const newExerciseId = (): string => randomBytes(5).toString('hex')
 
-/** Made from the hash of the seat's token, which only the server has. A new token makes a new one. */
+/**
+ * Derives a student's pass for an exercise from their token's hash, which only the server stores. Renewing the token
+ * changes the pass.
+ */
 export const passOf = ({ tokenHash }: Student, { id }: Exercise): Pass =>
   createHmac('sha256', tokenHash).update(`netsplit homework ${id}`).digest().readUInt32BE()
 
 const missionNamed = (id: string): Scenario | undefined => (Object.hasOwn(scenarios, id) ? scenarios[id] : undefined)
 
-/** Sets an exercise, if its mission can be played so. */
+/** Adds an exercise to the record, or refuses if its settings are not valid for the mission. */
 export function withExercise(record: ClassRecord, id: string, wanted: WantedExercise): Change {
   const { exercises = [] } = record
   const { nodes, role, sheets } = wanted
@@ -47,7 +48,7 @@ export function withExercise(record: ClassRecord, id: string, wanted: WantedExer
   return yes({ ...record, exercises: [...exercises, { ...wanted, id, par: null }] })
 }
 
-/** Changes an exercise; null withdraws it. */
+/** Changes an exercise, or removes it if `change` is null. */
 export function withChanged(record: ClassRecord, id: string, change: ExerciseChange | null): Change {
   const { exercises = [] } = record
   if (!exercises.some(one => one.id === id)) return no(NO_HOMEWORK)
@@ -57,7 +58,7 @@ export function withChanged(record: ClassRecord, id: string, change: ExerciseCha
   })
 }
 
-/** Plays a code again, a few ms at a time, as the exercise that the class was set. */
+/** Verifies a submitted homework code by replaying it, in time slices, against the exercise that was assigned. */
 export async function checkRound(offer: {
   record: ClassRecord
   item: Item

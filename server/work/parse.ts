@@ -1,3 +1,5 @@
+// Validators for the bodies of work requests. Their input comes from `JSON.parse` and is already limited in size.
+
 import { z } from 'zod'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { WantedExercise } from '#shared/classroom/exercises.ts'
@@ -11,8 +13,6 @@ import type { Parsed } from '#shared/wire/parse.ts'
 import { CONTENT_DEPTH_MAX, ITEM_WORD, LINE_LENGTH_MAX, MARK_LEVELS } from '#shared/wire/work.ts'
 import type { PutIn, WantedMark, Write } from '#shared/wire/work.ts'
 
-/** The bodies of requests about work. They come from `JSON.parse`, and their length is bounded before. */
-
 function isContent(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return value !== undefined
   if (depth >= CONTENT_DEPTH_MAX || Object.hasOwn(value, '__proto__')) return false
@@ -22,7 +22,7 @@ function isContent(value: unknown, depth = 0): boolean {
 const content = z.custom<Json>(value => value !== null && isContent(value))
 const count = z.int().min(0).max(1_000_000_000)
 const word = z.string().regex(ITEM_WORD)
-/** A character may take several units; `cleanName` says when it is too long. */
+/** A loose bound, since one character may take several UTF-16 code units. `cleanName` checks the real length. */
 const name = z.string().max(NAME_LENGTH_MAX * 16)
 
 function parser<T>(shape: z.ZodType<T>, reason: string): (body: unknown) => Parsed<T> {
@@ -60,7 +60,7 @@ export const parseTakeOff = parser(
   `Name at most ${STUDENTS_MAX} "students" by their ids.`,
 )
 
-/** In ms since 1970, and before the year 2100. */
+/** The due date in ms since 1970, no later than the start of 2100. */
 const dueAtMs = z.int().min(0).max(Date.UTC(2100, 0))
 
 export const parseExercise = parser<WantedExercise>(

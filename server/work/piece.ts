@@ -1,32 +1,35 @@
+// The state of one piece of work (one student's draft, submission and grade for one item) and its transitions. All
+// functions are pure.
+
 import type { Json } from '#shared/sim/model/types.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { Handed, HandedPiece, Item, Mark, OwnHead, OwnPiece, Write } from '#shared/wire/work.ts'
 import type { WorkHead, WorkRow } from '../store/work/types.ts'
 
-/** One piece of work, and the steps from one state of it to the next. Nothing here waits, or knows the time. */
-
-/** What stands in a row's `head`. `last`: the write that made this revision. */
+/** The contents of a row's `head` column. `last` identifies the write that produced this revision. */
 interface Head extends OwnHead {
   last: Pick<Write, 'writer' | 'count'> | null
 }
 
-/** `draft` and `content` are JSON as text; a draft is only there while it differs from what was handed in. */
+/**
+ * `draft` and `content` are JSON text. `content` is the submission, and `draft` is null unless it differs from that.
+ */
 export interface Piece extends Omit<Head, 'hasDraft'> {
   student: string
-  /** Of the row that it was read from; 0: there is none. */
+  /** The version of the row that it was read from, or 0 if there is no row. */
   version: number
   draft: string | null
   content: string | null
 }
 
-/** What a row takes besides its texts: its columns, and its place in the index. */
+/** Storage overhead of a row: its other columns and its index entry. */
 const ROW_BYTES = 200
 
-// What stands in the store was written by this program.
+// The cast is safe because only this program writes the store.
 const headOf = ({ head }: WorkHead): Head => JSON.parse(head) as Head
 export const contentOf = (text: string | null): Json => JSON.parse(text ?? 'null') as Json
 
-/** The piece of a row; for none, one that nobody has written yet. */
+/** Converts a row to a piece of work. Returns an empty piece if `row` is null. */
 export function pieceOf(student: string, item: Item, row: WorkRow | null): Piece {
   if (row === null)
     return { student, item, version: 0, revision: 0, last: null, handed: null, mark: null, draft: null, content: null }
@@ -34,7 +37,7 @@ export function pieceOf(student: string, item: Item, row: WorkRow | null): Piece
   return { student, item, version: row.version, revision, last, handed, mark, draft: row.draft, content: row.content }
 }
 
-/** The row that follows the one which the piece was read from. */
+/** Converts a piece of work to the next version of its row. */
 export function nextRow(piece: Piece): WorkRow {
   const { student, item, version, last, handed, draft, content } = piece
   const head = JSON.stringify({ ...ownHead(piece), last } satisfies Head)
@@ -56,7 +59,7 @@ export function listedForOwner(row: WorkHead): OwnHead {
   return head
 }
 
-/** All that an instructor learns of a piece; null for a mere draft. */
+/** Returns the fields that an instructor may see, or null if nothing has been submitted. */
 export function forInstructor(
   student: string,
   { item, handed, mark }: Pick<Head, 'item' | 'handed' | 'mark'>,
@@ -67,15 +70,15 @@ export function forInstructor(
 export const listedForInstructor = (row: WorkHead): HandedPiece | null => forInstructor(row.student, headOf(row))
 
 /**
- * How a write, with its content as `text`, stands to a piece. `repeated`: it, or a later one of its page, is applied
- * already. `behind`: it would put something that its page has never seen out of the world.
+ * Classifies a write whose serialised content is `text`. `repeated`: this write or a later one from the same page has
+ * already been applied. `behind`: it would overwrite a revision that its page has not seen. `next`: it can be applied.
  */
 export function standingOfWrite(piece: Piece, write: Write, text: string): 'next' | 'repeated' | 'behind' {
   if (piece.last?.writer === write.writer) return write.count > piece.last.count ? 'next' : 'repeated'
   return write.base === piece.revision || text === (piece.draft ?? piece.content) ? 'next' : 'behind'
 }
 
-/** The piece with what its student has written as its draft. */
+/** Returns the piece with `text` as its draft and the next revision number. */
 export function drafted(piece: Piece, { writer, count }: Write, text: string): Piece {
   return {
     ...piece,
@@ -85,7 +88,10 @@ export function drafted(piece: Piece, { writer, count }: Write, text: string): P
   }
 }
 
-/** The piece with another content handed in. Its mark stays, and names the hand-in that it was given for. */
+/**
+ * Returns the piece with `text` as a new submission. An existing grade is retained and still refers to the submission
+ * that it was given for.
+ */
 export function handedIn(piece: Piece, text: string, how: Pick<Handed, 'atMs' | 'by' | 'found'>): Piece {
   const handed = { ...how, n: (piece.handed?.n ?? 0) + 1, firstAtMs: piece.handed?.firstAtMs ?? how.atMs }
   return { ...piece, handed, content: text, draft: piece.draft === text ? null : piece.draft }

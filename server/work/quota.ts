@@ -4,13 +4,16 @@ import type { Store } from '../store/types.ts'
 import type { WorkRow } from '../store/work/types.ts'
 
 const MB = 1_000_000
-/** Whole MB by which the work of all classes of a network may grow in an hour. Forty sheets are a fifth of one. */
+/** Hourly limit on the growth of work in all classes of one network, in whole MB. Forty worksheets take 0.2 MB. */
 const NETWORK_MB_MAX = 100
 const HOUR_MS = 3_600_000
-/** So much a class has even beyond that: else one student with many classes would stop a school's hand-ins. */
+/**
+ * Storage per class that is exempt from the network limit. Otherwise one student who created many classes could block
+ * the submissions of a whole school.
+ */
 const CLASS_BYTES_FREE = MB
 
-/** How much of the disk work may take. What a student has is counted in the store, so a restart gives nothing back. */
+/** Disk quota for students' work. Each student's usage is read from the store, so a restart does not reset it. */
 export class WorkQuota {
   readonly #store: Store
   readonly #grownMb: WindowCounter
@@ -20,7 +23,10 @@ export class WorkQuota {
     this.#grownMb = new WindowCounter(networkMbMax, HOUR_MS)
   }
 
-  /** Counts a row that is about to be written, and gives null; or says why it may not be. What shrinks always may. */
+  /**
+   * Counts a row that is about to be written and returns null, or returns the reason for refusing it. A row that does
+   * not grow is always admitted.
+   */
   async admit(code: string, row: WorkRow, network: string): Promise<string | null> {
     const [own, ofClass] = await Promise.all([this.#store.listWork(code, row.student), this.#store.sizeOfWork(code)])
     const before = own.find(({ item }) => item === row.item)

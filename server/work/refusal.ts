@@ -1,6 +1,6 @@
 import { REFUSED } from '#shared/wire/messages.ts'
 
-/** Why nothing was done: an HTTP status, and a sentence for the page. */
+/** A refused work request, with its HTTP status and a message for the user. */
 export class WorkRefused extends Error {
   override name = 'WorkRefused'
   readonly status: number
@@ -10,7 +10,7 @@ export class WorkRefused extends Error {
   }
 }
 
-/** The request is sound, and its content cannot be taken. */
+/** HTTP status for a well-formed request whose content is not acceptable. */
 export const UNFIT = 422
 
 export const tooMuch = (): WorkRefused => new WorkRefused(REFUSED.tooMany, 'Too much comes at once. Wait a moment.')

@@ -15,7 +15,7 @@ import type { Classes } from '../ownership/classes.ts'
 import type { Store } from '../store/types.ts'
 import { notInClass, UNFIT, WorkRefused } from './refusal.ts'
 
-/** A class as it was when a request came, and the network that it came from. */
+/** The context of a work request: a snapshot of the class when the request arrived, and the requester's network. */
 export interface Visit {
   readonly code: string
   readonly open: boolean
@@ -33,8 +33,8 @@ function studentIn({ students }: ClassRecord, id: string): GivenSeat['student'] 
 }
 
 /**
- * Who has just this name on the list, once it is cleaned. Refuses one that only looks like another: it would get a
- * number, and another one each time that it is put in.
+ * Returns the student with exactly this name after cleaning, if any. Throws `WorkRefused` if the name is invalid or
+ * only resembles one on the roster: enrolling it would append a number, and every retry would add another student.
  */
 export function namesake({ students }: ClassRecord, rawName: string): Student | undefined {
   const cleaned = cleanName(rawName)
@@ -46,7 +46,7 @@ export function namesake({ students }: ClassRecord, rawName: string): Student | 
   return same
 }
 
-/** The list of a class as work needs it: of one that is served, dormant, or has ended. Refusals are `WorkRefused`. */
+/** Roster operations for the work routes, on a class that is served, dormant or closed. They throw `WorkRefused`. */
 export class Roll {
   readonly #classes: Classes
   readonly #store: Store
@@ -56,7 +56,9 @@ export class Roll {
     this.#store = store
   }
 
-  /** Who writes for a class: its session, woken if need be; null once it has ended, and is nobody's. */
+  /**
+   * Returns the session that writes for a class, waking it if it is dormant. Null for a closed class, which has none.
+   */
   async owner({ code, open, network }: Visit): Promise<ClassSession | null> {
     if (!open) return null
     const refusal = await this.#classes.wake(code, network)
@@ -65,7 +67,10 @@ export class Roll {
     return session
   }
 
-  /** Writes work of a student who is on the list now: who is taken off later has it deleted after it is stored. */
+  /**
+   * Runs `write` if the student is on the roster, and otherwise throws. If the student is removed concurrently, the
+   * deletion of their work is ordered after the write.
+   */
   async whileListed(visit: Visit, id: string, write: (ownerEpoch: number | null) => Promise<void>): Promise<void> {
     const session = await this.owner(visit)
     if (session === null)
@@ -73,13 +78,13 @@ export class Roll {
         studentIn(await this.#recordOf(visit.code), id)
         await write(null)
       })
-    // No wait between these and the write.
+    // There must be no `await` between this check and the write.
     studentIn(session.record, id)
     session.newcomers.played(id)
     return write(session.ownerEpoch)
   }
 
-  /** Puts a name on the list, without a seat in any cluster. In an open class it gives way as any other new one. */
+  /** Adds a student to the roster without a seat. In an open class, the entry can be evicted like any newcomer's. */
   async enrol(visit: Visit, name: string): Promise<GivenSeat> {
     const session = await this.owner(visit)
     if (session === null) {
@@ -94,7 +99,7 @@ export class Roll {
     return { student: studentIn(session.record, listed.id), token: listed.token }
   }
 
-  /** Gives a student another token. A page that plays with the old one is sent away. */
+  /** Issues a new token to a student and disconnects any page that uses the old one. */
   async renew(visit: Visit, id: string): Promise<GivenSeat> {
     const { token } = newSeatToken(id)
     const record = await this.change(visit, now => renewToken(now, id, hashOf(token)))
@@ -105,7 +110,7 @@ export class Roll {
     return { student: studentIn(record, id), token }
   }
 
-  /** Takes students off the list, with their work. An id that is not on it is no mistake. */
+  /** Removes students from the roster and deletes their work. Unknown ids are ignored. */
   async takeOff(visit: Visit, ids: readonly string[]): Promise<void> {
     const session = await this.owner(visit)
     let gone: readonly Gone[] = []
@@ -126,7 +131,7 @@ export class Roll {
     if (session !== null) await seeOff(session, gone)
   }
 
-  /** Changes the record of a class, open or ended, and gives it once it is on disk. */
+  /** Changes the record of an open or closed class and returns it once it is persisted. */
   async change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
     const session = await this.owner(visit)
     const kept = await (session?.recordStore.change(reckon) ?? this.#changeEnded(visit.code, reckon))
@@ -135,8 +140,9 @@ export class Roll {
   }
 
   /**
-   * Read again once it is claimed: if the names are removed after that, the write is refused. What is refused claims
-   * nothing, or anybody could take a class from another server that deletes it, for ever. `also`: with the same claim.
+   * Changes the record of a closed class. The change is tried before ownership is claimed, because otherwise invalid
+   * requests could keep taking the class from a server that is deleting it. The record is read again after the claim,
+   * so that an erasure of names is either seen here or fences the write. `also` runs under the same epoch.
    */
   #changeEnded(
     code: string,

@@ -7,17 +7,16 @@ import { COCKPITS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import { fits, idOf } from '../../infra/secrets.ts'
 
-/** Who a page belongs to, once it has joined. */
 /**
- * `device` names one of an instructor's pages; '' for one that has no name. A co-instructor may do all but end the
- * class.
+ * The identity of a page that has joined. `device` distinguishes an instructor's pages and is '' if the page gave no
+ * name. A co-instructor (rank `co`) may send every command except the one that closes the class.
  */
 export type Who = { role: 'host'; device: string; rank: 'host' | 'co' } | { role: 'student'; id: string }
 export type Admission =
   | { ok: true; who: Who | { role: 'newcomer'; name: string } }
   | { ok: false; code: number; reason: string }
 
-/** A join that is refused: `code` is one of `REFUSED`, the message a sentence for the page. */
+/** A refused join. `code` is one of `REFUSED`, and the message is shown to the user. */
 export class JoinRefused extends Error {
   override name = 'JoinRefused'
   readonly code: number
@@ -28,43 +27,44 @@ export class JoinRefused extends Error {
 }
 
 /**
- * Stands before the names of a co-instructor's pages. No page can choose a name with a dash: so neither rank takes the
- * other's place, or uses up its numbers.
+ * Prefix of a co-instructor's device names. Pages cannot choose a name with a dash, so neither rank can replace the
+ * other's pages or consume its sequence numbers.
  */
 const CO_PREFIX = 'co-'
 
 const no = (code: number, reason: string): Admission => ({ ok: false, code, reason })
 
 /**
- * What an instructor's key is worth in a class, closed or not; null for none of its keys. `record`: null when nothing
- * personal is left of the class.
+ * Returns the rank that an instructor key grants in an open or closed class, or null if the key does not match.
+ * `record` is null if the class's personal data has been erased.
  */
 export function rankOf(record: ClassRecord | null, hostSecretHash: string, key: string): 'host' | 'co' | null {
   if (fits(key, hostSecretHash)) return 'host'
   return record?.keys !== undefined && fits(key, record.keys.coHash) ? 'co' : null
 }
 
-/** The student whose seat's token this is; null for nobody who is on the list. */
+/** Returns the student whom a seat token authenticates, or null if it matches no student on the roster. */
 export function studentOf(record: ClassRecord, token: string): Student | null {
   const student = record.students.find(one => one.id === idOf(token))
   return student !== undefined && fits(token, student.tokenHash) ? student : null
 }
 
-/** What the door asks of those who are in. */
+/** The live state of a class that admission depends on. */
 export interface Inside {
-  /** Students who are gone, and whose seat somebody else may have. */
+  /** Ids of disconnected students whose seats may be reassigned. */
   absent: ReadonlySet<string>
-  /** The names of the instructors' pages. */
+  /** Device names of the connected instructor pages. */
   devices: readonly string[]
-  /** Whether somebody would give way in a full class. */
+  /** Returns whether a student could be evicted from a full class. */
   makesRoom(): boolean
-  /** Whether another page than the one so named has a student's place. */
+  /** Returns whether the student is connected from a page load other than `load`. */
   isElsewhere(student: string, load: string | undefined): boolean
 }
 
 /**
- * Whether a newcomer would see a second node. A laptop may pass to another student once the first has left, and has no
- * seat in a round.
+ * Returns whether admitting a newcomer would let one browser see a second node. Unless shared laptops are allowed, a
+ * browser can pass to another student only if the first is not connected elsewhere and has no seat in a briefing or
+ * round.
  */
 function sitsAlready(
   record: ClassRecord,
@@ -79,7 +79,7 @@ function sitsAlready(
   )
 }
 
-/** Whether somebody may come into this class, and as whom. Changes nothing. */
+/** Decides whether a join is admitted, and under which identity. Has no side effects. */
 export function admits(record: ClassRecord, hostSecretHash: string, options: JoinOptions, inside: Inside): Admission {
   if (record.phase === 'closed') return no(REFUSED.ended, 'This class has ended.')
   if (options.role === 'host') {
@@ -96,8 +96,8 @@ export function admits(record: ClassRecord, hostSecretHash: string, options: Joi
     const student = studentOf(record, options.token)
     if (student === null)
       return no(REFUSED.badToken, 'Your seat is not known here any more. Join again with your name.')
-    // A laptop that wakes up does not put out the one that its student plays on by now. Whoever opens a page does mean
-    // it.
+    // An automatic reconnect, as from a laptop that wakes up, must not replace the page that the student now uses.
+    // Opening a page deliberately does replace it.
     if (options.returns === true && inside.isElsewhere(student.id, options.load))
       return no(REFUSED.replaced, 'You opened your seat in another tab. That one has it now.')
     return { ok: true, who: { role: 'student', id: student.id } }

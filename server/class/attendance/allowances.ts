@@ -3,31 +3,31 @@ import type { Who } from './admission.ts'
 
 type Rate = readonly [atOnce: number, perSecond: number]
 
-/** A quick hand clicks five times a second. An instructor may have several cockpits that look into nodes. */
+/** Message rate limits. A fast student clicks five times a second; an instructor may inspect nodes in several views. */
 const MESSAGES: { readonly [Role in Who['role']]: Rate } = { student: [60, 20], host: [120, 30] }
-/** A cockpit that opens is told the whole round. */
+/** Rate limit for opening the instructor view, which is expensive because each new view receives the whole round. */
 const COCKPIT_OPENINGS: Rate = [30, 0.5]
 
 /**
- * How much each person of a class may ask for. It goes by their key: a new line or another name of a page renews
- * nothing, and those who share an address share no limit.
+ * Per-user rate limits within a class. They are keyed by credential, so reconnecting or changing the device name does
+ * not reset them, and users who share an IP address do not share a limit.
  */
 export class Allowances {
-  /** By a student's id, or an instructor's rank. */
+  /** Token buckets by student id or instructor rank. */
   readonly #messages = new Map<string, TokenBucket>()
   readonly #openings = new Map<string, TokenBucket>()
 
-  /** Counts a message; false when it is one too many. */
+  /** Counts a message. Returns false if it exceeds the limit. */
   takeMessage(who: Who, nowMs: number): boolean {
     return take(this.#messages, who.role === 'host' ? who.rank : who.id, MESSAGES[who.role], nowMs)
   }
 
-  /** Counts a cockpit that opens; false when it is one too many. */
+  /** Counts the opening of an instructor view. Returns false if it exceeds the limit. */
   takeOpening(rank: 'host' | 'co', nowMs: number): boolean {
     return take(this.#openings, rank, COCKPIT_OPENINGS, nowMs)
   }
 
-  /** A student is off the list. */
+  /** Drops the bucket of a student who was removed from the roster. */
   forget(student: string): void {
     this.#messages.delete(student)
   }

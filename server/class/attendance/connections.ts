@@ -3,22 +3,22 @@ import type { ToClient } from '#shared/wire/messages.ts'
 import type { Who } from './admission.ts'
 import type { Page } from '../../round/page.ts'
 
-/** What the instructor is told when they come back; older news is dropped. */
+/** Maximum number of notices buffered while no instructor is connected. The oldest are dropped. */
 const NEWS_MAX = 5
-/** What a student's page reads whose seat is not theirs any more. */
+/** Close reasons shown to a student who is removed from the roster. */
 export const DISMISSED = {
   removed: 'The instructor took you off the list of this class.',
   gaveWay: 'This class was full, and somebody else has your place now. Join again with your name.',
 } as const
 
-/** Who is here: a page for each device of an instructor, one for each student. The newest tab has the place. */
+/** The connected pages of a class: one per student and one per instructor device. A newer tab replaces an older one. */
 export class Connections {
   readonly #students = new Map<string, Page>()
   readonly #awaited = new Map<string, NodeJS.Timeout>()
   readonly #hosts = new Map<string, Page>()
   #news: ToClient['notice'][] = []
 
-  /** By the names of their devices. */
+  /** The instructors' pages, by device name. */
   get hosts(): ReadonlyMap<string, Page> {
     return this.#hosts
   }
@@ -30,15 +30,15 @@ export class Connections {
   }
 
   /**
-   * Whether another page than the one so named has the student's place; an earlier line of the same page may hang half
-   * open.
+   * Returns whether the student is connected from a page load other than `load`. A half-open earlier connection of the
+   * same page load does not count.
    */
   isElsewhere(student: string, load: string | undefined): boolean {
     const page = this.#students.get(student)
     return page !== undefined && page.load !== load
   }
 
-  /** Takes the place for this page; the page that had it is told and closed. */
+  /** Registers a page. A page that it replaces is notified and closed. */
   enter(who: Who, page: Page): void {
     if (who.role === 'host') {
       const before = this.#hosts.get(who.device) ?? null
@@ -52,7 +52,7 @@ export class Connections {
     evict(before, 'You opened your seat in another tab. That one has it now.')
   }
 
-  /** Tells whoever has the place now that it was taken from another page, which may have been somebody else's. */
+  /** Notifies the user's current page that it replaced another one, which may have belonged to a different person. */
   tellOfOther(who: Who): void {
     if (who.role === 'host')
       this.#hosts
@@ -65,13 +65,13 @@ export class Connections {
       })
   }
 
-  /** The page is gone. False when a newer one has its place. */
+  /** Unregisters a page. Returns false if a newer page has already replaced it. */
   leave(who: Who, page: Page): boolean {
     if (who.role === 'host') return this.#hosts.get(who.device) === page && this.#hosts.delete(who.device)
     return this.#students.get(who.id) === page && this.#students.delete(who.id)
   }
 
-  /** Calls `then` unless the student comes back within `ms`. */
+  /** Calls `then` unless the student reconnects within `ms`. Does nothing if a timer is already running for them. */
   expect(student: string, ms: number, then: () => void): void {
     if (this.#awaited.has(student)) return
     this.#awaited.set(
@@ -83,12 +83,12 @@ export class Connections {
     )
   }
 
-  /** Whether a student is gone, and still waited for. */
+  /** Returns whether a disconnected student's grace period is still running. */
   isExpected(student: string): boolean {
     return this.#awaited.has(student)
   }
 
-  /** Waits for nobody any more. */
+  /** Cancels all grace period timers. */
   expectNobody(): void {
     for (const student of [...this.#awaited.keys()]) this.#expectNoMore(student)
   }
@@ -98,7 +98,7 @@ export class Connections {
     this.#awaited.delete(student)
   }
 
-  /** Ends a student's line, whose seat is not theirs any more. */
+  /** Disconnects a student who has been removed from the roster. */
   dismiss(student: string, why: keyof typeof DISMISSED): void {
     const page = this.#students.get(student)
     this.#students.delete(student)
@@ -106,18 +106,18 @@ export class Connections {
     page?.close(CLOSED[why], DISMISSED[why])
   }
 
-  /** Tells the instructors now, or the first who comes. */
+  /** Sends a notice to all instructors, or buffers it until one connects. */
   tellHost(notice: ToClient['notice']): void {
     if (this.#hosts.size === 0) this.#news = [...this.#news, notice].slice(-NEWS_MAX)
     else this.toHosts('notice', notice)
   }
 
-  /** Sends to every page of an instructor. */
+  /** Sends a message to all instructor pages. */
   toHosts<K extends keyof ToClient>(type: K, body: ToClient[K]): void {
     for (const page of this.#hosts.values()) page.send(type, body)
   }
 
-  /** Tells the instructor what happened while they were away. */
+  /** Sends the notices that were buffered while no instructor was connected. */
   tellNews(): void {
     const news = this.#news
     this.#news = []

@@ -9,32 +9,34 @@ import type { ClassContext } from '../context.ts'
 import type { Seats } from './seats.ts'
 
 /**
- * Two looks may lie further apart than this, in wall ms, when the server stood still. That was not the students' doing.
+ * Maximum idle time that one check may add, in wall-clock ms. A longer gap between checks means that the server
+ * stalled, which must not count against the students.
  */
 const LOOK_MS_MAX = 2_000
-/** Who lets things wait for less thinks. The instructor is told of nobody before, in wall ms. */
+/** Idle time before a student is reported to the instructor, in wall-clock ms. Shorter waits count as thinking. */
 const TOLD_FROM_MS = 10_000
-/** The instructor is told how long it is in steps of so much, in wall ms: it is no clock. */
+/** Granularity of the reported idle time, in wall-clock ms. */
 const TOLD_STEP_MS = 5_000
 
 /**
- * While the plan of a start position waits for a milestone, a node plays by its rules after so long at most, in wall
- * ms. Such a story goes from seat to seat, so the waits for idle students add up.
+ * Maximum idle time before a bot takes over while a start position's fault plan waits for a milestone, in wall-clock
+ * ms. Such a plan involves one seat after another, so the delays caused by idle students add up.
  */
 const AWAITED_MS_MAX = 15_000
 
-/** Who let things wait is idle still for so long after the last of them was gone, in wall ms: it is no flicker. */
+/** How long a student stays listed as idle once nothing is pending, in wall-clock ms. Prevents flicker. */
 const STAYS_MS = 20_000
 
 /**
- * `forMs`: how long something waited since the student last touched a key, by the wall's clock. That a customer had
- * enough and left does not make it less. `waits`: what waits now. `calmMs`: for how long nothing has.
+ * The idle state of one student, with times in wall-clock ms. `forMs` is the total time during which work was pending
+ * since the student last acted; a client that times out does not reduce it. `waits` is the work pending now, and
+ * `calmMs` is how long there has been none.
  */
 interface Idle {
   forMs: number
   waits: Waits
   calmMs: number
-  /** Whether the node plays by its rules by now. */
+  /** Whether a bot has taken over. */
   isStoodIn: boolean
 }
 const NOTHING: Waits = { letters: 0, requests: 0, rule: null }
@@ -42,8 +44,8 @@ const NOTHING: Waits = { letters: 0, requests: 0, rule: null }
 type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'> & { readonly seats: Seats }
 
 /**
- * Students who are here, have something to decide, and do nothing. Three of them stop a cluster of five. So the
- * instructor sees them, and after a while their node plays by its rules until they touch a key.
+ * Detects students who are connected and have a pending decision but do not act. Three of them stall a cluster of five,
+ * so they are reported to the instructor, and after a timeout a bot plays their node until they act again.
  */
 export class IdleStudents {
   readonly #context: Needs
@@ -55,7 +57,7 @@ export class IdleStudents {
     this.#context = context
   }
 
-  /** Looks at all seats. Called now and then while a round is played. */
+  /** Updates the idle time of every connected student. Called periodically during a round. */
   look(wallMs: number): void {
     const passedMs = Math.min(wallMs - this.#lookedMs, LOOK_MS_MAX)
     const { record, round, connections } = this.#context
@@ -78,7 +80,7 @@ export class IdleStudents {
     const before = this.#idle.get(student)
     const standIn = seats.standIns.get(student)
     const afterS = record.standInAfterS ?? STAND_IN_S_USUAL
-    // A student who was given the node back begins anew.
+    // The idle time is reset when a student gets their node back.
     const isBack = standIn === undefined && before?.isStoodIn === true
     if (node === undefined || cluster.ended || standIn === 'wished' || isBack) {
       this.#idle.delete(student)
@@ -90,7 +92,7 @@ export class IdleStudents {
       if (afterS === 0) seats.takeBack(student)
       return
     }
-    // Nobody can act at a node that stands still.
+    // A student cannot act while their node is paused.
     if (node.pausedAtMs !== null) return
     const waits = node.up ? waitsFor(cluster.scenario, node.level, cluster.sim.self(seat)) : NOTHING
     const forMs = (before?.forMs ?? 0) + (waits.rule === null ? 0 : passedMs)
@@ -105,18 +107,18 @@ export class IdleStudents {
     if (isStoodIn) seats.standIn(student)
   }
 
-  /** A round begins: nobody has let anything wait in it. */
+  /** Resets all idle times at the start of a round. */
   clear(): void {
     this.#idle.clear()
     this.#tellIfNew()
   }
 
-  /** A student has touched a key. */
+  /** Resets the idle time of a student who has acted. */
   acted(student: string): void {
     this.#idle.delete(student)
   }
 
-  /** What an instructor's page is told. */
+  /** The list of idle seats that is sent to instructors. */
   get told(): ToClient['idle'] {
     const seats = [...this.#idle].flatMap(([student, { forMs, waits, calmMs, isStoodIn }]): IdleSeat[] => {
       const at = seatOf(this.#context.record, student)

@@ -1,3 +1,17 @@
+// Adds new students to the roster and chooses an entry to evict when there is no room. One student can fill a roster
+// with fake names. Limiting by IP address does not work, because forty students may share one, and a script can pass
+// any check that a page can. But a fake name is harmless until a real student finds no room, so every name is accepted
+// and eviction happens only then.
+//
+// A disconnected student who was connected only briefly can be evicted to free a roster entry or a seat. If the roster
+// is full, which does not happen in a real class, so can one who has been disconnected for a minute. Connected students
+// are never evicted, because the network with the most names may be the school's. Neither are students who have acted,
+// saved work or joined before a restart. (A latecomer may still take their seat once a bot plays it, in which case they
+// get another seat on returning.)
+//
+// Fake names that each hold a connection cannot be distinguished from students. The instructor is warned when the
+// roster is full, and can remove one name together with the later ones from the same network (`alike`).
+
 import { joinClass, listStudent, removeStudent } from '#shared/classroom/students.ts'
 import { hasSeat, seatOf } from '#shared/classroom/seats.ts'
 import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
@@ -6,14 +20,14 @@ import type { ToClient } from '#shared/wire/messages.ts'
 import type { ClassContext } from '../context.ts'
 import { hashOf, newSeatToken } from '../../infra/secrets.ts'
 
-/** Whoever was here for less only passed by. Longer than the server takes to notice that a line is dead. */
+/** Total connected time below which a visit counts as brief. Longer than it takes to detect a dead connection. */
 const PASSED_BY_MS = 20_000
-/** So long a name is kept for whoever was here for longer: their network is back by then, or a page is loaded again. */
+/** How long a disconnected student who stayed longer is safe from eviction. Covers a network outage or a reload. */
 const COMES_BACK_MS = 60_000
 
 /**
- * What is known of a name since it came. `isHere`: whether somebody stands behind it, and `sinceMs` for how long that
- * is so. `hereMs`: how long somebody did before.
+ * The attendance of a student since joining the roster. `sinceMs` is the time at which `isHere` last changed, and
+ * `hereMs` is the total duration of the student's earlier connections.
  */
 interface Stay {
   network: string
@@ -27,23 +41,9 @@ type Wants = 'seat' | 'list'
 
 type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'absent' | 'connections'>
 
-/** A new name on the list, with the token of its student. `gaveWay`: who is not on it any more. */
+/** The result of adding a student. `gaveWay` is the id of the student who was evicted to make room, if any. */
 type Listed = { ok: true; id: string; token: string; gaveWay: string | null } | { ok: false; reason: string }
 
-/**
- * Names that came new, and who of them gives way when the list of a class is full. One student can invent as many names
- * as a list holds. Neither visits nor names can be limited by address, since forty students may share one, and nothing
- * that a page proves a program cannot prove too. But an invented name costs a class nothing until somebody real finds
- * no place: so names are taken as they come, and a full list, which no real class has, makes room for the next one.
- *
- * Whoever only passed by gives way to the next who finds no place, on the list or in a round. On a full list so does
- * whoever has been away for a minute. Nobody who is here gives way: the network with the most names may be the school.
- * Whoever has made a single move or written any work stays on the list, and so does everybody who was here before a
- * restart; their seat in a round a latecomer may have once a bot plays it, and who comes back then takes another one.
- *
- * What is left: names with a line each look like students. The instructor is told that the list is full, and takes one
- * off with all that came after it (`alike`).
- */
 export class Newcomers {
   readonly #context: Needs
   readonly #now: () => number
@@ -54,7 +54,10 @@ export class Newcomers {
     this.#now = now
   }
 
-  /** Who makes room on the list for somebody new; null for nobody. `wants`: a seat too, or the list alone. */
+  /**
+   * Returns the id of the student to evict for a newcomer, or null if there is room or no candidate. `wants` says
+   * whether the newcomer needs a seat as well as a roster entry.
+   */
   givesWay(record: ClassRecord, wants: Wants = 'seat'): string | null {
     const isFull = record.students.length >= STUDENTS_MAX
     const needsSeat = wants === 'seat' && !hasSeat(record, this.#context.absent)
@@ -71,7 +74,10 @@ export class Newcomers {
     return away.length === 0 ? null : away.reduce((least, one) => (one.hereMs < least.hereMs ? one : least)).id
   }
 
-  /** A student with all who came after them from the same network and have not played: what one hand typed in. */
+  /**
+   * Returns `student` and all students who joined later from the same network and have not played. One person probably
+   * entered all of these names.
+   */
   alike(record: ClassRecord, student: string): string[] {
     const first = record.students.findIndex(({ id }) => id === student)
     const network = this.#stays.get(student)?.network
@@ -84,19 +90,19 @@ export class Newcomers {
       })
   }
 
-  /** How many names `alike` gives now, and behind how many of them somebody is here: to be asked before they go. */
+  /** Counts the students that `alike` selects and how many are connected, so that a removal can be confirmed. */
   countAlike(student: string): ToClient['alike'] {
     const { record, here } = this.#context
     const all = this.alike(record, student)
     return { student, names: all.length, here: all.filter(id => here.has(id)).length }
   }
 
-  /** Puts a new name on the list, perhaps in the place of another one, or says why it could not be. */
+  /** Adds a student to the roster, evicting another if necessary. On failure the result has the reason. */
   join(name: string, network: string): Promise<Listed> {
     return this.#list(name, network, 'seat')
   }
 
-  /** The same for somebody who is not here and takes no seat: they only hand in work. */
+  /** Like `join`, for a student who only submits work and needs neither a connection nor a seat. */
   enrol(name: string, network: string): Promise<Listed> {
     return this.#list(name, network, 'list')
   }
@@ -114,7 +120,7 @@ export class Newcomers {
         : listStudent(before, id, name, hashOf(token))
     })
     if (!kept.ok) return kept
-    // Somebody stands at the door, though not yet in the class.
+    // A joining student counts as connected already, although their page is not yet registered.
     this.#stays.set(id, { network, isHere: wants === 'seat', sinceMs: this.#now(), hereMs: 0, hasPlayed: false })
     if (gaveWay === null && kept.record.students.length === STUDENTS_MAX)
       this.#context.connections.tellHost({
@@ -139,13 +145,13 @@ export class Newcomers {
     stay.sinceMs = this.#now()
   }
 
-  /** Somebody who plays, or writes work, is no invention. */
+  /** Protects a student from eviction once they have acted or saved work. */
   played(id: string): void {
     const stay = this.#stays.get(id)
     if (stay !== undefined) stay.hasPlayed = true
   }
 
-  /** One who is off the list is nobody. */
+  /** Drops the state of a student who was removed from the roster. */
   forget(id: string): void {
     this.#stays.delete(id)
   }

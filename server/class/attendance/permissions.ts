@@ -7,7 +7,7 @@ const INSTRUCTOR: Only = { role: 'host', refusal: 'Only the instructor can do th
 const PLAYER: Only = { role: 'student', refusal: 'Only a student has a node to act on.' }
 const ASKED: Only = { role: 'student', refusal: 'Only students answer.' }
 
-/** Who may send each type of message; null: everybody. */
+/** The role required for each message type, or null if any role may send it. */
 const senders: ReadonlyMap<unknown, Only | null> = new Map(
   Object.entries({
     command: INSTRUCTOR,
@@ -24,8 +24,8 @@ const senders: ReadonlyMap<unknown, Only | null> = new Map(
 )
 
 /**
- * Why somebody may not send a type of message, whatever stands in it: asked before its body is parsed. Null when they
- * may, and for a type that does not exist.
+ * Returns the reason why a user may not send this type of message, or null if they may or the type is unknown. Called
+ * before the message body is parsed.
  */
 export function forbidden({ role }: Who, type: unknown): string | null {
   const only = senders.get(type) ?? null

@@ -7,33 +7,36 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 
 type Needs = Pick<ClassContext, 'record' | 'round' | 'connections' | 'isServed'>
 
-/** Who plays the seats of a round: their students, and a bot for whoever is away or wants one. */
+/** Assigns each seat of a round to its student, or to a bot if the student is absent or has a stand-in. */
 export class Seats {
   /**
-   * Students who are here and whose node plays by its rules: because the instructor wished it, or because they let
-   * things wait. It ends when they touch a key, and with the round; a restart gives them their seats back.
+   * Connected students whose node a bot plays, either on the instructor's request (`wished`) or because they were idle.
+   * A stand-in ends when the student acts or the round ends. It is not persisted, so a restart also ends it.
    */
   readonly standIns = new Map<string, 'wished' | 'idle'>()
   readonly #context: Needs
-  /** A student who is gone gives way to the bot after so long, in wall ms. */
+  /** Time after which a bot replaces a disconnected student, in wall-clock ms. */
   readonly #dropMs: number
   readonly #broke: (error: unknown) => void
 
-  /** `broke` hears of our own mistakes. */
+  /** `broke` receives unexpected errors, which indicate a bug. */
   constructor(context: Needs, dropMs: number, broke: (error: unknown) => void) {
     this.#context = context
     this.#dropMs = dropMs
     this.#broke = broke
   }
 
-  /** Who plays a student's seat in the round; null when there is none. */
+  /** Returns the current player of a student's seat, or null if the student has no seat or no round is in progress. */
   #playedBy(student: string): PlayedBy | null {
     const { record, round } = this.#context
     const at = seatOf(record, student)
     return at === null || record.phase !== 'round' || round === null ? null : round.playedBy(at.cluster, at.seat)
   }
 
-  /** Students who are gone for so long that a bot plays their node. A page that reloads is still waited for. */
+  /**
+   * Ids of disconnected students whose grace period has expired and whose node a bot plays. A student who is merely
+   * reloading the page is not included.
+   */
   get absent(): ReadonlySet<string> {
     const { record, round, connections } = this.#context
     const absent = new Set<string>()
@@ -50,7 +53,7 @@ export class Seats {
     return absent
   }
 
-  /** A student came: the bot gives their seat back. `isNew`: the seat was not theirs before. */
+  /** Returns the seat from the bot to a student who has connected. `isNew` means that the seat was just assigned. */
   enter(student: string, isNew: boolean): void {
     if (isNew) this.standIns.delete(student)
     if (this.#playedBy(student) !== 'bot' || this.standIns.has(student)) return
@@ -58,7 +61,7 @@ export class Seats {
     if (isNew) this.#tellOfLatecomer(student)
   }
 
-  /** The instructor learns that a seat has another student. */
+  /** Notifies the instructors that a latecomer has taken a seat. */
   #tellOfLatecomer(student: string): void {
     const { record, connections } = this.#context
     const at = seatOf(record, student)
@@ -68,14 +71,14 @@ export class Seats {
     connections.toHosts('notice', { text: `A latecomer now plays node ${node} of ${cluster}.`, kind: 'info' })
   }
 
-  /** A student is gone: their node's steps wait for nobody, and after a while the bot plays. */
+  /** Handles a student's disconnect: stops sending the seat's updates and starts the grace period. */
   leave(student: string): void {
     const at = seatOf(this.#context.record, student)
     if (at !== null) this.#context.round?.seatPages.leave(at.cluster, at.seat)
     this.expect(student)
   }
 
-  /** Waits for a student who is not here; then the bot plays. */
+  /** Starts the grace period of a disconnected student, after which a bot takes the seat. */
   expect(student: string): void {
     if (this.#context.record.phase !== 'round' || !this.#context.isServed) return
     this.#context.connections.expect(student, this.#dropMs, () => {
@@ -84,8 +87,8 @@ export class Seats {
   }
 
   /**
-   * Gives a student's seat to them or to the bot, and looks again when that is written down: they may have come or gone
-   * meanwhile.
+   * Hands a student's seat to the student or the bot. Checks again once the change is persisted, because the student
+   * may have connected or disconnected in the meantime.
    */
   #hand(student: string, to: PlayedBy, reason?: SeatReason): void {
     const { record, round, connections } = this.#context
@@ -102,14 +105,14 @@ export class Seats {
       },
       (error: unknown) => {
         if (!(error instanceof NotStored)) this.#broke(error)
-        // A busy disk: looked at again after a while.
+        // The write was refused. A handover to the bot is retried by the next idle check or after another grace period.
         else if (reason === 'idle') this.standIns.delete(student)
         else if (to === 'bot') this.expect(student)
       },
     )
   }
 
-  /** Puts a seat into the hands of whom it belongs to now. */
+  /** Hands a seat to its student if they are connected and have no stand-in, and otherwise to the bot. */
   async handOver({ cluster, seat }: Place): Promise<void> {
     const { record, round, connections } = this.#context
     const who = record.clusters[cluster]?.seats[seat] ?? null
@@ -117,15 +120,15 @@ export class Seats {
     if (round !== null && round.playedBy(cluster, seat) !== to) await round.hand(cluster, seat, to)
   }
 
-  /** A student lets things wait: their node plays by its rules from now on. */
+  /** Replaces an idle student with the bot. */
   standIn(student: string): void {
     this.standIns.set(student, 'idle')
     this.#hand(student, 'bot', 'idle')
   }
 
   /**
-   * A student plays their own node again. The change takes its place in the order at once, before what they do next.
-   * If a busy disk refuses it, their next key tries again.
+   * Returns control of a node to its student. The handover is queued immediately, so it precedes the student's next
+   * action in the log. If the write is refused, the student's next action retries it.
    */
   takeBack(student: string): void {
     const wasStoodIn = this.standIns.delete(student)
@@ -133,7 +136,7 @@ export class Seats {
     if (playedBy === 'bot' || (wasStoodIn && playedBy !== null)) this.#hand(student, 'student')
   }
 
-  /** Tells a student's page what their node knows, if there is a round. */
+  /** Sends a student's page a snapshot of their node, if a round is in progress. */
   show(student: string): void {
     const { record, round, connections } = this.#context
     const page = connections.students.get(student)

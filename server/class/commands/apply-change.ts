@@ -6,8 +6,8 @@ type Reckon = (record: ClassRecord) => Change
 type Also = (record: ClassRecord) => Promise<void> | void
 
 /**
- * Changes a class's record as an instructor asked; null when it is on disk, else a sentence that says why nothing was
- * changed.
+ * Applies an instructor's command to the class record, at most once, and updates the lobby. Resolves to null once
+ * persisted, or to the reason for refusal.
  */
 export async function change(
   context: Pick<ClassContext, 'recordStore' | 'changed'>,
@@ -20,7 +20,7 @@ export async function change(
   return refusal
 }
 
-/** A change that the lobby does not show. */
+/** Like `change`, but does not update the lobby. */
 export async function changeUnseen(
   context: Pick<ClassContext, 'recordStore'>,
   by: Commanded,
@@ -28,7 +28,7 @@ export async function changeUnseen(
   also?: Also,
 ): Promise<string | null> {
   const kept = await context.recordStore.change(record => {
-    // The same command may have come twice before the first one was through.
+    // A duplicate of the command may have been queued before the original completed.
     if (record.applied.includes(appliedMark(by))) return { ok: true, record }
     const changed = reckon(record)
     return changed.ok ? { ok: true, record: applied(changed.record, by) } : changed

@@ -3,26 +3,29 @@ import type { Commanded } from '#shared/classroom/class-record.ts'
 import type { ClassContext } from '../context.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 
-/** Names what a command began, a fault or a plan. Its number is not enough: each page counts its own. */
+/**
+ * Returns a unique name for the fault or fault plan that a command starts. It includes the device, because each device
+ * has its own sequence numbers.
+ */
 export const commandName = ({ author, seq }: Commanded): string =>
   author === HOST ? String(seq) : `${seq}-${author.slice(HOST.length + 1)}`
 
 /**
- * Does each command once, though a page that comes back sends again what was not answered. A command has its number in
- * the log if it is an input of a round, else in the class's record.
+ * Deduplicates instructor commands, which a page resends after a reconnect if they were not acknowledged. A command's
+ * sequence number is persisted in the log if the command is an input of a round, and otherwise in the class record.
  */
 export class CommandNumbers {
   readonly #context: Pick<ClassContext, 'record' | 'log'>
-  /** By author, the highest number of a command that came, done or under way: another tab counts on from there. */
+  /** The highest sequence number received from each author, completed or not. A new tab continues after it. */
   readonly #last = new Map<string, number>()
-  /** Commands that are being done: twice in the log, the same number would end the class. */
+  /** Commands in progress. A duplicate must not run: logging the same sequence number twice is fatal to the class. */
   readonly #underWay = new Map<string, Promise<string | Refused | null>>()
 
   constructor(context: Pick<ClassContext, 'record' | 'log'>) {
     this.#context = context
   }
 
-  /** The next number of an author: past all that are in the log, in the record, or under way. */
+  /** Returns an author's next sequence number, above all that are logged, in the record or in progress. */
   next(author: string): number {
     const { log, record } = this.#context
     const applied = record.applied.map(mark => {
@@ -32,7 +35,9 @@ export class CommandNumbers {
     return Math.max(log.nextSeq(author), Math.max(this.#last.get(author) ?? 0, ...applied) + 1)
   }
 
-  /** Does a command that was not done yet. Null when it is done, else why not. */
+  /**
+   * Runs a command unless it has already run or is running. Resolves to null when done, or to the reason for refusal.
+   */
   async once(commanded: Commanded, run: () => Promise<string | Refused | null>): Promise<string | Refused | null> {
     const { author, seq } = commanded
     this.#last.set(author, Math.max(this.#last.get(author) ?? 0, seq))

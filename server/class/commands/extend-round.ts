@@ -7,13 +7,13 @@ import type { Round } from '../../round/round.ts'
 import type { Asked } from '../../round/round-log.ts'
 
 /**
- * Gives a round one more minute by the wall's clock; null when that is in the recording of every cluster, else why
- * not. The input names the new end, so two instructors who ask at the same moment add one minute together.
+ * Extends a round by one minute of wall-clock time. Resolves to null once every cluster's recording has the input, or
+ * to the reason for refusal. The input holds the new end time, so two simultaneous requests add only one minute.
  */
 export async function extend(round: Round, asked: Asked): Promise<string | null> {
   const { clusters } = round
   const [first] = clusters
-  // One timer holds for the class: no cluster plays on when another has reached its end.
+  // All clusters share one end time, so none may continue once another has reached it.
   if (first === undefined || clusters.some(({ isEnding }) => isEnding)) return 'The round is over.'
   const { level } = first.header.settings
   const toMs = round.durationMs + Math.round(60_000 * round.speed)

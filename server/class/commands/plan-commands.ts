@@ -13,17 +13,17 @@ import { fittedSteps } from '#shared/chaos/mission-plan.ts'
 import { commandName } from './command-numbers.ts'
 
 /**
- * Stands before the names of the faults of a class's own plan: those of the mission's plan have nothing before them,
- * those set off by hand an `h`.
+ * Prefix of the ids of faults from a class's custom plan. Faults from the mission's plan have no prefix, and manually
+ * injected faults have `h`.
  */
 const OWN_NAME = 'own'
 
-/** Plans that run in one cluster at a time: each is looked at whenever the cluster moves. */
+/** Maximum number of concurrent fault plans per cluster. Each one is evaluated whenever the cluster advances. */
 const PLANS_MAX = 16
 
 /**
- * What a round runs by itself for as long as it lasts: nothing, the class's own plan, or the mission's. A function of
- * what the record keeps, so that a room that is taken up again runs the same.
+ * Returns the fault plan that runs throughout a round: none, the class's custom plan or the mission's. It depends only
+ * on the class record, so a restored round runs the same plan.
  */
 export function ownPlanOf({ chaos, plan, setUp, durationMs }: Playing): OwnPlan {
   const mission = scenarios[setUp.scenario]
@@ -33,7 +33,10 @@ export function ownPlanOf({ chaos, plan, setUp, durationMs }: Playing): OwnPlan 
     : { steps: chosenSteps(plan, mission, setUp.clusterSize, durationMs), name: OWN_NAME, seed: plan.seed }
 }
 
-/** Why the class's own plan cannot be run in a round as it is set up; null when it can, or there is none. */
+/**
+ * Returns the reason why the class's custom plan does not fit the round's settings, or null if it fits or there is
+ * none.
+ */
 export function unfitPlan({ plan, setUp }: ClassRecord): Refused | null {
   const mission = scenarios[setUp.scenario]
   const wrong =
@@ -44,8 +47,8 @@ export function unfitPlan({ plan, setUp }: ClassRecord): Refused | null {
 }
 
 /**
- * Begins a plan in these clusters now, beside those under way or instead of them; null when it is on disk, else what is
- * wrong with it there.
+ * Starts a fault plan in the given clusters, alongside the running plans or, with `instead`, replacing them. Resolves
+ * to null once persisted, or to the reason for refusal.
  */
 export async function runPlan(
   round: Round,

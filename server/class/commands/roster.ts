@@ -1,3 +1,5 @@
+// Instructor commands that concern individual students. Each yields null on success, or the reason for refusal.
+
 import { moveStudent, seatOf } from '#shared/classroom/seats.ts'
 import type { Place } from '#shared/classroom/seats.ts'
 import { removeStudent } from '#shared/classroom/students.ts'
@@ -8,19 +10,14 @@ import type { ClassContext } from '../context.ts'
 import type { Newcomers } from '../attendance/newcomers.ts'
 import type { Seats } from '../attendance/seats.ts'
 
-/**
- * What the instructor does with students: each resolves to null when it is done, else to a sentence that says why
- * nothing was changed.
- */
-
 export interface Listed extends ClassContext {
   readonly seats: Seats
   readonly newcomers: Newcomers
-  /** Ends the line of a student who is off the list. */
+  /** Disconnects a student who has been removed from the roster. */
   dismiss(student: string): void
 }
 
-/** A student who is taken off the list, and the seat that they had. */
+/** A student being removed from the roster, and their former seat. */
 export interface Gone {
   id: string
   at: Place | null
@@ -30,8 +27,8 @@ export const seatsOf = (record: ClassRecord, ids: readonly string[]): Gone[] =>
   ids.map(id => ({ id, at: seatOf(record, id) }))
 
 /**
- * Takes a student off the list, with their work; in a round a bot plays on. `alike`: with all who look as if the same
- * hand had typed them in.
+ * Removes a student from the roster and deletes their work. During a round a bot takes the seat. With `alike`, also
+ * removes the later names that the same person probably entered (see `Newcomers.alike`).
  */
 export async function remove(context: Listed, by: Commanded, student: string, alike = false): Promise<string | null> {
   let gone: readonly Gone[] = []
@@ -46,9 +43,9 @@ export async function remove(context: Listed, by: Commanded, student: string, al
   return refusal
 }
 
-/** What follows once students are off the list: their lines end, bots take their nodes, and their work is deleted. */
+/** Cleans up after students are removed: disconnects them, hands their seats to bots and deletes their work. */
 export async function seeOff(context: Listed, gone: readonly Gone[]): Promise<void> {
-  // All lines end before the first wait: a disk that fails must leave nobody in.
+  // Disconnect all of them before the first `await`, so that a failed write cannot leave any connected.
   for (const { id } of gone) {
     context.dismiss(id)
     context.seats.standIns.delete(id)
@@ -56,7 +53,7 @@ export async function seeOff(context: Listed, gone: readonly Gone[]): Promise<vo
   for (const { at } of gone) {
     const { round } = context
     if (at === null || round === null || context.record.phase !== 'round') continue
-    // A latecomer may have the seat by now.
+    // A latecomer may have taken the seat in the meantime.
     if (context.record.clusters[at.cluster]?.seats[at.seat] === null) round.seatPages.leave(at.cluster, at.seat)
     await context.seats.handOver(at)
   }
@@ -72,8 +69,8 @@ export async function seeOff(context: Listed, gone: readonly Gone[]): Promise<vo
 }
 
 /**
- * Seats a student elsewhere; whoever sits there takes their seat. In a round each page is told its new node at once,
- * and nothing of the old one any more.
+ * Moves a student to another seat, swapping with its occupant. During a round, each affected page immediately receives
+ * its new node and gets no further updates of the old one.
  */
 export async function move(context: Listed, by: Commanded, student: string, to: Place): Promise<string | null> {
   const from = seatOf(context.record, student)
@@ -82,7 +79,7 @@ export async function move(context: Listed, by: Commanded, student: string, to: 
     by,
     record => moveStudent(record, student, to),
     () => {
-      // In the very turn in which the record changes: a step of the new node must not come before its snapshot.
+      // Runs synchronously with the record change, so that no step of the new node can precede its snapshot.
       for (const at of from === null ? [to] : [from, to]) {
         context.round?.seatPages.leave(at.cluster, at.seat)
         const who = context.record.clusters[at.cluster]?.seats[at.seat] ?? null
@@ -95,12 +92,12 @@ export async function move(context: Listed, by: Commanded, student: string, to: 
   return null
 }
 
-/** Lets a student's node play by its rules until they touch a key, or gives it back at once. */
+/** Lets a bot play a student's node until the student acts or, if `on` is false, returns the node immediately. */
 export async function letBot(context: Listed, by: Commanded, student: string, on: boolean): Promise<string | null> {
   const at = seatOf(context.record, student)
   if (at === null || context.round === null || context.record.phase !== 'round')
     return 'No round is being played in which that student has a seat.'
-  // Nothing of the record changes, but the command counts as done.
+  // This only records the command as applied.
   const refusal = await change(context, by, record => ({ ok: true, record }))
   if (refusal !== null) return refusal
   if (on) context.seats.standIns.set(student, 'wished')
@@ -109,7 +106,7 @@ export async function letBot(context: Listed, by: Commanded, student: string, on
   return null
 }
 
-/** The instructor's words on a student's screen, or on all. */
+/** Sends the instructor's text to one student, or to all if `student` is null. */
 export function message(
   context: Pick<ClassContext, 'here' | 'connections'>,
   student: string | null,

@@ -17,7 +17,7 @@ import type { Refused } from '#shared/wire/refused.ts'
 
 type Playing = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
 
-/** Commands that no student's page may notice. */
+/** Commands that must not be observable from a student's page. */
 const UNSEEN: ReadonlySet<HostCommand['kind']> = new Set([
   'fault',
   'heal',
@@ -55,7 +55,7 @@ type RoundCommand = Exclude<
   }
 >
 
-/** Does what the instructor asks of the round that is being played. */
+/** Runs an instructor command on the round in progress. Resolves to null, or to the reason for refusal. */
 export async function inRound(
   context: Playing,
   by: Commanded,
@@ -63,11 +63,11 @@ export async function inRound(
 ): Promise<string | Refused | null> {
   const { round } = context
   if (round === null || context.record.phase !== 'round') return 'No round is being played.'
-  // The world does not go on behind a question.
+  // The round must not run while a question is on screen.
   if (command.kind === 'resume') await context.questions.clear()
   const done = await inThisRound(round, command, by)
-  // Faults change nothing that the lobby shows, and a patch between two ticks of its timer would say that something was
-  // broken.
+  // Faults change nothing in the lobby, and a state patch outside the regular timer updates would reveal to students
+  // that a fault was injected.
   if (!UNSEEN.has(command.kind)) context.changed()
   return done
 }
@@ -144,7 +144,7 @@ function targetsOf(round: Round, cluster: number | null): readonly Cluster[] | n
   return one === undefined ? null : [one]
 }
 
-/** What is wrong with a fault for this cluster; null when nothing is. */
+/** Returns the reason why a fault cannot be injected into this cluster, or null if it can. */
 function wrongFault(
   cluster: Cluster,
   { type, params, durationMs }: Extract<HostCommand, { kind: 'fault' }>,

@@ -22,24 +22,22 @@ import type { Listed } from './roster.ts'
 import { inRound } from './round-commands.ts'
 import { inSession } from './session-commands.ts'
 
-/** A class as its instructor commands it. */
+/** The parts of a class that instructor commands use. */
 export interface Commandable extends Listed, OwnedClass {
   readonly questions: Questions
   readonly survey: Survey
   readonly scores: Scores
   readonly quota: DiskQuota
   readonly residency: Residency
-  /** The luck of a new round. */
+  /** Returns a seed for a new round. */
   newSeed(): Seed
-  /** Begins a round, paused. */
+  /** Creates a new round, paused. */
   begin(playing: Playing): Round
-  /** Ends the lines of all pages: the class is over. */
+  /** Disconnects all pages because the class is closed. */
   sendHome(): void
 }
 
-/**
- * Does what the instructor asks; null when it is done and on disk, else why nothing was changed.
- */
+/** Runs an instructor command. Resolves to null once its effect is persisted, or to the reason for refusal. */
 export async function runCommand(
   context: Commandable,
   by: Commanded,
@@ -58,7 +56,7 @@ export async function runCommand(
           record.students.map(({ id }) => id).filter(id => context.here.has(id)),
         ),
       )
-      // What was asked in the phase before is over with it.
+      // Starting a briefing dismisses the previous phase's question.
       if (wasAsked && refusal === null) context.questions.tellAll()
       return refusal
     }
@@ -77,7 +75,7 @@ export async function runCommand(
     case 'close-question':
       return context.questions.close(by, command.shows)
     case 'vote-again':
-      // The first vote of a round is known only once that round has been read.
+      // During a round, the answers of the first vote are available only while the round is in memory.
       return (context.record.phase === 'round' ? context.residency.refusal : null) ?? context.questions.voteAgain(by)
     case 'mark-answer':
       return context.questions.mark(by, command.right)
@@ -106,7 +104,7 @@ export async function runCommand(
       const refusal = await change(context, by, closeClass)
       if (refusal !== null) return refusal
       await context.store.closeClass(context.id, context.ownerEpoch, Date.now())
-      // After the answer, which would not reach a closed line.
+      // Deferred, so that the acknowledgement is sent before the connection closes.
       setImmediate(() => context.sendHome())
       return null
     }
@@ -116,7 +114,7 @@ export async function runCommand(
   }
 }
 
-/** Which plan the next rounds run is the instructor's business alone. */
+/** Sets the fault plan for the next rounds. Only instructors are notified. */
 async function plan(context: Commandable, by: Commanded, chosen: ChaosPlan | null): Promise<string | null> {
   const refusal = await changeUnseen(context, by, record => choosePlan(record, chosen))
   if (refusal === null) context.connections.toHosts('plan', { plan: context.record.plan ?? null })
@@ -143,7 +141,7 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
         context.here,
       ),
     ({ playing }) => {
-      // In the very turn in which the record changes: else whoever comes meanwhile has the round read from the disk.
+      // Runs synchronously with the record change. Otherwise a page that joins now would load the round from the store.
       context.residency.hold()
       return createRecordings(context, playing)
     },

@@ -10,14 +10,17 @@ type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'changed' | 
   readonly questions: Questions
 }
 
-/** Moves the session, or shows the class something; null when it is on disk, else why nothing was changed. */
+/**
+ * Runs a command that changes the session plan's position or contents, or the slide shown. Resolves to null once
+ * persisted, or to the reason for refusal.
+ */
 export async function inSession(context: Needs, by: Commanded, command: SessionCommand): Promise<string | null> {
   const { question: asked, plan } = context.record
   const refusal = await change(context, by, record => {
     const here = record.students.map(({ id }) => id).filter(id => context.here.has(id))
     return reckon(record, command, { here, nowMs: context.recordStore.wallMs() })
   })
-  // A briefing takes the question off all screens.
+  // A step that starts a briefing dismisses the question.
   if (context.record.question !== asked) context.questions.tellAll()
   if (context.record.plan !== plan) context.connections.toHosts('plan', { plan: context.record.plan ?? null })
   return refusal

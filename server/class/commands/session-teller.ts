@@ -5,7 +5,7 @@ import type { ClassContext } from '../context.ts'
 
 type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'connections'>
 
-/** Tells instructors where the session of their class stands. Students never hear of it: they see what is shown. */
+/** Sends instructors the progress of the session plan. Students see only the current slide, never the plan. */
 export class SessionTeller {
   readonly #class: Needs
   #told: RunningSession | undefined
@@ -14,12 +14,12 @@ export class SessionTeller {
     this.#class = context
   }
 
-  /** For a page that comes. */
+  /** Sends the progress to a page that has just joined. */
   tell(page: Page): void {
     page.send('session', this.#now())
   }
 
-  /** For all of them, if it has moved. */
+  /** Sends the progress to all instructor pages if it has changed. */
   tellNews(): void {
     if (this.#told === this.#class.record.session) return
     this.#told = this.#class.record.session

@@ -3,25 +3,28 @@ import { WindowCounter } from '../../infra/rate-limits.ts'
 import type { NewRecord } from '../../store/types.ts'
 
 const MB = 1_000_000
-/** What a class may store. 84 students who each act every other second write 50 MB in an hour. */
+/** Default storage quota of a class. 84 students who each act every two seconds write 50 MB in an hour. */
 const CLASS_BYTES_MAX = 200 * MB
-/** The instructor is warned at this share of it. */
+/** Fraction of the quota at which the instructor is warned. */
 const WARNING_SHARE = 0.8
-/** Of that for plans, which are long and are written once for each cluster: some 500 changes in the largest class. */
+/**
+ * Part of the quota available for fault plans, which are large and are written once per cluster. It allows about 500
+ * plan changes in the largest class.
+ */
 const PLANS_BYTES_MAX = 10 * MB
-/** Whole MB of plans of all classes of a network in an hour. Beyond them a class still has its first one. */
+/** Hourly limit on fault plans from all classes of one network, in whole MB. The first MB of each class is exempt. */
 const NETWORK_PLANS_MB_MAX = 50
 const HOUR_MS = 3_600_000
-/** What a record takes besides its body: its columns, and its place in three indexes. */
+/** Storage overhead of a log record: its other columns and its entries in three indexes. */
 const ROW_BYTES = 100
-/** What a finished cluster keeps beside the log: its header, and each fact, packed. */
+/** Storage that a finished cluster needs outside the log: its header here, and each compressed fact below. */
 const HEADER_BYTES = 1_000
 const KEPT_FACT_BYTES = 16
 
-/** What all classes of a server are held to. */
+/** Disk limits that apply to all classes on a server. */
 export interface DiskLimits {
   readonly classBytesMax: number
-  /** MB of plans, by network. */
+  /** MB of fault plans written, by network. */
   readonly plansMb: WindowCounter
 }
 
@@ -31,21 +34,21 @@ export const diskLimits = (classBytesMax = CLASS_BYTES_MAX): DiskLimits => ({
 })
 
 export interface QuotaEvents {
-  /** Little is left. `text`: for the instructor. */
+  /** Called once when the quota is nearly used up. `text` is a warning for the instructor. */
   low(text: string): void
-  /** Said of every write beyond the quota: the round is to end, which takes a few more. */
+  /** Called for every write over the quota. The write is still allowed, because ending the round takes a few more. */
   exceeded(text: string): void
 }
 
-// What stands in the log was written by this program.
+// The cast is safe because only this program writes the log.
 const entryOf = ({ body }: NewRecord): Entry => body as Entry
 
 const isPlan = (entry: Entry): boolean => entry.t === 'input' && entry.input.kind === 'plan'
 
-/** About what a record takes in the log, in bytes. */
+/** Estimates the stored size of a log record, in bytes. */
 export const bytesOf = ({ body }: NewRecord): number => ROW_BYTES + Buffer.byteLength(JSON.stringify(body))
 
-/** How much of the disk a class has used. Counted from its log alone, so a restart gives nothing back. */
+/** Tracks the disk usage of a class. Usage is computed from the log, so a restart does not reset it. */
 export class DiskQuota {
   readonly #limits: DiskLimits
   readonly #events: QuotaEvents
@@ -58,7 +61,7 @@ export class DiskQuota {
     this.#events = events
   }
 
-  /** Why no more is played in this class; null while there is room. */
+  /** The reason why no further round may start, or null while the class is within its quota. */
   get refusal(): string | null {
     const { classBytesMax } = this.#limits
     return this.#bytes < classBytesMax
@@ -66,7 +69,7 @@ export class DiskQuota {
       : `This class has used its ${classBytesMax / MB} MB on the server. Its rounds are kept. Open a new class to play on.`
   }
 
-  /** Counts records that are in the log. */
+  /** Adds records to the usage without checking any limit. */
   count(records: readonly NewRecord[]): void {
     for (const record of records) {
       const entry = entryOf(record)
@@ -76,7 +79,10 @@ export class DiskQuota {
     }
   }
 
-  /** Counts records that are about to be written, and gives null; or says why they may not be. `nowMs`: wall time. */
+  /**
+   * Counts records that are about to be written and returns null, or returns the reason for refusing them. Only fault
+   * plans are ever refused. `nowMs` is wall-clock time.
+   */
   admit(records: readonly NewRecord[], network: string, nowMs: number): string | null {
     const { plansMb, classBytesMax } = this.#limits
     const beforeMb = Math.floor(this.#plansBytes / MB)

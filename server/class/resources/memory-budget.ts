@@ -1,36 +1,36 @@
 import { getHeapStatistics } from 'node:v8'
 import { ofHeaviestNetwork } from '../../infra/networks.ts'
 
-/** The heap that the program takes before any round is played. */
+/** Heap used by the server without any rounds. */
 const PROGRAM_BYTES = 80_000_000
-/** Rounds have this share of the rest: to keep their facts and to collect garbage needs room too. */
+/** Fraction of the remaining heap available to rounds. Storing their facts and garbage collection need the rest. */
 const ROUNDS_SHARE = 0.5
 const LOOK_EVERY_MS = 250
 
-/** A round that takes memory, or waits for some. */
+/** A round that occupies memory or is waiting for some. */
 export interface Tenant {
   readonly network: string
-  /** What `evict` would free, in bytes. */
+  /** The memory that `evict` would free, in bytes. */
   readonly heapBytes: number
-  /** Whether anybody would miss it now. */
+  /** Whether evicting it now would interrupt a user. */
   readonly isInUse: boolean
-  /** Leaves the memory. */
+  /** Unloads the round. */
   evict(): void
-  /** Time has passed. */
+  /** Called periodically to check timeouts. */
   look(): void
 }
 
 /**
- * The memory of all rounds of a server. A network may use what no other one wants, since a whole school may have one
- * address. When there is too little, the network that has the most gives way (max-min fairness): first with what nobody
- * would miss, then with its largest round.
+ * The memory budget for all rounds on a server. A network may use whatever the others do not, since a whole school may
+ * share one address. When the budget is exceeded, rounds are evicted from the network that uses the most (max-min
+ * fairness): unused rounds first, and among equals the largest.
  */
 export class MemoryBudget {
   readonly #bytesMax: number
   readonly #tenants = new Set<Tenant>()
   #timer: NodeJS.Timeout | undefined
 
-  /** `bytesMax`: absent, as much as the heap of this process allows. */
+  /** `bytesMax` defaults to a share of the process's heap limit. */
   constructor(bytesMax = (getHeapStatistics().heap_size_limit - PROGRAM_BYTES) * ROUNDS_SHARE) {
     this.#bytesMax = bytesMax
   }
@@ -49,7 +49,7 @@ export class MemoryBudget {
     if (this.#tenants.size === 0) clearInterval(this.#timer)
   }
 
-  /** Lets each tenant look at the time, and evicts until the rest fits. */
+  /** Runs each tenant's periodic check, then evicts rounds until the rest fit the budget. */
   look(): void {
     for (const tenant of [...this.#tenants]) tenant.look()
     while (this.freeBytes < 0) {

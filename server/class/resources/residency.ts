@@ -16,15 +16,15 @@ import { bytesOf } from './disk-quota.ts'
 import type { MemoryBudget, Tenant } from './memory-budget.ts'
 import { endStored, entriesOf, isOfThisVersion, storedHeaders, storedParts } from './stored-round.ts'
 
-/** A round that nobody watches pauses after so long, in wall ms: a wifi that drops for a minute does not stop it. */
+/** Time without viewers before a round is paused and unloaded, in wall-clock ms. Outlasts a one-minute Wi-Fi outage. */
 export const DESERTED_MS = 90_000
-/** A round that is over stays for so long, in wall ms, while cockpits are told the rest of it. */
+/** Time a finished round stays in memory so that instructor views can receive the rest of it, in wall-clock ms. */
 export const LINGER_MS = 10_000
-/** A reading that the disk failed is begun again after so long, in wall ms. */
+/** Delay before retrying a load that failed with a store error, in wall-clock ms. */
 const RETRY_MS = 1_000
-/** An evicted round comes back when there is room for so many times what it took: it is going to grow. */
+/** An evicted round is reloaded once this multiple of its former size is free, because it will keep growing. */
 const HEADROOM = 1.5
-/** A parsed entry takes about so many times the bytes of its text. */
+/** Approximate ratio of a parsed entry's heap size to its stored size. */
 const PARSED_PER_STORED = 2
 
 const WHY_PAUSED = {
@@ -38,17 +38,17 @@ interface Reading {
   readonly is: 'reading'
   readonly abort: AbortController
   entriesBytes: number
-  /** Null while its entries are read. */
+  /** Null while the log entries are still being read. */
   round: Round | null
 }
 type State =
   | { readonly is: 'held' }
-  /** On disk, and nobody has asked for it; or there is no round. */
+  /** The round is only on disk and has not been requested, or there is no round. */
   | { readonly is: 'stored' }
   | Reading
   | { readonly is: 'retrying'; readonly atMs: number }
   | { readonly is: 'no-room'; readonly neededBytes: number }
-  /** It had no room, and is being ended on disk. */
+  /** The round did not fit in memory and is being ended directly in the store. */
   | { readonly is: 'ending' }
   | { readonly is: 'unreadable' }
 
@@ -66,13 +66,14 @@ interface Needs extends ClassContext, OwnedClass {
   readonly network: string
   readonly failures: Failures
   readonly scores: Scores
-  /** Resolves when the log may be appended to. */
+  /** Resolves once the existing log has been read, after which appending is safe. */
   recallLog(): Promise<void>
 }
 
 /**
- * Whether the latest round of a class is in memory. There it is only a cache of its recordings: it leaves when it is
- * over, deserted or evicted, and is read back when somebody wants it, just as after a restart.
+ * Loads and unloads the latest round of a class. The round in memory is only a cache of its recordings. It is unloaded
+ * when it has finished, has no viewers or is evicted, and it is replayed from the log on demand, just as after a
+ * restart.
  */
 export class Residency implements Tenant {
   readonly #class: Needs
@@ -82,7 +83,7 @@ export class Residency implements Tenant {
   #state: State = { is: 'stored' }
   #whyPaused: keyof typeof WHY_PAUSED = 'restart'
   #reading: Promise<void> = Promise.resolve()
-  /** When somebody last had a use for the round, in wall ms. */
+  /** The last time at which the round was in use or requested, in wall-clock ms. */
   #wantedMs = 0
 
   constructor(context: Needs, rounds: RoundLifecycle, budget: MemoryBudget, now: () => number) {
@@ -95,7 +96,7 @@ export class Residency implements Tenant {
   get readback(): Readback {
     return this.#shown === null ? '' : READBACK[this.#state.is]
   }
-  /** Resolves when the reading is over, however it went; null while there is none. */
+  /** A promise that resolves when the current load ends, successfully or not. Null if no load is in progress. */
   get reading(): Promise<void> | null {
     return this.#state.is === 'reading' ? this.#reading : null
   }
@@ -110,23 +111,26 @@ export class Residency implements Tenant {
   get isInUse(): boolean {
     return !this.#class.connections.isEmpty && !this.#isFinished
   }
-  /** In memory, and over. */
+  /** Whether the round is in memory and has finished. */
   get #isFinished(): boolean {
     return this.#state.is === 'held' && this.#class.record.phase !== 'round'
   }
-  /** The round that pages show in this phase. */
+  /** The round that pages display in the current phase, if any. */
   get #shown(): Playing | null {
     const { phase, playing } = this.#class.record
     return phase === 'round' || phase === 'debrief' ? playing : null
   }
 
-  /** A round is in memory, or a new one is about to be. */
+  /** Marks the round as in memory. Also called just before a new round is created. */
   hold(): void {
     this.#wantedMs = this.#now()
     this.#become({ is: 'held' })
   }
 
-  /** Somebody looks at the class. After a round only a cockpit needs more of it than its scores. */
+  /**
+   * Notes that a viewer needs the round, and starts loading it if necessary. After a round, retained scores are enough
+   * for every viewer except the instructor.
+   */
   want(viewer: 'host' | 'student' | 'wall'): void {
     const { record, scores } = this.#class
     if (record.phase !== 'round' && viewer !== 'host' && scores.areKnown) return
@@ -154,7 +158,7 @@ export class Residency implements Tenant {
     )
   }
 
-  /** Why nothing can be done with the round that is being played; null while it is in memory, or there is none. */
+  /** The reason why the round in progress cannot accept inputs, or null if it is in memory or there is none. */
   get refusal(): string | null {
     if (this.#class.record.phase !== 'round' || this.readback === '') return null
     return this.readback === 'no-room'
@@ -162,7 +166,10 @@ export class Residency implements Tenant {
       : 'The round is being read. Try again in a moment.'
   }
 
-  /** Ends the round that is being played and has no room; else says why not. Rejects with `NotStored`. */
+  /**
+   * Ends a round in progress that does not fit in memory. Resolves to null, or to the reason for refusal. Rejects with
+   * `NotStored`.
+   */
   async end(): Promise<string | null> {
     const before = this.#state
     const playing = this.#shown
@@ -180,7 +187,7 @@ export class Residency implements Tenant {
     return null
   }
 
-  /** The class is not served any more. */
+  /** Aborts any load and leaves the memory budget. Called when the class is no longer served here. */
   dispose(): void {
     this.#become({ is: 'stored' })
   }
@@ -209,7 +216,7 @@ export class Residency implements Tenant {
     this.#reading = this.#replay(playing, reading)
       .catch((error: unknown) => {
         if (this.#state !== reading || error instanceof StoreError || error instanceof NotStored) throw error
-        // Our own mistake, made before and made again: the class goes on without that round.
+        // This is a bug that would recur on every retry, so the class continues without the round.
         journal.error({ class: this.#class.id, err: error }, 'The round of a class cannot be taken up.')
         this.#rounds.drop()
         return this.#giveUp(playing, reading, 'cannot be taken up because of a mistake in Netsplit')
@@ -246,7 +253,7 @@ export class Residency implements Tenant {
     this.hold()
   }
 
-  /** A round that cannot go on as it was is closed where it stood, and the instructor is told why. */
+  /** Marks a round as unreadable. If it was in progress, ends it where its log ends and notifies the instructor. */
   async #giveUp(playing: Playing, reading: Reading, why: string): Promise<void> {
     if (this.#class.record.phase === 'round') {
       const endMs = await endStored(this.#class, playing)

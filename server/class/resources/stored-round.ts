@@ -1,3 +1,5 @@
+// Operations on a round in the store that do not need its simulation. Those that read reject with `StoreError`.
+
 import { debrief } from '#shared/classroom/class-phases.ts'
 import type { Playing } from '#shared/classroom/class-record.ts'
 import { endOf, inputsOf } from '#shared/recording/format.ts'
@@ -13,10 +15,9 @@ import { readInParts } from '../../store/read-in-parts.ts'
 import type { StoredRecord } from '../../store/types.ts'
 import type { ClassContext } from '../context.ts'
 
-/** A round as the store has it. What reads from there rejects with `StoreError`. */
-
 /**
- * The headers as they were stored when the round began: whatever this program would write now, that is what was played.
+ * Returns the recording headers that were stored when the round began. They define what was played, even if this
+ * version of the server would generate different ones.
  */
 export async function storedHeaders(owned: OwnedClass, playing: Playing): Promise<Header[]> {
   await createRecordings(owned, playing)
@@ -29,18 +30,21 @@ export async function storedHeaders(owned: OwnedClass, playing: Playing): Promis
 export const isOfThisVersion = ({ simVersion, scenario, scenarioVersion }: Header): boolean =>
   simVersion === SIM_VERSION && scenarioVersion === scenarios[scenario]?.version
 
-/** The records of a round in order, a part at a time. */
+/** Reads the log records of a round in order, in batches. */
 export const storedParts = ({ id, store }: OwnedClass, { round }: Playing): AsyncIterable<StoredRecord[]> =>
   readInParts(part => store.read(id, { round, ...part }))
 
-/** The entries of one cluster of a round, in order. */
+/** Returns the entries that apply to one cluster of a round, in order. */
 export function entriesOf(stored: readonly StoredRecord[], round: number, cluster: number): Entry[] {
   return stored
     .filter(one => one.round === round && (one.cluster === null || one.cluster === cluster))
     .map(one => one.body as Entry)
 }
 
-/** Ends a round where its log ends, without playing it, and gives that time. Rejects with `NotStored` too. */
+/**
+ * Ends a round where its log ends, without replaying it, and returns that simulated time. Rejects with `StoreError` or
+ * `NotStored`.
+ */
 export async function endStored(
   context: OwnedClass & Pick<ClassContext, 'log' | 'recordStore'>,
   playing: Playing,

@@ -16,7 +16,7 @@ const BUDGET_MS_USUAL = 10_000
 const BUDGET_MS_MAX = 3_600_000
 const CHECK_USUAL = 'linearizable'
 
-/** What clients may do, for each model. */
+/** Help text for the operations of each model. */
 const OPERATIONS: { readonly [model: string]: string } = {
   register: 'read; write: arg is the value, null for a delete; result, if any, is the value that it replaced',
   'cas-register': 'the same; cas: arg is [from, to], result true (done) or false (refused)',
@@ -70,8 +70,8 @@ Exit status: 2 bad arguments, or the drawing cannot be written, or a file cannot
 go to stderr; the others are judged all the same), else 1 a violation, else 3 a verdict is unknown, else 0 all fine.`
 
 /**
- * What `check --json` prints. `svg`: where the drawing is and of which file; null when none was asked for or nothing
- * was violated.
+ * The output of `check --json`. `svg` names the drawing and the history file that it shows, or is null if none was
+ * written.
  */
 export interface CheckReport {
   check: string
@@ -79,7 +79,7 @@ export interface CheckReport {
   svg: { file: string; of: string } | null
 }
 
-/** Runs `check`. Lines for stdout, notes for stderr, and the exit status. */
+/** Runs `check` and returns the lines for stdout, the notes for stderr and the exit status. */
 export async function runCheck(
   args: readonly string[],
 ): Promise<{ lines: string[]; notes: string[]; status: 0 | 1 | 2 | 3 }> {
@@ -139,7 +139,7 @@ export async function runCheck(
       )
       svg = { file: values.svg, of: first.report.file }
     } catch (error) {
-      // The verdicts may have taken long, and are worth more than the drawing.
+      // The checks may have taken a long time, so print the verdicts even if the drawing cannot be written.
       if (!(error instanceof UsageError)) throw error
       notes.push(error.message)
     }

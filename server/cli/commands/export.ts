@@ -35,7 +35,9 @@ A damaged recording: what precedes the damage is written, and the damage is name
 Exit status: 0 written, 1 written as far as it can be trusted: the recording is damaged or a digest differs,
 2 bad arguments, no recording, or a round that cannot be told in this form.`
 
-/** Runs `export`. Parts for stdout with notes for stderr, or lines for stdout, and the exit status. */
+/**
+ * Runs `export`. Returns the export for stdout or, with `--out`, a summary line, along with notes and the exit status.
+ */
 export function runExport(
   args: readonly string[],
 ): ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: 0 | 1 } {

@@ -5,7 +5,7 @@ import { parse, UsageError, whole } from '../usage.ts'
 import { inPercent } from '#shared/i18n/format.ts'
 
 const SECONDS_MAX = 100_000_000
-/** Seconds for each point of the curve beside the one that was asked for. */
+/** Maximum simulated seconds for each point of the timeout curve. The requested timeout also gets a full-length run. */
 const CURVE_SECONDS = 20_000
 
 const labHelp = `netsplit lab heartbeat [options]
@@ -40,7 +40,7 @@ function extra(text: string | undefined): LabSettings['extraS'] {
   return [seconds('extra', parts[0], LESSON.extraS[0]), seconds('extra', parts[1], LESSON.extraS[1])]
 }
 
-/** Runs `lab`. Lines for stdout. */
+/** Runs `lab` and returns the lines for stdout. */
 export function runLab(args: readonly string[]): { lines: string[]; status: 0 } {
   const { values, positionals } = parse(
     args,
@@ -107,7 +107,7 @@ export function runLab(args: readonly string[]): { lines: string[]; status: 0 } 
   }
 }
 
-/** Seventeen timeouts around the one that was asked for: with the lesson's numbers 0.4 to 1.2 s. */
+/** Returns up to 17 timeouts centred on the requested one: 0.4 to 1.2 s with the lesson's settings. */
 function timeoutsAround({ timeoutS }: LabSettings): number[] {
   const step = Math.max(0.01, Math.round((timeoutS / 16) * 1_000) / 1_000)
   return Array.from({ length: 17 }, (_, at) => Math.round((timeoutS + (at - 8) * step) * 1_000) / 1_000).filter(

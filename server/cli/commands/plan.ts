@@ -31,7 +31,7 @@ The first checks a chaos plan and tells it as a timeline. The second writes the 
 
 Exit status: 0 a plan, 2 bad arguments or no plan.`
 
-/** Runs `plan`. Lines for stdout. */
+/** Runs `plan` and returns the lines for stdout. */
 export function runPlan(args: readonly string[]): { lines: string[]; status: 0 } {
   const { values, positionals } = parse(
     args,
@@ -84,7 +84,7 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
   return { lines: [text.trimEnd()], status: 0 }
 }
 
-/** When each step comes, for how long, and what it does. */
+/** Formats a plan as a table with each step's start time, duration and effect. */
 function timeline({ title, scenario, seed, steps }: ChaosPlan): string[] {
   const rows = steps
     .map((step, place) => ({ step, place }))

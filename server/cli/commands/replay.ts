@@ -22,7 +22,7 @@ A damaged recording: what precedes the damage is replayed, and the damage is nam
 Exit status: 0 no claim broke and every digest agrees, 1 a claim broke, a digest differs or the recording is damaged,
 2 bad arguments or no recording.`
 
-/** What `replay --json` prints. */
+/** The output of `replay --json`. */
 interface ReplayReport {
   scenario: string
   cluster: string
@@ -40,11 +40,11 @@ interface ReplayReport {
   divergedAtFact: number | null
   damage: string | null
   breaches: BreachReport[]
-  /** Figures that missed their objectives, with their values. */
+  /** The values of the metrics that missed their objectives. */
   missed: { [figure: string]: number }
 }
 
-/** Runs `replay`. Lines for stdout and the exit status. */
+/** Runs `replay` and returns the lines for stdout and the exit status. */
 export function runReplay(args: readonly string[]): { lines: string[]; status: 0 | 1 } {
   const { values, positionals } = parse(args, { json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } }, 1)
   if (values.help === true) return { lines: [replayHelp], status: 0 }
@@ -103,7 +103,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
   }
 }
 
-/** The figures whose objectives were missed at the end. */
+/** Returns the metrics whose final values miss their objectives. */
 function missedIn(
   { facts, endMs, recording: { header } }: Replayed,
   scenario: Scenario,
@@ -115,7 +115,7 @@ function missedIn(
   })
 }
 
-/** Whether this is the history that was recorded. */
+/** Describes whether the replay matches the recorded digests. */
 function digestLine(done: Replayed): string {
   const facts = count(done.facts.length, 'fact')
   if (done.divergedAtFact !== null)

@@ -36,7 +36,7 @@ A damaged recording: what precedes the damage is reported, and the damage is nam
 Exit status: 0 written, 1 written as far as it can be trusted: the recording is damaged or a digest differs,
 2 bad arguments or no recording.`
 
-/** Runs `report`. Lines or parts for stdout, notes for stderr, and the exit status. */
+/** Runs `report` and returns the output for stdout, the notes for stderr and the exit status. */
 export function runReport(
   args: readonly string[],
 ): ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: 0 | 1 } {
@@ -99,7 +99,7 @@ const figureRow = (one: MissionFigure): string[] => [
   one.objective === null ? '' : `(${objectiveText(one)})`,
 ]
 
-/** A report as tables for people. */
+/** Formats a report as text tables. */
 function textLines(report: Report, scenario: Scenario): string[] {
   const [first] = report.seats
   const columns = first === undefined ? [] : seatLines(first, report, words)
@@ -115,7 +115,7 @@ function textLines(report: Report, scenario: Scenario): string[] {
     '',
     "The mission's own figures",
     ...indented(table(report.mission.map(figureRow))),
-    // A column for each node: as many figures as there are would be too wide for a terminal.
+    // One column for each node, because one for each metric would be too wide for a terminal.
     '',
     words.tables.seats,
     ...indented(

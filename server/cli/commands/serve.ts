@@ -16,7 +16,7 @@ KEEP_DAYS says how many days after its last use a class is deleted (30), unless 
 
 Exit status: 0 stopped by a signal, 2 bad arguments, a port in use, or a folder or database that cannot be used.`
 
-/** Runs `serve` until a signal stops it. Options win over the environment. */
+/** Starts the server, which runs until a signal stops it. Options override environment variables. */
 export async function runServe(args: readonly string[]): Promise<{ lines: string[]; status: 0 } | null> {
   const { values } = parse(
     args,
@@ -35,7 +35,7 @@ export async function runServe(args: readonly string[]): Promise<{ lines: string
     process.env['NETSPLIT_DATA'] = fromWhereTheUserIs(values.data)
     delete process.env['DATABASE_URL']
   }
-  // The program itself: it reads its settings, serves, and ends the process.
+  // Importing the entry point starts the server. It reads its settings from the environment and handles its own exit.
   await import('../../main.ts')
   return null
 }

@@ -14,14 +14,14 @@ import { swarm } from '../swarm/swarm.ts'
 import type { SwarmStatus } from '../swarm/swarm.ts'
 import { exposedBy } from '../swarm/tally.ts'
 
-/** Runs `sim`. Lines for stdout and the exit status. */
+/** Runs `sim` and returns the lines for stdout and the exit status. */
 export async function runSim(args: readonly string[]): Promise<{ lines: string[]; status: SwarmStatus }> {
   const request = requestOf(args)
   if (request === null) return { lines: [simHelp], status: 0 }
   return request.seeds === 1 && request.rules.length === 1 ? one(request) : swarm(request)
 }
 
-/** One round, told in full. */
+/** Runs a single round and reports it in detail. */
 function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
   const { scenario, plan, level, json } = request
   const out = request.out === 'nowhere' ? null : request.out.file

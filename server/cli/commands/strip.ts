@@ -17,7 +17,10 @@ The round stays the same to the last digest.
 The name of the file is yours to choose: it stays as it is. Of a damaged recording what precedes the damage is written, and the damage is named.
 Exit status: 0 written, 1 written as far as the damage, 2 bad arguments or no recording.`
 
-/** Runs `strip`. Parts for stdout or lines that say what was written, notes for stderr, and the exit status. */
+/**
+ * Runs `strip`. Returns the recording for stdout or, with `--out`, a summary line, along with notes and the exit
+ * status.
+ */
 export function runStrip(
   args: readonly string[],
 ): ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: 0 | 1 } {

@@ -11,20 +11,20 @@ import type { SimRequest } from '../sim-request.ts'
 import type { FirstFailure, Totals } from './tally.ts'
 import { UsageError } from '../usage.ts'
 
-/** The first failure of a swarm, made as small as it gets, and where its recording is. */
+/** The first failure among many seeds, with the result of shrinking it and the path of its recording. */
 export interface Found extends FirstFailure {
   sentence: string
-  /** Plays the whole round again. */
+  /** The command that reproduces the original, unshrunk round. */
   command: string
   shrunk: { before: Size; after: Size; runs: number; smallest: boolean } | null
   file: string | null
-  /** Why it was not shrunk or not written, in words; null when that went well. */
+  /** Why shrinking or writing failed, or null. */
   trouble: string | null
 }
 
 /**
- * Shrinks and writes the first failure of these totals; null when nothing failed. `runsMax`: rounds that shrinking may
- * play.
+ * Shrinks the first failure in `totals` and writes its recording, unless the request disables either. Returns null if
+ * nothing failed. `runsMax` limits the number of runs for shrinking.
  */
 export async function keepFirst(
   crew: Crew,
@@ -53,7 +53,7 @@ export async function keepFirst(
       writeText(name, shrunk?.text ?? recordingText(scenario, plan))
       file = name
     } catch (error) {
-      // What was found in minutes is not thrown away for a folder that cannot be written.
+      // Finding the failure may have taken minutes, so report it even if the file cannot be written.
       if (!(error instanceof UsageError)) throw error
       troubles.push(error.message)
     }
@@ -82,7 +82,7 @@ function sentenceOf({ scenario, claims }: Totals, { failure }: FirstFailure): st
   return missedText(figure)
 }
 
-/** How much smaller it is, and what that cost, in one line. */
+/** Formats the sizes before and after shrinking, and the number of runs that it took, as one line. */
 export function shrunkText({ before, after, runs, smallest }: NonNullable<Found['shrunk']>): string {
   const from = (of: (size: Size) => string | number): string => `${of(before)} to ${of(after)}`
   return (

@@ -1,13 +1,13 @@
-/** Exit status after Ctrl-C: 128 and the number of the signal, as a shell has it. */
+/** Exit status after Ctrl-C: 128 plus the signal number, by shell convention. */
 export const INTERRUPTED_STATUS = 130
 
 /**
- * A terminal sends Ctrl-C to us and to the program that started us, which passes its own on: one key, two signals,
- * within this many ms.
+ * Signals within this interval count as one key press. The terminal sends SIGINT both to this process and to its
+ * parent, which forwards it.
  */
 const SAME_KEY_MS = 500
 
-/** Heeds Ctrl-C: the first one asks for a stop, a second one ends the process at once. */
+/** Handles Ctrl-C. The first press requests a graceful stop, and the second exits immediately. */
 export class Interrupt {
   #firstMs: number | null = null
   readonly #onSignal: () => void

@@ -3,10 +3,7 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import type { Shrunk } from '#shared/shrink/shrink.ts'
 import type { Tally } from './tally.ts'
 
-/**
- * What a thread of a swarm is asked for: to play so many seeds, counted up from the plan's, or to shrink the plan's
- * round.
- */
+/** A job for a worker: run `seeds` consecutive seeds starting at the plan's, or shrink the plan's round. */
 export type Job =
   | { kind: 'play'; scenario: string; plan: RoundPlan; seeds: number }
   | { kind: 'shrink'; scenario: string; plan: RoundPlan; failure: Failure; runsMax: number }
@@ -14,10 +11,10 @@ export interface Answers {
   play: Tally[]
   shrink: Shrunk | null
 }
-/** `error`: what was thrown; the thread lives on. */
+/** A worker's reply. `error` is the message of an error that the job threw; the worker remains usable. */
 export type FromCrew = { ok: true; answer: Answers[Job['kind']] } | { ok: false; error: string }
 
-/** How a thread is started. `interrupts`: one shared counter of how often its swarm was told to stop. */
+/** The `workerData` of a worker. `interrupts` is a counter in shared memory that each stop request increments. */
 export interface CrewOptions {
   interrupts: Int32Array
 }

@@ -6,14 +6,14 @@ import { Totals } from './tally.ts'
 import type { Tally } from './tally.ts'
 
 /**
- * Seeds that a thread is given at a time: some tenths of a second, so that all threads end together and a stop is soon
- * heeded.
+ * Maximum number of seeds in one job. A batch takes a few tenths of a second, so that all workers finish at about the
+ * same time and a stop takes effect quickly.
  */
 const BATCH_SEEDS = 8
 
 /**
- * `stopped`: no more seeds are handed out once it says so; those under way are finished. `progress` is told after each
- * batch, in the order of the seeds.
+ * Once `stopped` returns true, no more batches start, but those in progress finish. `progress` is called after each
+ * batch, in seed order.
  */
 export interface PlayOptions {
   stopped?: () => boolean
@@ -21,8 +21,8 @@ export interface PlayOptions {
 }
 
 /**
- * Plays `seeds` rounds, counted up from the plan's seed, on all threads of a crew. The totals do not depend on how many
- * there are. When it is stopped, they hold all seeds up to some seed.
+ * Runs `seeds` consecutive seeds, starting at the plan's, on all workers of the pool. The totals do not depend on the
+ * number of workers. After a stop, they cover a contiguous prefix of the seeds.
  */
 export async function playSeeds(
   crew: Crew,
@@ -36,7 +36,7 @@ export async function playSeeds(
   const done = new Map<number, readonly Tally[]>()
   let handedOut = 0
 
-  /** Adds up what is there without a gap. */
+  /** Adds finished batches to the totals in seed order, up to the first gap. */
   const addUp = (): void => {
     for (let tallies = done.get(totals.seeds); tallies !== undefined; tallies = done.get(totals.seeds)) {
       done.delete(totals.seeds)
@@ -57,7 +57,7 @@ export async function playSeeds(
   return totals
 }
 
-/** A batch whose thread died counts as rounds that could not be played. */
+/** Runs one batch. If the job fails, every seed in it is reported as an error. */
 async function playBatch(crew: Crew, scenario: string, plan: RoundPlan, seeds: number): Promise<readonly Tally[]> {
   try {
     return await crew.ask({ kind: 'play', scenario, plan, seeds })

@@ -1,10 +1,12 @@
 import { count, grouped } from '../print.ts'
 import type { Totals } from './tally.ts'
 
-/** How often the line is drawn anew on a terminal, in ms. */
+/** The interval between redraws of the progress line on a terminal. */
 export const TERMINAL_EVERY_MS = 200
 
-/** Where progress is shown, and how often at most. `write` takes what goes to stderr. */
+/**
+ * The destination of progress output. `everyMs` is the minimum interval between updates, and `write` writes to stderr.
+ */
 export interface ProgressTarget {
   isTerminal: boolean
   width: number
@@ -12,7 +14,7 @@ export interface ProgressTarget {
   write(text: string): void
 }
 
-/** The progress of a swarm: one line that changes on a terminal, a line from time to time elsewhere. */
+/** Reports progress. On a terminal it redraws one line; otherwise it prints a new line periodically. */
 export class Progress {
   readonly #target: ProgressTarget | null
   readonly #seeds: number
@@ -21,7 +23,7 @@ export class Progress {
   #lastMs: number
   #drawn = false
 
-  /** `target` null: nothing is shown. `nowMs`: a clock that never runs backwards. */
+  /** A null `target` disables the output. `nowMs` must be a monotonic clock. */
   constructor(target: ProgressTarget | null, seeds: number, nowMs: () => number) {
     this.#target = target
     this.#seeds = seeds
@@ -41,14 +43,14 @@ export class Progress {
     this.#drawn = this.#target.isTerminal
   }
 
-  /** Takes the line off the terminal. */
+  /** Erases the progress line from the terminal. */
   clear(): void {
     if (this.#drawn) this.#target?.write('\r\x1b[K')
     this.#drawn = false
   }
 }
 
-/** `eager: 3,200 of 10,000 seeds, 163 a second, quorum-to-lead 12, 42 s left`. */
+/** Formats a progress line, e.g. `eager: 3,200 of 10,000 seeds, 163 a second, quorum-to-lead 12, 42 s left`. */
 export function progressLine(totals: Totals, seeds: number, elapsedMs: number): string {
   const perSecond = elapsedMs === 0 ? 0 : totals.seeds / (elapsedMs / 1_000)
   const broken = [...totals.claims]

@@ -8,17 +8,17 @@ import type { SimRequest } from '../sim-request.ts'
 import type { Totals } from './tally.ts'
 import { clockText, secondsText } from '#shared/i18n/format.ts'
 
-/** What a swarm of one set of rules came to. */
+/** The result of running many seeds with one rule set. */
 export interface Swarmed {
   totals: Totals
   found: Found | null
   elapsedMs: number
 }
 
-/** Seeds that could not be played and are named; all are counted. */
+/** Maximum number of simulation errors that are listed. All of them are counted. */
 const ERRORS_SHOWN_MAX = 5
 
-/** The value that `share` of the sorted values do not exceed, by nearest rank; null for none. */
+/** Returns the nearest-rank quantile for `share` (0 to 1), or null if there are no values. */
 function quantile(sorted: readonly number[], share: number): number | null {
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? null
 }
@@ -31,11 +31,11 @@ interface ShareOf {
   met: boolean
 }
 
-/** The figures that state in how many seeds they keep within which bounds, and whether they did. */
+/** Evaluates the objectives of the form "at most X in at least P percent of the seeds". */
 function sharesOf({ scenario, figures, seeds }: Totals): ShareOf[] {
   return [...figures].flatMap(([id, { values }]) =>
     (scenario.figures[id]?.shares ?? []).map(({ percent: wanted, atMost }) => {
-      // A round that never had a value, such as one whose leader never came back, is not within any bound.
+      // A run without a value, e.g. because no leader was ever elected again, counts as outside every bound.
       const within = values.filter(value => value <= atMost).length
       return { id, wanted, atMost, within, met: within * 100 >= wanted * seeds }
     }),
@@ -45,7 +45,7 @@ function sharesOf({ scenario, figures, seeds }: Totals): ShareOf[] {
 const stopText = ({ seeds }: SimRequest, totals: Totals): string =>
   totals.seeds < seeds ? `Stopped after ${grouped(totals.seeds)} of ${count(seeds, 'seed')}.` : ''
 
-/** `10,000 seeds in 61.2 s on 2 threads: 163 seeds a second, ...`. */
+/** Formats the throughput, e.g. `10,000 seeds in 61.2 s on 2 threads: 163 seeds a second, ...`. */
 function speedText({ minutes, jobs }: SimRequest, swarmed: readonly Swarmed[]): string {
   const seeds = swarmed.reduce((sum, { totals }) => sum + totals.seeds, 0)
   const facts = swarmed.reduce((sum, { totals }) => sum + totals.facts, 0)
@@ -54,7 +54,7 @@ function speedText({ minutes, jobs }: SimRequest, swarmed: readonly Swarmed[]): 
   return `${count(seeds, 'seed')} in ${secondsText(seconds * 1_000, 'tenths')} on ${count(jobs, 'thread')}: ${rate(seeds)} seeds a second, ${rate(facts)} facts a second, ${rate(seeds * minutes * 60)} times real time.`
 }
 
-/** What one set of rules came to, for programs. */
+/** Builds the JSON report for one rule set. */
 function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): object {
   const shares = sharesOf(totals)
   return {
@@ -118,7 +118,7 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
   }
 }
 
-/** One JSON object: that of the rules, or for all rules a list of them. */
+/** Formats the `--json` output as one object. With several rule sets, their reports are listed under `results`. */
 export function swarmJson(request: SimRequest, swarmed: readonly Swarmed[]): string {
   const { scenario, plan, minutes, chaos, level, jobs, rules } = request
   const options = { scenario: scenario.id, seed: plan.seed, nodes: plan.nodes, minutes, chaos, level, jobs }
@@ -151,7 +151,7 @@ function foundLines(found: Found): string[] {
   ]
 }
 
-/** One set of rules, for people. */
+/** Formats the text report for one rule set. */
 export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
   const { totals, found } = swarmed
   const { scenario, seeds, failingSeeds, exposedSeeds, claims } = totals
@@ -218,7 +218,7 @@ export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
   ]
 }
 
-/** All rules, a line each, for people. */
+/** Formats the text report for `--rules all`, with one row for each rule set. */
 export function allLines(request: SimRequest, swarmed: readonly Swarmed[]): string[] {
   const rows = swarmed.map(({ totals, found }) => {
     const shrunk = found?.shrunk

@@ -10,14 +10,14 @@ import { allLines, swarmJson, swarmLines } from './swarm-report.ts'
 import type { Swarmed } from './swarm-report.ts'
 import { planOf } from '../sim-request.ts'
 
-/** Rounds that shrinking may play once somebody waits for the end: a second or two. */
+/** Maximum number of runs for shrinking after Ctrl-C. They take a second or two. */
 const SHRINK_RUNS_AFTER_STOP = 60
 
 export type SwarmStatus = 0 | 1 | typeof INTERRUPTED_STATUS
 
 /**
- * Many seeds on many threads: how often each claim broke, how the figures spread, and the first failure, shrunk and
- * written.
+ * Runs many seeds on worker threads, and reports how often each invariant was violated and how the metrics are
+ * distributed. The first failure is shrunk and written as a recording.
  */
 export async function swarm(request: SimRequest): Promise<{ lines: string[]; status: SwarmStatus }> {
   const crew = new Crew(request.jobs)
@@ -78,7 +78,10 @@ function stderr(everyMs: number): ProgressTarget {
   }
 }
 
-/** Nothing failed; or, when all rules are played, a misconception did what it is known for. */
+/**
+ * Returns true for the expected outcome, which is normally that nothing failed. With `--rules all`, each misconception
+ * must instead show its known failure.
+ */
 function isAsItShould({ rules }: SimRequest, { totals }: Swarmed): boolean {
   if (totals.errors.length > 0) return false
   return rules.length > 1 && totals.rules !== 'good' ? totals.found !== null : totals.first === null

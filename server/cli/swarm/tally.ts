@@ -8,20 +8,20 @@ import type { FactOf, Severity } from '#shared/sim/model/facts.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { Figure } from '#shared/sim/model/figure.ts'
 
-/** What one round of a swarm came to; plain JSON, small where nothing broke. */
+/** The summary of one run. It is plain JSON, and small if nothing was violated. */
 export interface Tally {
   facts: number
-  /** Each claim that broke: its first breach, and how many there were. */
+  /** For each violated invariant, the first violation and the number of violations. */
   broken: { first: FactOf<'breached'>; breaches: number }[]
-  /** Values of the mission's figures at the end, in their order. */
+  /** The final values of the mission's metrics, in the order of their declaration. */
   values: (number | null)[]
-  /** The round's misconception missed the figure that it is about, where good rules meet it. */
+  /** Whether the misconception missed its objective although the correct rules meet it. */
   exposed: boolean
-  /** What the simulation itself complained of; nothing else of the round counts then. */
+  /** The error that the simulation threw, if any. The other fields are then meaningless. */
   error: string | null
 }
 
-/** Plays one round. A mistake of ours in it is told, not thrown: the other rounds are worth having. */
+/** Runs one round. Returns an error in the result instead of throwing it, so that the remaining seeds still run. */
 export function tallyOf(scenario: Scenario, plan: RoundPlan): Tally {
   try {
     return played(scenario, plan)
@@ -58,8 +58,8 @@ function played(scenario: Scenario, plan: RoundPlan): Tally {
 }
 
 /**
- * The figure that these rules are about, when it is missed at the end of this round and good rules meet it; null when
- * it is not, or they are about none.
+ * Returns the metric that the misconception `rules` is known to miss, if this run misses its objective and the correct
+ * rules meet it. Otherwise returns null.
  */
 export function exposedBy(
   scenario: Scenario,
@@ -78,20 +78,23 @@ export function exposedBy(
   return shownIn(scenario, round, { kind: 'figure', id: misses }) === null ? null : figure
 }
 
-/** How often a claim broke, and where it did first. */
+/** How often an invariant was violated, and its first violation. */
 export interface ClaimTotal {
   severity: Severity
   seeds: number
   breaches: number
   first: { seed: Seed; breach: FactOf<'breached'> } | null
 }
-/** The values of a figure over all seeds that had one; `met` of those that were `judged`. */
+/**
+ * A metric's values over all seeds that had one. `judged` counts those compared with an objective, and `met` those that
+ * met it.
+ */
 export interface FigureTotal {
   values: number[]
   met: number
   judged: number
 }
-/** The first seed in which something failed. `atMs` is null for a figure. */
+/** The first seed with a failure. `atMs` is null if the failure is a missed objective. */
 export interface FirstFailure {
   failure: Failure
   seed: Seed
@@ -99,22 +102,25 @@ export interface FirstFailure {
 }
 
 /**
- * What many rounds came to. Tallies are added in the order of their seeds, so it is the same however many threads
- * played them.
+ * Aggregated results of many runs. Tallies must be added in seed order, so that the result does not depend on the
+ * number of workers.
  */
 export class Totals {
   readonly scenario: Scenario
   readonly rules: string
   seeds = 0
   facts = 0
-  /** Seeds in which a claim broke. */
+  /** Number of seeds with a violation. */
   failingSeeds = 0
-  /** Seeds in which the misconception missed its figure, and seeds in which that or a claim failed. */
+  /**
+   * Number of seeds in which the misconception missed its objective. `shownSeeds` counts seeds with that or a
+   * violation.
+   */
   exposedSeeds = 0
   shownSeeds = 0
   readonly claims: Map<string, ClaimTotal>
   readonly figures: Map<string, FigureTotal>
-  /** Seeds that the simulation could not play, with what it complained of. */
+  /** Seeds for which the simulation threw an error. */
   readonly errors: { seed: Seed; message: string }[] = []
   #exposed: FirstFailure | null = null
 
@@ -163,13 +169,15 @@ export class Totals {
     }
   }
 
-  /** Whether the misconception did what it is known for, in any seed; good rules are known for nothing. */
+  /**
+   * The first occurrence of the misconception's known failure. Null if it never occurred, and for the correct rules.
+   */
   get found(): FirstFailure | null {
     const breaks = this.scenario.misconceptions[this.rules]?.breaks ?? []
     return this.#firstOf(breaks) ?? this.#exposed
   }
 
-  /** The first seed with what the misconception is known for; without that, the first in which anything broke. */
+  /** The first occurrence of the misconception's known failure or, failing that, of any violation. */
   get first(): FirstFailure | null {
     return this.found ?? this.#firstOf([...this.claims.keys()])
   }

@@ -1,12 +1,15 @@
 import { Worker } from 'node:worker_threads'
 import type { Answers, CrewOptions, FromCrew, Job } from './jobs.ts'
 
-/** What a thread could not do, or that it died over. */
+/** A job threw an error, or its worker died. */
 export class JobFailed extends Error {
   override name = 'JobFailed'
 }
 
-/** Threads that play rounds. Each does one job at a time; whoever asks keeps at most `size` jobs under way. */
+/**
+ * A pool of worker threads, each running one job at a time. It has no queue: the caller must keep at most `size` jobs
+ * in progress.
+ */
 export class Crew {
   readonly size: number
   readonly #interrupts = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
@@ -17,7 +20,7 @@ export class Crew {
     this.size = size
   }
 
-  /** Lets a thread do a job. Rejects with `JobFailed`; a thread that dies is replaced by the next job. */
+  /** Runs a job on a worker. Rejects with `JobFailed`. If the worker dies, a later job starts a replacement. */
   ask<J extends Job>(job: J): Promise<Answers[J['kind']]> {
     const worker = this.#idle.pop() ?? this.#start()
     return new Promise((settle, fail) => {
@@ -29,7 +32,7 @@ export class Crew {
       const answered = (said: FromCrew): void => {
         leave()
         this.#idle.push(worker)
-        if (said.ok) settle(said.answer as Answers[J['kind']]) // a thread answers what it was asked
+        if (said.ok) settle(said.answer as Answers[J['kind']]) // a reply always matches its job's kind
         else fail(new JobFailed(said.error))
       }
       const died = (error: unknown): void => {
@@ -45,7 +48,7 @@ export class Crew {
     })
   }
 
-  /** Tells a thread that is shrinking a round to come to an end with what it has. */
+  /** Makes any shrink job in progress stop and return its best result so far. */
   interrupt(): void {
     Atomics.add(this.#interrupts, 0, 1)
   }

@@ -5,9 +5,9 @@ import { shrink } from '#shared/shrink/shrink.ts'
 import type { Answers, CrewOptions, FromCrew, Job } from './jobs.ts'
 import { tallyOf } from './tally.ts'
 
-/** One thread of a swarm. */
+/** The entry point of a worker thread, which runs or shrinks rounds for the pool. */
 
-const { interrupts } = workerData as CrewOptions // set by crew.ts, the only one that starts this file
+const { interrupts } = workerData as CrewOptions // set by worker-pool.ts, which alone starts this file
 
 function answerTo(job: Job): Answers[Job['kind']] {
   const { plan } = job

@@ -8,15 +8,15 @@ import { encodeOffThread } from './encoder.ts'
 import type { Encoded, EncodingJob } from './encoder-worker.ts'
 
 /**
- * While answers that are under way hold so many packed bytes, nothing more is read for a class that holds some of them.
- * A usual recording has some 20 KB.
+ * Limit on the compressed bytes held for responses in progress. Above it, further reads are refused for any class that
+ * holds some of those bytes. A typical recording is about 20 KB.
  */
 const HELD_BYTES_MAX = 128_000_000
-/** Classes whose recordings are read at a time; the others wait for their turn. */
+/** Number of classes whose recordings are read concurrently. */
 const LANES = 4
 
 interface TextForm extends Pick<EncodingJob, 'isWhole'> {
-  /** What is personal was taken out of the class, so a text from before that will not do. */
+  /** Whether the class's personal data was erased. Part of the cache key, so that older text is not reused. */
   readonly isErased: boolean
 }
 
@@ -32,8 +32,8 @@ interface Download<T> {
 }
 
 /**
- * The contents of recordings on their way to pages. Each is read once and held once for all who want it meanwhile: a
- * whole class opens its replay in the same moment. A class has one read at a time, so it cannot crowd others out.
+ * Reads the contents of recordings for download. Concurrent requests share one read and one buffer, because a whole
+ * class opens its replay at the same moment. Each class has at most one read in progress, so it cannot starve others.
  */
 export class Downloads {
   readonly #store: Store
@@ -49,8 +49,8 @@ export class Downloads {
   }
 
   /**
-   * The text of a recording, held until `answer` closes; null if it has closed before the reading began.
-   * Rejects with `StoreError`.
+   * Returns the compressed text of a recording, which stays cached until the response `answer` closes. Resolves to null
+   * if the response closed before the read began. Rejects with `StoreError`.
    */
   text(
     { recordingId, classId, header }: NewRecording,
@@ -65,7 +65,7 @@ export class Downloads {
     )
   }
 
-  /** Its kept facts, in the same way; `packed` is null where none are kept. */
+  /** Like `text`, for the recording's stored facts. `packed` is null if none are stored. */
   facts({ recordingId, classId }: NewRecording, answer: Writable): Promise<Packed | null> {
     return this.#share(this.#facts, recordingId, classId, answer, async () => ({
       packed: await this.#store.readFacts(recordingId),

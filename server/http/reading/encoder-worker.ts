@@ -1,3 +1,6 @@
+// The worker thread that encodes stored log records as the text of a recording, so that encoding does not block running
+// classes.
+
 import { on } from 'node:events'
 import { pipeline } from 'node:stream/promises'
 import { buffer } from 'node:stream/consumers'
@@ -8,23 +11,22 @@ import { withoutTypedWords } from '#shared/recording/anonymise.ts'
 import { encodeLine } from '#shared/recording/format.ts'
 import type { Entry, Header } from '#shared/recording/format.ts'
 
-/** The thread that turns stored records into the text of a recording, so that no class waits while it is done. */
-
 /**
- * One recording. On `port` the thread says 'more' and is given the next entries, each as JSON, or null after the last;
- * then it says `Encoded`. A port that closes before that has failed, or was given up.
+ * A job to encode one recording. The worker posts 'more' on `port` and receives the next batch of entries as JSON
+ * strings, or null after the last. It then posts the `Encoded` result. If the port closes earlier, the job failed or
+ * was cancelled.
  */
 export interface EncodingJob {
   readonly port: MessagePort
   readonly header: Header
-  /** With the words that people typed. */
+  /** Whether to include text that users typed, such as questions and bookmark notes. */
   readonly isWhole: boolean
 }
 
 export interface Encoded {
-  /** The text of the recording, packed with gzip. */
+  /** The text of the recording, compressed with gzip. */
   readonly packed: Uint8Array
-  /** The seats that a student played at any time. */
+  /** The seats that a student played at some point. */
   readonly playedSeats: ReadonlySet<number>
 }
 
@@ -32,7 +34,7 @@ async function encode({ port, header, isWhole }: EncodingJob): Promise<Encoded> 
   const playedSeats = new Set(header.settings.playedBy.flatMap((by, seat) => (by === 'student' ? [seat] : [])))
   const strip = withoutTypedWords()
   const lineOf = (body: string): string => {
-    // What stands in the store was written by this program; whoever replays the text checks it line by line.
+    // The cast is safe because only this program writes the store. A replay validates each line anyway.
     const entry = JSON.parse(body) as Entry
     if (entry.t === 'input' && entry.input.kind === 'seat' && entry.input.playedBy === 'student')
       playedSeats.add(entry.input.seat)

@@ -4,7 +4,7 @@ import { journal } from '../../infra/journal.ts'
 import type { RawRecord } from '../../store/types.ts'
 import type { Encoded, EncodingJob } from './encoder-worker.ts'
 
-/** Started for the first recording, and again after it has died. */
+/** The worker thread. It is started on first use, and on the next use after it exits. */
 let worker: Worker | null = null
 
 function startWorker(): Worker {
@@ -18,8 +18,8 @@ function startWorker(): Worker {
 }
 
 /**
- * Has a recording encoded in another thread, which is handed the next of `parts` when it is through with the last.
- * Rejects with what `parts` throws, and when the thread fails.
+ * Encodes a recording in the worker thread, which pulls `parts` one batch at a time. Rejects if `parts` throws or the
+ * worker fails.
  */
 export async function encodeOffThread(
   job: Omit<EncodingJob, 'port'>,

@@ -8,19 +8,19 @@ import sirv from 'sirv'
 import { looksLikeCode } from '#shared/classroom/class-code.ts'
 import { refuse } from '../errors.ts'
 
-/** An asset carries its hash in its name: a year. */
+/** Cache lifetime of assets: one year, since their file names contain a content hash. */
 const ASSETS_KEPT_S = 31_536_000
-/** A path of a thousand slashes must not make a page a hundred times as long. */
+/** Maximum number of `../` segments in a page's URLs, so that a path with many slashes cannot inflate the response. */
 const STEPS_UP_MAX = 20
-/** Addresses that nobody types. */
+/** Paths that only programs request. */
 const FOR_PROGRAMS = /^\/(?:api|assets|matchmake)(?:\/|$)/i
 const PAGE =
   /^\/(?:(play|host|wall|lab|solo|cards|sheet|marks|homework|preflight|privacy|styleguide)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 
-/** Whether a path means something to this server already, so that the server cannot stand below it. */
+/** Returns whether a path collides with one of the server's routes, and so cannot be the base path. */
 export const isTaken = (path: string): boolean => FOR_PROGRAMS.test(path) || PAGE.test(path)
 
-/** Names the built pages in `dist` by what they are made of. Servers of the same version give the same name. */
+/** Returns a build id: a hash of the asset file names in `dist`. Servers of the same version have the same id. */
 export function buildOf(dist: string): string {
   const folder = join(dist, 'assets')
   const assets = existsSync(folder) ? readdirSync(folder) : []
@@ -28,9 +28,10 @@ export function buildOf(dist: string): string {
 }
 
 /**
- * The last routes: `/` is index.html, `/play` is play.html, `/replay/<id>` is replay.html; `/ABC234` is the way into
- * that class; all else is missing. Assets never change; who takes gzip gets it. Each page is told its `build` and the
- * way to the top: `basePath`, or else so many steps up, which holds behind a proxy that takes a path off.
+ * Registers the page and asset routes, which must come last. `/` and a class code such as `/ABC234` serve index.html,
+ * `/play` serves play.html, `/replay/<id>` serves replay.html, and unknown paths get a 404. Assets are immutable and
+ * gzipped if the browser accepts that. Each page receives the `build` id, and its URLs are rewritten to start at
+ * `basePath`. Without one they are relative, which also works behind a proxy that strips a path prefix.
  */
 export function pageRoutes(
   web: Express,
@@ -53,10 +54,10 @@ export function pageRoutes(
       )
   }
 
-  // A server without pages, as in tests of the room, has no such folder.
+  // The directory is missing if the pages were not built, as in the room tests.
   if (existsSync(join(dist, 'assets'))) {
     const whole = sirv(join(dist, 'assets'), { gzip: true, immutable: true, maxAge: ASSETS_KEPT_S })
-    // sirv misreads ranges, and throws at one that runs backwards.
+    // sirv mishandles range requests, and throws if a range ends before it starts.
     const part = express.static(join(dist, 'assets'), { index: false, redirect: false })
     web.use('/assets', (request, response, next) =>
       (request.headers.range === undefined ? whole : part)(request, response, next),
@@ -67,11 +68,11 @@ export function pageRoutes(
     send(String(request.params[0] ?? request.params[1]).toLowerCase(), request, response),
   )
   web.get('/favicon.ico', (_request, response) => void response.status(204).end())
-  // Whatever six letters it has: the page leaves out those that stand in no code, and the student sees what is missing.
+  // Also accept characters that no code contains. The page drops them, so the student sees which ones to correct.
   web.get('/:code', (request, response, next) =>
     looksLikeCode(request.params.code) && !FOR_PROGRAMS.test(request.path) ? send('index', request, response) : next(),
   )
-  // Who typed an address gets a page; programs, and pages that ask, get a sentence.
+  // A mistyped address gets the 404 page; API, asset and non-GET requests get a JSON error.
   web.use((request, response) =>
     !['GET', 'HEAD'].includes(request.method) || FOR_PROGRAMS.test(request.path)
       ? nothing(response)

@@ -4,8 +4,8 @@ import type { Trust } from '../../infra/proxies.ts'
 import { isOurs } from './same-origin.ts'
 
 /**
- * Tells the journal what a proxy before this server seems to do wrong, and what to change. Each fault is told once:
- * anybody can send these headers. Lets every request pass.
+ * Returns middleware that logs signs of a misconfigured reverse proxy, with the fix. Each warning is logged only once,
+ * because any requester can send these headers. It never rejects a request.
  */
 export function proxyFaults(trust: Trust | undefined): RequestHandler {
   const untold = new Map<string, (request: Request) => boolean>([

@@ -1,17 +1,18 @@
+// Same-origin checks and security headers.
+
 import type { Response } from 'express'
 import type { IncomingHttpHeaders } from 'node:http'
 import { refuse } from '../errors.ts'
 import { HOST_SEEN_HEADER } from '#shared/wire/headers.ts'
 
-/** What keeps other sites out of our pages, and our pages with us. */
-
-/** An address and a port as browsers write them: nothing that could end a rule of the policy. */
+/** A host with an optional port. It excludes all characters that could inject a Content Security Policy directive. */
 const HOST = /^[\w.:[\]-]{1,255}$/
 
 /**
- * Whether a page of this very server asks. Browsers name the page's origin; programs name none, and are no danger to a
- * visitor of another site. `school.example:80` is the host of `http://school.example` (RFC 9110, 4.2.3). Anybody's
- * `X-Forwarded-Host` counts: a page of another site cannot send it without a permission, which is never given.
+ * Returns whether a request is same-origin. Requests without `Origin` pass: they come from programs, which cannot mount
+ * a cross-site attack on a user. Default ports are normalised, so the host `school.example:80` matches
+ * `http://school.example` (RFC 9110, 4.2.3). `X-Forwarded-Host` is accepted from any sender, because a cross-origin
+ * page could set it only with CORS permission, which is never granted.
  */
 export function isOurs({ origin, host, 'x-forwarded-host': forwarded }: IncomingHttpHeaders): boolean {
   if (origin === undefined) return true
@@ -25,7 +26,10 @@ export function isOurs({ origin, host, 'x-forwarded-host': forwarded }: Incoming
   ].some((named = '') => HOST.test(named) && URL.parse(`${page.protocol}//${named}`)?.origin === page.origin)
 }
 
-/** Answers what `isOurs` refuses. Other sites cannot read the answer: whoever reads it has a proxy to mend. */
+/**
+ * Rejects a request that failed `isOurs`. Other sites cannot read the response, so its text addresses an operator with
+ * a misconfigured proxy.
+ */
 export function refuseOrigin({ origin = '', host = '' }: IncomingHttpHeaders, response: Response): void {
   const seen = HOST.test(host) ? host : '?'
   refuse(
@@ -36,11 +40,11 @@ export function refuseOrigin({ origin = '', host = '' }: IncomingHttpHeaders, re
 }
 
 /**
- * Headers of every answer. None needs https: a classroom reaches a laptop by plain http. `host`: as the asker named
- * this server.
+ * Returns the security headers for every response. None requires HTTPS, because a classroom may reach a laptop over
+ * plain HTTP. `host` is the request's `Host` header.
  */
 export function securityHeaders(host = ''): { readonly [name: string]: string } {
-  // Older Safaris do not count a WebSocket to the page's own server as 'self'.
+  // Older versions of Safari do not treat a WebSocket to the page's own server as 'self'.
   const lines = HOST.test(host) ? ` ws://${host} wss://${host}` : ''
   return {
     'Content-Security-Policy': `default-src 'self'; img-src 'self' data: blob:; connect-src 'self'${lines}; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'`,

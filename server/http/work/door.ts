@@ -15,26 +15,29 @@ import { refuse, TOO_MANY } from '../errors.ts'
 import { askerOf, turnAway } from '../recording-access.ts'
 import type { RecordingPorts } from '../recording-access.ts'
 
-/** Requests in a window, by key: a page that saves as one types makes ten, an instructor who marks fast a hundred. */
+/** Maximum requests per user and window. A page that autosaves makes about 10, a fast grader about 100. */
 const ASKED_MAX = { student: 50, instructor: 400, anyone: 200 } as const satisfies Record<Asker['role'], number>
 const WINDOW_MS = 10_000
-/** The largest content, and what stands around it. */
+/** The largest allowed content plus room for the other fields of the body. */
 const BODY_BYTES_MAX = Math.max(...Object.values(CONTENT_BYTES_MAX)) + 4_096
 
 const readJson = express.json({ limit: BODY_BYTES_MAX, type: 'application/json', strict: true })
 
-/** A request that was let in. `item` and `body` throw `WorkRefused` for what cannot be read. */
+/** An authorised request. `item` and `body` throw `WorkRefused` if their part of the request is malformed. */
 interface Admitted<A extends Asker> {
   visit: Visit
   asker: A
-  /** Of the path's `:student` and `:exercise`. */
+  /** The path parameters `:student` and `:exercise`. */
   student: string
   exercise: string
   item: () => Item
   body: <T>(parse: (body: unknown) => Parsed<T>) => Promise<T>
 }
 
-/** Makes the handler of a route that is for one role alone; `anyone`: for all. It sends what `answer` gives. */
+/**
+ * Creates a route handler that requires `role` and sends the result of `answer` as JSON. The role `anyone` admits all
+ * requesters.
+ */
 export type Door = <R extends Asker['role']>(
   role: R,
   answer: (admitted: Admitted<Extract<Asker, { role: R }>>) => object | Promise<object>,
@@ -45,7 +48,7 @@ const ONLY = {
   instructor: 'Only an instructor of the class can do this.',
 } as const
 
-/** Who may ask about work, and how often. A body is read only once its sender is known. */
+/** Creates the authorisation and rate limiting for the work routes. A body is read only after both checks pass. */
 export function workDoor(ports: RecordingPorts): Door {
   const asked = {
     student: new WindowCounter(ASKED_MAX.student, WINDOW_MS),
@@ -53,7 +56,7 @@ export function workDoor(ports: RecordingPorts): Door {
     anyone: new WindowCounter(ASKED_MAX.anyone, WINDOW_MS),
   }
 
-  /** Null once the request was refused. */
+  /** Authorises a request. On refusal, either sends an error response and returns null, or throws `WorkRefused`. */
   async function admit(
     role: Asker['role'],
     request: Request,
@@ -67,7 +70,7 @@ export function workDoor(ports: RecordingPorts): Door {
     const asker = askerOf(ports, row, request, response)
     if (asker === null) return null
     if (role !== 'anyone' && asker.role !== role) return turnAway(ports, row, request, response, ONLY[role])
-    // Without a key, that a request is let in tells that its code has a class.
+    // Admitting a request without a key reveals that the class code exists, so the limit on failed attempts applies.
     if (asker.role === 'anyone' && ports.failures.isOver(network, nowMs))
       throw new WorkRefused(REFUSED.tooMany, TOO_MANY)
     const record = recordOf(row)
@@ -89,7 +92,7 @@ export function workDoor(ports: RecordingPorts): Door {
       if (admitted === null) return
       const told = await answer({
         visit: admitted.visit,
-        // Nobody of another role is admitted.
+        // The cast is safe because `admit` refuses other roles.
         asker: admitted.asker as Extract<Asker, { role: typeof role }>,
         student: String(request.params['student']),
         exercise: String(request.params['exercise']),

@@ -21,11 +21,11 @@ function exerciseIn({ exercises }: ClassRecord, id: string): Exercise {
   return exercise
 }
 
-/** The homework that a class is set, open or ended; `client/link/api/homework.ts` is the other end. */
+/** Registers the homework routes for open and closed classes. The browser side is `client/link/api/homework.ts`. */
 export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: RecordingPorts): void {
   const { store } = ports
 
-  /** Changes the homework of a class, which is kept for as long as that may be handed in. */
+  /** Changes a class's homework and retains the class for as long as the homework can be submitted. */
   async function change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
     const record = await roll.change(visit, reckon)
     await keepUntil(store, visit.code, homeworkEndMs(record, ports.wallMs()) ?? 0)

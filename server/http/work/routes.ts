@@ -13,8 +13,8 @@ import { homeworkRoutes } from './homework-routes.ts'
 const WORK = '/api/classes/:code/work'
 
 /**
- * Students' work and its marks; `client/link/api/work.ts` is the other end. No path of a student names a student: whose
- * work it is, their token says.
+ * Registers the routes for students' work and grades. The browser side is `client/link/api/work.ts`. Student routes
+ * take the student's identity from the token, never from the path.
  */
 export function workRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store } = ports
@@ -26,7 +26,7 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
     `${WORK}/students`,
     only('anyone', async ({ visit, body }) => {
       const { name } = await body(parseEnrolment)
-      // Who missed the class can still do its homework.
+      // A student who missed the class can still enrol to do its homework.
       if (!visit.open && !hasHomework(visit.record)) throw new WorkRefused(REFUSED.ended, 'This class has ended.')
       return desk.roll.enrol(visit, name)
     }),

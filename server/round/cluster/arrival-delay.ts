@@ -2,33 +2,33 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Pace } from '#shared/classroom/sim-clock.ts'
 
 /**
- * A message may seem to travel this much faster than was drawn, in wall ms: so lateness dies out along a chain of
- * messages.
+ * How much faster than its simulated latency a message may appear to travel. This slack lets lateness decay along a
+ * chain of messages.
  */
 const EARLY_WALL_MS_MAX = 0.5
 /**
- * The world may be this late, in wall ms, and catch up. When it had to wait longer, for the disk or for the processor,
- * that is no matter of a busy moment and is not made good.
+ * The largest lag that the simulation catches up on. After a longer wait for the disk or the CPU, the lost time is
+ * skipped instead.
  */
 export const LATE_WALL_MS_MAX = 300
 
-/** The world does not reach `atMs` before it is due by its pace and `lateWallMs` have passed since. */
+/** A hold on the simulation: it reaches `atMs` no earlier than `lateWallMs` after the scheduled wall time. */
 interface Delay {
   readonly atMs: SimMs
   readonly lateWallMs: number
 }
 
 /**
- * No message travels faster than its latency was drawn. When the server was busy and showed the sending late, an
- * arrival on time would seem early; so the arrival is delayed for as long as the sending was late, and the world with
- * it, since it knows one time. What falls due meanwhile is late by a few ms, and then the world has caught up: lateness
- * does not add up, as it would if the pace were moved.
+ * Keeps messages from appearing faster than their simulated latency. If a busy server shows a send late, an arrival on
+ * schedule would look early. The arrival is therefore delayed by the same amount, and so is the whole simulation, which
+ * has a single clock. Events due meanwhile are a few ms late, and then the simulation catches up. Lateness does not
+ * accumulate, as it would if the pace were shifted.
  */
 export class ArrivalDelays {
-  /** In the order of `atMs`. */
+  /** Sorted by `atMs`. */
   #delays: Delay[] = []
 
-  /** Something was sent whose copies arrive at these times, and shown so late. */
+  /** Records a send that was shown `lateWallMs` late. `arrivalsMs` has the arrival times of the message's copies. */
   add(lateWallMs: number, arrivalsMs: readonly SimMs[]): void {
     const delayWallMs = Math.min(lateWallMs, LATE_WALL_MS_MAX) - EARLY_WALL_MS_MAX
     if (delayWallMs <= 0) return
@@ -38,7 +38,7 @@ export class ArrivalDelays {
     }
   }
 
-  /** How far the world may run by now, on its way to `targetMs`. Forgets what is past. */
+  /** Returns how far towards `targetMs` the simulation may advance at `wallMs`. Discards the delays that are over. */
   limit(targetMs: SimMs, wallMs: number, pace: Pace): SimMs {
     let past = 0
     for (const delay of this.#delays) {
@@ -49,7 +49,7 @@ export class ArrivalDelays {
     return Math.min(targetMs, (this.#delays[0]?.atMs ?? Infinity) - 1)
   }
 
-  /** When the world may reach `atMs`, in wall ms. */
+  /** Returns the earliest wall time at which the simulation may reach `atMs`. */
   wallAt(atMs: SimMs, pace: Pace): number {
     let wallMs = pace.wallAt(atMs)
     for (const delay of this.#delays) {
@@ -59,10 +59,7 @@ export class ArrivalDelays {
     return wallMs
   }
 
-  /**
-   * Forgets them all, where the world stands still or stood: nobody can tell the speed of what was seen to stand still
-   * too.
-   */
+  /** Discards all delays. Used on a pause or a stall, after which users cannot judge the speed of a message. */
   clear(): void {
     this.#delays = []
   }

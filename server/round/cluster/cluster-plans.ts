@@ -5,7 +5,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlanBegun } from '#shared/wire/messages.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 
-/** The plan that a round has from its start: its steps, what stands before the names of its faults, and its chance. */
+/** The fault plan that a round starts with: its steps, the prefix of its fault ids, and its seed. */
 export interface OwnPlan {
   steps: readonly MissionStep[]
   name: string
@@ -14,12 +14,12 @@ export interface OwnPlan {
 export const NO_PLAN: OwnPlan = { steps: [], name: '', seed: null }
 
 /**
- * The plans that run in one cluster: the round's own, and those begun by hand. Each is called off when all chaos is
- * halted by hand.
+ * The fault plans running in one cluster: the round's initial plan and those that the instructor started. A manual
+ * `halt` cancels all of them.
  */
 export class ClusterPlans {
   #plans: RunningPlan[] = []
-  /** How each of them began. */
+  /** The start parameters of each plan, parallel to `#plans`. */
   #begun: readonly PlanBegun[] = []
 
   constructor({ steps, name, seed }: OwnPlan) {
@@ -27,31 +27,31 @@ export class ClusterPlans {
   }
 
   /**
-   * The plans that nobody called off, as they began, those which are over perhaps left out; another list whenever it
-   * differs.
+   * The start parameters of the plans that have not been cancelled. Finished plans may be omitted. The array is
+   * replaced on each change, so it can be compared by identity.
    */
   get begun(): readonly PlanBegun[] {
     return this.#begun
   }
 
-  /** Those which have nothing left to do make room. */
+  /** Starts a plan and discards the finished ones. */
   #begin(plan: PlanBegun): void {
     const unfinished = this.#unfinished()
     this.#begun = [...this.#begun.filter((_, at) => unfinished.includes(this.#plans[at] as RunningPlan)), plan]
     this.#plans = [...unfinished, new RunningPlan(plan.steps, plan)]
   }
 
-  /** When one of them wants to look at the cluster; null when nothing is left. */
+  /** Returns the next time at which a plan must be evaluated, or null if all have finished. */
   nextAtMs(): SimMs | null {
     return this.#earliest(plan => plan.nextAtMs())
   }
 
-  /** When the first step is due that waits for no condition; null when there is none. */
+  /** Returns the time of the next step that is not waiting for a condition, or null if there is none. */
   nextStepMs(): SimMs | null {
     return this.#earliest(plan => plan.nextStepMs())
   }
 
-  /** How many have something left to do. */
+  /** The number of unfinished plans. */
   get running(): number {
     return this.#unfinished().length
   }
@@ -60,14 +60,14 @@ export class ClusterPlans {
     return this.#plans.filter(plan => plan.nextAtMs() !== null)
   }
 
-  /** What is to be put in now. */
+  /** Evaluates the plans and returns the inputs that are due now. */
   look(scene: Scene): PlanInput[] {
     return this.#plans.flatMap(plan => plan.look(scene))
   }
 
   /**
-   * An input was applied, now or in the past: a plan begins, beside the others or instead of them, or a step of one is
-   * done, or all are called off.
+   * Updates the plans after an input was applied, live or in a replay. An input can start a plan (alongside the others
+   * or replacing them), complete a step, or cancel all plans.
    */
   took(input: Input): void {
     if (input.kind === 'halt' && input.step === undefined) {

@@ -26,14 +26,14 @@ import { Pace } from '#shared/classroom/sim-clock.ts'
 import { drawnSteps } from '#shared/chaos/mission-plan.ts'
 
 /**
- * How far ahead of now an input is stamped, in wall ms: about what the disk needs, so that deliveries due meanwhile are
- * not held up by it. While the world stands still there is nothing to hold up, and no lead.
+ * How far ahead of the current time an input is timestamped. It is about one disk write, so that the write does not
+ * hold up deliveries that fall due meanwhile. A paused round uses no lead.
  */
 const INPUT_LEAD_WALL_MS = 12
-/** One step of a replay runs the world for at most so long, in simulated ms. */
+/** Maximum simulated time that one step of a replay covers. */
 const REPLAY_STEP_MS = 1_000
 
-/** Is handed the steps that bring a cluster to where its log ends. It is not to be used before all are taken. */
+/** Drives the steps that replay a cluster's log. The cluster must not be used until all steps have run. */
 export type Replayer = (steps: Generator<void, void, void>) => void
 
 interface Waiting {
@@ -43,25 +43,27 @@ interface Waiting {
 type Sent = Extract<Fact, { kind: 'sent' }>
 
 export interface ClusterEvents {
-  /** As it happens, in the past too: `cluster` may not be ready yet but for its world. */
+  /** Called for each fact as it occurs, including during replay, when `cluster` may still be under construction. */
   fact(fact: Fact, cluster: Cluster): void
-  /** To be appended to the log, without haste: it says nothing that could not be reckoned again. */
+  /** Requests that an entry be appended to the log. Best effort is enough, because the entry can be recomputed. */
   entry(entry: Entry): void
-  /** The time of a planned input has come: it is to be entered at exactly this time. */
+  /** Called when a planned input is due. It must be submitted with exactly the timestamp that it has. */
   due(input: Input): void
 }
 
 /**
- * One cluster of a round: its simulation, and what it may do when.
+ * One cluster of a round: its simulation, and the rules for how far the simulation may advance.
  *
- * Nothing is shown that the disk does not know. Let T be the time to which the simulation has run. Inputs are stamped
- * with a time of at least T and of at least that of the one before, wait in that order, and the simulation runs neither
- * past the first one that waits, nor past `durableMs`, the durable watermark; an input is applied once it is durable
- * and its time has come. So whatever was shown follows from durable inputs stamped at most T, and every other input in
- * the log is stamped T or later and was logged after them. A restored cluster applies all inputs of the log in order,
- * then runs to the watermark, which is at least T: the facts that had been shown are the first of its facts. That a
- * watermark of 5,000 may stand in the log before an input at 4,900 makes no difference: watermarks are looked at after
- * the inputs, and running to a time in more steps changes nothing.
+ * Invariant: everything that users have seen can be recovered from the durable log. Let T be the time that the
+ * simulation has reached. Each input gets a timestamp of at least T and at least that of the previous input, and is
+ * queued in that order. The simulation advances neither past the first queued input nor past `durableMs`, the durable
+ * watermark. An input is applied once it is durable and its time has come. So everything seen follows from durable
+ * inputs with timestamps up to T, and every other input in the log comes after them and has a timestamp of at least T.
+ *
+ * A restored cluster applies all logged inputs in order and then runs to the watermark, which is at least T. The facts
+ * seen before are therefore a prefix of its facts. A watermark of 5,000 may precede an input at 4,900 in the log. That
+ * is harmless, because watermarks are applied after the inputs, and the result of running to a time does not depend on
+ * the number of steps.
  */
 export class Cluster {
   readonly index: number
@@ -71,28 +73,28 @@ export class Cluster {
   readonly pace: Pace
   readonly facts: Fact[] = []
   readonly footprint = new Footprint()
-  /** The world may run to here; what runs past it after a kill nobody knows about. */
+  /** The durable watermark. The simulation may advance to this time, and a restore runs to it. */
   durableMs: SimMs = 0
   #waiting: Waiting[] = []
   readonly #planned: PlannedInputs
-  /** Whom the plans aim at. */
+  /** Tracks the current leaders, which fault plans can target. */
   readonly #leaders: Leaders
-  /** The moments that were marked, in order; another list whenever there is one more. */
+  /** The times of the bookmarks, in order. The array is replaced on each change, so it can be compared by identity. */
   marks: readonly SimMs[] = []
-  /** How the decisions of students were, folded on as facts come. */
+  /** The students' decision quality, updated with each fact. */
   readonly quality: QualityWatch
-  /** How many actions students took, by seat. */
+  /** The number of student actions, by seat. */
   readonly #moves: number[]
   readonly #delays = new ArrivalDelays()
-  /** What was sent since `shown` was last called. */
+  /** The messages sent since the last call of `shown`. */
   #unshown: Sent[] = []
   readonly #digests: Digests
   #events: ClusterEvents
 
   /**
-   * Restores what `entries` says, which are those of the log; none for a new round. Paused. Facts of the past go to
-   * `events.fact` too. Throws when a digest of the log differs: better no round than one that takes back what was
-   * shown. `replayer`: for a long log, which is better not replayed in one go; then its steps throw.
+   * Restores a cluster from its log entries, in the paused state. A new round has no entries. Replayed facts are passed
+   * to `events.fact` too. Throws if a logged digest does not match, because losing the round is better than
+   * contradicting what users saw. Pass a `replayer` to replay a long log incrementally; its steps then throw instead.
    */
   constructor(
     index: number,
@@ -134,7 +136,7 @@ export class Cluster {
       yield* this.#approach(input.atMs)
       this.#apply(input)
     }
-    // Where a plan puts something in that is not in the log the world stood still: it would have waited for the disk.
+    // Stop at a planned input that is due but not in the log: the original run was waiting there for the write.
     const owes = (): boolean => this.#planned.owes(this.nowMs)
     while (!this.ended && !owes() && this.#planned.nextLookMs() <= this.durableMs) {
       yield* this.#approach(this.#planned.nextLookMs())
@@ -148,7 +150,7 @@ export class Cluster {
     this.pace.set(this.nowMs, 0)
   }
 
-  /** Runs the world until `atMs` is no more than one step away. */
+  /** Advances the simulation in steps until `atMs` is at most one step away. */
   *#approach(atMs: SimMs): Generator<void, void, void> {
     yield
     while (!this.ended && this.nowMs + REPLAY_STEP_MS < atMs) {
@@ -163,23 +165,23 @@ export class Cluster {
   get ended(): boolean {
     return this.sim.world.ended
   }
-  /** How long its round lasts, with every extension that the disk knows. */
+  /** The duration of the round, including durable extensions that have not been applied yet. */
   get durationMs(): SimMs {
     let ms = this.#planned.durationMs
     for (const { input, durable } of this.#waiting)
       if (durable && input.kind === 'extend') ms = Math.max(ms, input.toMs)
     return ms
   }
-  /** Whether it has ended, or its end has its place in the order already. */
+  /** Whether the cluster has ended or has an `end` input queued. */
   get isEnding(): boolean {
     return this.ended || this.#waiting.some(({ input }) => input.kind === 'end')
   }
-  /** The plans that nobody called off; another list whenever it differs. */
+  /** The fault plans that have not been cancelled. The array is replaced on each change. */
   get plans(): readonly PlanBegun[] {
     return this.#planned.plans.begun
   }
 
-  /** Plans that have something left to do here, with those that begin once they are written down. */
+  /** The number of unfinished fault plans, including those whose start is still queued. */
   get plansRunning(): number {
     return (
       this.#planned.plans.running +
@@ -187,15 +189,15 @@ export class Cluster {
     )
   }
 
-  /** Whether more actions of this seat would cost the replay the rest of the round. */
+  /** Returns whether this seat's actions must be refused to keep the round within the replay's limit on facts. */
   isFullFor(seat: number): boolean {
     const leftMs = this.durationMs - this.nowMs
     return hasUsedShare({ facts: this.facts.length, moves: this.#moves, leftMs }, seat)
   }
 
   /**
-   * Lets the plans look at the cluster at their next time. That depends on nothing but the inputs, so that a restored
-   * cluster finds the same.
+   * Advances to the fault plans' next evaluation time and evaluates them. That time depends only on the inputs, so a
+   * restored cluster gets the same result.
    */
   #look(): void {
     this.sim.runUntil(Math.max(this.nowMs, this.#planned.nextLookMs()))
@@ -220,12 +222,12 @@ export class Cluster {
     this.#events.fact(fact, this)
   }
 
-  /** Puts a planned input back whose entry the disk refused: it comes as soon as it can. */
+  /** Requeues a planned input that could not be persisted, to be retried as soon as possible. */
   replan(input: Input): void {
     this.#planned.putBack(input)
   }
 
-  /** The time for an input that arrives now: never before anything that was shown or that waits. */
+  /** Returns the timestamp for an input that arrives now. It never precedes the simulation's time or a queued input. */
   stamp(wallMs: number): SimMs {
     const lead = this.pace.running ? INPUT_LEAD_WALL_MS * this.pace.speed : 0
     const last = this.#waiting.at(-1)?.input.atMs ?? 0
@@ -233,8 +235,8 @@ export class Cluster {
   }
 
   /**
-   * Gives an input its place in the order. The world waits at `input.atMs` until `settle` says that it is durable, or
-   * is not going to be.
+   * Queues an input. The simulation does not advance past `input.atMs` until `settle` reports whether the input was
+   * persisted.
    */
   prepare(input: Input): { settle(durable: boolean): void } {
     const waiting: Waiting = { input, durable: false }
@@ -248,8 +250,8 @@ export class Cluster {
   }
 
   /**
-   * Stands still from now on: where the disk lets it be, and not before an input that is stamped already, which would
-   * else wait for time to go on.
+   * Pauses the cluster at the current time, capped at the durable watermark. The pause is never earlier than a queued
+   * input, which could otherwise not be applied until the round resumes.
    */
   standStill(wallMs: number): void {
     this.#delays.clear()
@@ -258,7 +260,7 @@ export class Cluster {
     this.pace.set(Math.max(this.nowMs, shown, this.#waiting.at(-1)?.input.atMs ?? 0), wallMs)
   }
 
-  /** Does all that may be done by now, and never anything before its time. */
+  /** Applies the inputs and runs the events that are due at `wallMs`, as far as the durable log allows. */
   advance(wallMs: number): void {
     this.#forgiveStall(wallMs)
     const target = this.#delays.limit(Math.floor(this.pace.at(wallMs)), wallMs, this.pace)
@@ -274,10 +276,10 @@ export class Cluster {
         this.#waiting.shift()
         this.#apply(first.input)
       } else {
-        // At this very moment too: what an input set free is due at once, in a pause as well.
+        // Run even if `limit` is the current time: an input may have made events due immediately, also during a pause.
         if (limit >= this.nowMs) this.sim.runUntil(limit)
         if (this.#waiting.length > 0 || !this.#planned.owes(this.nowMs)) break
-        // What is entered has its place at once, so the loop ends with the next round.
+        // `due` queues each input synchronously, so the loop ends on its next iteration.
         for (const input of this.#planned.take(this.nowMs)) this.#events.due({ ...input, atMs: this.nowMs })
       }
     }
@@ -288,14 +290,14 @@ export class Cluster {
       this.#waitsForDisk(target)
     ) {
       this.pace.set(this.nowMs, wallMs)
-      // All that is under way is later by more than any delay now.
+      // All messages in flight are now later than any arrival delay would make them.
       this.#delays.clear()
     }
   }
 
   /**
-   * The server stood still for long, and what was due is late by more than any delay: the time is not made up for, or
-   * all that is under way would seem to travel faster than was drawn.
+   * Skips the wall time lost in a long server stall. Catching up would make the messages in flight appear to travel
+   * faster than their simulated latency.
    */
   #forgiveStall(wallMs: number): void {
     if (!this.pace.running) return
@@ -304,7 +306,8 @@ export class Cluster {
   }
 
   /**
-   * The pages were told of all that `advance` did, by now: what was sent is under way from now on for those who watch.
+   * Records that the results of `advance` were sent to the browsers at `wallMs`. Users see a message leave only now, so
+   * its arrival is delayed by the same lateness.
    */
   shown(wallMs: number): void {
     if (this.pace.running) {
@@ -318,14 +321,14 @@ export class Cluster {
     this.#unshown = []
   }
 
-  /** Whether the disk is what keeps the world from `target`. */
+  /** Returns whether a pending write keeps the simulation from reaching `target`. */
   #waitsForDisk(target: SimMs): boolean {
     return this.durableMs < target || this.#waiting.some(one => !one.durable)
   }
 
   /**
-   * The next wall time at which `advance` has something to do; Infinity while it only waits for the disk, or stands
-   * still.
+   * Returns the next wall time at which `advance` has work to do, or Infinity if the cluster is paused, has ended or is
+   * only waiting for a write.
    */
   nextWallMs(): number {
     if (this.ended) return Infinity
@@ -340,7 +343,8 @@ export class Cluster {
   }
 
   /**
-   * Where a step leads: to the next event or planned input, past looks for a condition; null when the round is over.
+   * Returns the target time of a single step: the next event or planned input, ignoring times at which a plan only
+   * checks a condition. Returns null if the cluster has ended.
    */
   stepMs(): SimMs | null {
     if (this.ended) return null
@@ -351,14 +355,15 @@ export class Cluster {
   }
 
   /**
-   * The time that it should be, had the world not to wait for the disk; once it waits for long, the time that it is.
+   * Returns the simulated time that the cluster would have reached without waiting for writes. After a long wait,
+   * returns the time at which it is blocked instead.
    */
   dueMs(wallMs: number): number {
     const due = this.pace.at(wallMs)
     return due - this.durableMs > LATE_WALL_MS_MAX * this.pace.speed ? Math.max(this.nowMs, this.durableMs) : due
   }
 
-  /** What the cluster's clock shows the instructor: never more than the disk knows. */
+  /** Returns the time to show in the instructor view. It does not run ahead of the durable log. */
   shownMs(wallMs: number): SimMs {
     return this.ended ? this.nowMs : Math.max(this.nowMs, Math.min(Math.floor(this.pace.at(wallMs)), this.durableMs))
   }

@@ -3,11 +3,10 @@ import type { Entry } from '#shared/recording/format.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 
-/** The digests of a cluster's facts in the log: what is restored must be what was shown. */
+/** The logged digests of a cluster's facts. They verify that a restore reproduces the history that users saw. */
 export class Digests {
-  /** By fact. */
   readonly #logged = new Map<FactNo, string>()
-  /** The first fact after those that have their digests. */
+  /** The number of the first fact after the last logged digest. */
   #from: FactNo = 0
 
   constructor(entries: readonly Entry[]) {
@@ -18,7 +17,7 @@ export class Digests {
     }
   }
 
-  /** Throws when the log has another digest for this fact. `digest`: that of all facts up to it. */
+  /** Throws if the log has a different digest for this fact. `digest` computes the hash of all facts up to it. */
   check(fact: FactNo, digest: () => string): void {
     const logged = this.#logged.get(fact)
     assert(
@@ -27,7 +26,7 @@ export class Digests {
     )
   }
 
-  /** Whether the digest at this fact is to be written down now. */
+  /** Returns whether a digest must be logged at this fact. */
   isDue(fact: FactNo): boolean {
     return (fact + 1) % FACTS_PER_DIGEST === 0 && fact >= this.#from
   }

@@ -1,17 +1,17 @@
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
-/** A fact with what the folds keep of it: 300 to 320 bytes were measured in V8, with seven bots at L3. */
+/** Heap size of a fact and the state derived from it. Measured in V8: 300 to 320 bytes with seven bots at L3. */
 const FACT_BYTES = 350
 const POINTER_BYTES = 8
 
 /**
- * About how much heap the facts of a cluster take. Counted and not measured: the heap also holds garbage, and does not
- * say what is whose.
+ * Estimates the heap that a cluster's facts use. It counts instead of measuring, because the heap size includes garbage
+ * and cannot be attributed to clusters.
  */
 export class Footprint {
   bytes = 0
-  /** By node, what it stored last. */
+  /** The latest disk state of each node. */
   readonly #disks = new Map<string, Disk>()
 
   take(fact: Fact): void {
@@ -19,7 +19,7 @@ export class Footprint {
     if (fact.kind !== 'stored') return
     const disk = fact.disk as Disk
     const before = this.#disks.get(fact.node)
-    // A list that changed is a new list of the same entries: for a log that grows, that soon outweighs all else.
+    // A changed array is a shallow copy. For a growing log, these copies soon dominate the memory use.
     for (const [part, value] of Object.entries(disk))
       if (Array.isArray(value) && value !== before?.[part]) this.bytes += value.length * POINTER_BYTES
     this.#disks.set(fact.node, disk)

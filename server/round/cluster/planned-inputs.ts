@@ -4,20 +4,20 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { ClusterPlans } from './cluster-plans.ts'
 import type { OwnPlan } from './cluster-plans.ts'
 
-/** What names a step of a plan once it is an input; undefined for what somebody did by hand. */
+/** Returns the id that links an input to a step of a fault plan, or undefined if the input has none. */
 const stepOf = (input: Input | PlanInput): string | undefined =>
   input.kind === 'fault' ? input.id : input.kind === 'halt' ? input.step : undefined
 
 /**
- * What the room itself puts into a cluster: the steps of its plans, the end, and once more what the disk refused. The
- * world stands still while something is owed, until that is in the log.
+ * The inputs that the server itself submits to a cluster: the steps of fault plans, the end of the round, and retries
+ * of those that could not be persisted. While such an input is due, the simulation waits until it is in the log.
  */
 export class PlannedInputs {
   readonly plans: ClusterPlans
   #durationMs: SimMs
-  /** What is to be put in now: its time has come, or the disk refused it. */
+  /** The inputs to submit now, because they are due or their write failed. */
   #owed: Input[] = []
-  /** Whether the end is still to be put in. */
+  /** Whether the `end` input has yet to be submitted. */
   #endIsDue = true
 
   constructor(plan: OwnPlan, durationMs: SimMs) {
@@ -25,33 +25,33 @@ export class PlannedInputs {
     this.#durationMs = durationMs
   }
 
-  /** When the end is due. */
+  /** The time at which the round ends. */
   get durationMs(): SimMs {
     return this.#durationMs
   }
 
-  /** When a plan wants to look at the cluster; Infinity when none does before the end. */
+  /** Returns the next time at which a plan must be evaluated, or Infinity if there is none before the end. */
   nextLookMs(): SimMs {
     const atMs = this.plans.nextAtMs()
     return atMs !== null && atMs < this.#durationMs ? atMs : Infinity
   }
 
-  /** Lets the plans look. What they put in is owed from now on. */
+  /** Evaluates the plans and marks the resulting inputs as due. */
   look(scene: Scene): void {
     this.#owed.push(...this.plans.look(scene))
   }
 
-  /** Whether there is something to put in now. */
+  /** Returns whether an input is due. */
   owes(nowMs: SimMs): boolean {
     return this.#owed.length > 0 || (this.#endIsDue && nowMs >= this.#durationMs)
   }
 
-  /** When there is something to put in, or to look for; null for nothing more. */
+  /** Returns the next time at which an input is due or a plan must be evaluated, or null if nothing is left. */
   nextAtMs(nowMs: SimMs): SimMs | null {
     return this.#first(nowMs, this.nextLookMs())
   }
 
-  /** When there is something to put in, past looks for a condition; null for nothing more. */
+  /** Like `nextAtMs`, but ignores the times at which a plan only checks a condition. */
   nextStepMs(nowMs: SimMs): SimMs | null {
     return this.#first(nowMs, this.plans.nextStepMs() ?? Infinity)
   }
@@ -61,7 +61,7 @@ export class PlannedInputs {
     return plansMs < this.#durationMs ? plansMs : this.#endIsDue ? this.#durationMs : null
   }
 
-  /** Takes what is to be put in now. */
+  /** Removes and returns the inputs that are due. */
   take(nowMs: SimMs): readonly Input[] {
     if (this.#owed.length > 0) return this.#owed.splice(0)
     if (!this.owes(nowMs)) return []
@@ -69,20 +69,20 @@ export class PlannedInputs {
     return [{ kind: 'end', atMs: nowMs }]
   }
 
-  /** The disk refused one that was taken: it comes again as soon as it can. */
+  /** Requeues an input from `take` that could not be persisted. */
   putBack(input: Input): void {
     if (input.kind === 'end') this.#endIsDue = true
     else this.#owed.push(input)
   }
 
-  /** An input was applied, whoever put it in. */
+  /** Must be called for every applied input, whether it was planned or came from a user. */
   took(input: Input): void {
     this.plans.took(input)
     if (input.kind === 'end') this.#endIsDue = false
     if (input.kind === 'extend') this.#durationMs = Math.max(this.#durationMs, input.toMs)
     const step = stepOf(input)
     if (step !== undefined) this.#owed = this.#owed.filter(one => stepOf(one) !== step)
-    // What halts must stay halted: not even a fault that fell due while the halt was written down begins after it.
+    // A halt or a replacing plan also drops the faults that fell due while it was being persisted.
     else if (input.kind === 'halt' || (input.kind === 'plan' && input.instead === true)) this.#owed = []
   }
 }

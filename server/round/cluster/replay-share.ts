@@ -1,23 +1,26 @@
+// A replay can hold a limited number of facts. These checks keep a student from using up the capacity that the rest of
+// the round needs.
+
 import { REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
-/** A replay holds only so many facts. No student may use up those that the rest of the round needs. */
-
-/** Set aside for each simulated ms to come: seven nodes that beat as often as they can make so many. */
+/** Facts reserved for each remaining simulated ms: the rate of seven nodes at the shortest heartbeat interval. */
 const FACTS_PER_MS = 0.05
-/** With fewer facts to spare, whoever moved more than the others stops; then all who moved much. */
+/** Spare capacity below which actions are refused: first for seats with more actions than average, then for all. */
 const SPARE_FACTS_MIN = { busiest: 100_000, all: 30_000 } as const
-/** Whoever made fewer moves did not fill the replay. */
+/** The number of actions below which a seat is never refused. */
 const MOVES_FREE = 500
 
-/** A cluster so far. `moves`: the actions of students, by seat. `leftMs`: of its round. */
+/** A cluster's usage so far. `moves` counts student actions by seat, and `leftMs` is the round's remaining time. */
 export interface ReplayUse {
   facts: number
   moves: readonly number[]
   leftMs: SimMs
 }
 
-/** Whether a seat has had its share of the replay, for now: time that passes calmly makes room again. */
+/**
+ * Returns whether a seat has used up its share. This can be temporary, because quiet periods free reserved capacity.
+ */
 export function hasUsedShare({ facts, moves, leftMs }: ReplayUse, seat: number): boolean {
   const own = moves[seat] ?? 0
   const mean = moves.reduce((sum, one) => sum + one, 0) / moves.length
@@ -25,6 +28,6 @@ export function hasUsedShare({ facts, moves, leftMs }: ReplayUse, seat: number):
   return own >= MOVES_FREE && spare < SPARE_FACTS_MIN[own > mean ? 'busiest' : 'all']
 }
 
-/** Whether a replay has room for the facts that there are, and for those of so much more time. */
+/** Returns whether a replay can hold the existing facts plus the reserve for `leftMs` more. */
 export const hasRoomFor = ({ facts, leftMs }: Omit<ReplayUse, 'moves'>): boolean =>
   facts + leftMs * FACTS_PER_MS <= REPLAY_FACTS_MAX

@@ -19,14 +19,17 @@ function* lastSeqOf(classId: string): Steps<number> {
 }
 
 /**
- * No lease is longer: one that ends later was given before the store's clock was set back, and would keep its classes
- * from everybody.
+ * Upper bound on the length of a lease. A lease that ends later was granted before the store's clock was set back, and
+ * is treated as expired so that it cannot block its classes.
  */
 const LEASE_MS_MAX = 60_000
-/** Whether a server's lease runs. */
+/** SQL condition: the server's lease is valid. */
 const RUNS = `until_ms > now_ms() AND until_ms <= now_ms() + ${LEASE_MS_MAX}`
 
-/** Each to be run inside a transaction. They throw `StoreError` to refuse, and may have written by then. */
+/**
+ * The SQL implementation of every store call. Each must run inside a transaction, because it may already have written
+ * when it throws a `StoreError`.
+ */
 export const sqlCalls: SqlCallsOf<CallName> = {
   *createClass(row, serverId) {
     const created = yield* changes(
@@ -47,8 +50,8 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       classId,
     )
     if (serverId !== null && held !== null && held.by !== null && held.by !== serverId) {
-      // Changes nothing and locks the lease: it is renewed before this claim or after it, and whoever renews it after
-      // it learns that the class is gone.
+      // This no-op update locks the lease row, which serialises the claim with any renewal. An owner that renews
+      // afterwards sees that it has lost the class.
       const isOver = yield* changes(
         `UPDATE servers SET until_ms = until_ms WHERE server_id = ? AND NOT (${RUNS}) RETURNING 1`,
         held.by,
@@ -249,7 +252,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
   },
 }
 
-/** The call that was asked for, ready to take its first step. */
+/** Returns the generator that executes a call. */
 export function stepsOf({
   name,
   args,

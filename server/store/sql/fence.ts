@@ -2,7 +2,7 @@ import { refusals } from '../refusals.ts'
 import { one } from './steps.ts'
 import type { Steps } from './steps.ts'
 
-/** Refuses whoever is not the owner of a class any more. */
+/** Checks the caller's fencing epoch. Throws `unknown-class`, or `stale-owner` if the class has a different epoch. */
 export function* ownedClass(classId: string, ownerEpoch: number): Steps<{ readonly open: boolean }> {
   const row = yield* one<{ epoch: number; closedAtMs: number | null }>(
     'SELECT owner_epoch AS epoch, closed_at_ms AS "closedAtMs" FROM classes WHERE class_id = ?',
@@ -13,7 +13,7 @@ export function* ownedClass(classId: string, ownerEpoch: number): Steps<{ readon
   return { open: row.closedAtMs === null }
 }
 
-/** The same, and refuses a class that is closed. */
+/** Like `ownedClass`, but also throws if the class is closed. */
 export function* openClass(classId: string, ownerEpoch: number): Steps<void> {
   if (!(yield* ownedClass(classId, ownerEpoch)).open) throw refusals.classClosed(classId)
 }

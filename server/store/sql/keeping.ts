@@ -4,7 +4,7 @@ import type { Keeping, KeepingStore, SeenDates } from '../types.ts'
 import { all, changes, one } from './steps.ts'
 import type { SqlCallsOf } from './steps.ts'
 
-/** A class, whole. */
+/** Selects the columns of a `ClassRowText`. */
 export const CLASS = `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", host_secret_hash AS "hostSecretHash", body,
   closed_at_ms AS "closedAtMs" FROM classes`
 
@@ -12,10 +12,10 @@ const HAS_WORK = 'EXISTS (SELECT 1 FROM work WHERE work.class_id = classes.class
 const UNUSED = `binned_at_ms IS NULL AND used_at_ms > 0 AND (keep_until_ms IS NULL OR keep_until_ms < ?)
   AND used_at_ms + CASE WHEN ${HAS_WORK} THEN CAST(? AS BIGINT) ELSE 0 END
     < CASE WHEN closed_at_ms IS NOT NULL THEN CAST(? AS BIGINT) ELSE CAST(? AS BIGINT) END`
-/** Also a class whose deletion was begun, whoever did so and whenever. */
+/** SQL condition: the class is due for permanent deletion, or its deletion has already begun (`used_at_ms` is 0). */
 const BINNED = `used_at_ms = 0 OR binned_at_ms <= ?`
 
-/** How long a class is kept, the bin, and the dates that were seen. */
+/** The calls for retention, the bin (soft deletion) and the clock history. */
 export const keepingCalls: SqlCallsOf<keyof KeepingStore> = {
   readKeeping: classId =>
     one<Keeping>(
@@ -30,7 +30,7 @@ export const keepingCalls: SqlCallsOf<keyof KeepingStore> = {
   *binUnused({ nowMs, closedBeforeMs, openBeforeMs, withWorkLongerMs = 0 }) {
     yield* all('UPDATE classes SET used_at_ms = ? WHERE used_at_ms IS NULL', nowMs)
     const unused = [nowMs, withWorkLongerMs, closedBeforeMs, openBeforeMs]
-    // Asked twice: another server may have changed the row while this one waited for it.
+    // The condition is repeated because another server may change the row while this statement waits for its lock.
     const binned = yield* one<{ classId: string }>(
       `UPDATE classes SET binned_at_ms = ?, closed_at_ms = COALESCE(closed_at_ms, ?), owner_epoch = owner_epoch + 1
       WHERE class_id = (SELECT class_id FROM classes WHERE ${UNUSED} ORDER BY used_at_ms, class_id LIMIT 1) AND ${UNUSED}

@@ -1,25 +1,25 @@
+// Lets each store call be written once for both SQLite and PostgreSQL. A call is a generator that yields statements and
+// receives their rows: synchronously in the SQLite worker, asynchronously from PostgreSQL. Statements use the SQL that
+// both accept, with `?` placeholders. Each backend also provides `now_ms()`, the store's wall clock in Unix ms. Lease
+// expiry in the store depends only on that clock, not on the servers' clocks.
+
 import type { CallName, Calls } from '../calls.ts'
 
-/**
- * What the store's calls do, once for SQLite and PostgreSQL. A call is a generator: it yields a statement and is handed
- * the rows, at once by SQLite's worker and later by a connection to PostgreSQL. The statements are of the SQL that both
- * understand, with `?` for each value and `now_ms()`, which each has to know: the wall clock of the store, in ms since
- * 1970. Leases go by that clock alone, whatever the servers' own say.
- */
+/** A value bound to a placeholder. */
 export type Value = string | number | Uint8Array | null
-/** One statement, to be run once for each list of values. */
+/** A statement that is executed once for each parameter list in `runs`. */
 interface Statement {
   readonly text: string
   readonly runs: readonly (readonly Value[])[]
 }
-/** Goes on with the rows that each run gave. */
+/** A store call in progress. It yields a statement and resumes with the rows of each execution. */
 export type Steps<T> = Generator<Statement, T, readonly (readonly unknown[])[]>
-/** Some of the store's calls, as steps. */
+/** The generator implementations of the calls named by `K`. */
 export type SqlCallsOf<K extends CallName> = {
   readonly [N in K]: (...args: Parameters<Calls[N]>) => Steps<ReturnType<Calls[N]>>
 }
 
-// The columns are named by the queries and typed by the tables, so these rows are what they are said to be.
+// Returns all rows of a query. The cast is unchecked: the query names the columns and the schema fixes their types.
 export function* all<T>(text: string, ...values: Value[]): Steps<T[]> {
   const [rows = []] = yield { text, runs: [values] }
   return rows as T[]
@@ -27,7 +27,7 @@ export function* all<T>(text: string, ...values: Value[]): Steps<T[]> {
 export function* one<T>(text: string, ...values: Value[]): Steps<T | null> {
   return (yield* all<T>(text, ...values))[0] ?? null
 }
-/** For a statement that returns the rows it changed: whether there were any. */
+/** Runs a statement with a RETURNING clause, and returns whether it changed any row. */
 export function* changes(text: string, ...values: Value[]): Steps<boolean> {
   return (yield* all(text, ...values)).length > 0
 }

@@ -6,7 +6,7 @@ import type { SqlCallsOf, Steps } from './steps.ts'
 
 const HEAD = 'student, item, version, bytes, handed_in AS "handedIn", head'
 
-/** Deletes the work of one student who is not among `kept`; false when there is none. */
+/** Deletes the work of one student who is not in `kept`. Returns false if there is no such student. */
 export function* dropOneStudent(classId: string, kept: readonly string[]): Steps<boolean> {
   const writers = yield* all<{ student: string }>('SELECT DISTINCT student FROM work WHERE class_id = ?', classId)
   const gone = writers.find(({ student }) => !kept.includes(student))
@@ -14,7 +14,6 @@ export function* dropOneStudent(classId: string, kept: readonly string[]): Steps
   return gone !== undefined
 }
 
-/** Students' work. */
 export const workCalls: SqlCallsOf<keyof WorkStore> = {
   *putWork(classId, ownerEpoch, { student, item, version, bytes, handedIn, head, draft, content }, usedAtMs) {
     const owner = yield* one<{ epoch: number; closedAtMs: number | null }>(

@@ -1,15 +1,15 @@
-/**
- * Students' work in a store: a row for each student and item, since a class's body is written whole at every change.
- * What its texts say is opaque here.
- */
+// Storage of students' work. Each (student, item) pair has its own row, because the class body is rewritten in full on
+// every change. The text columns are opaque to the store.
 
-/** What lists show of a piece. `version`: 1, 2, 3, ... with every write. `bytes`: as its writer counts them. */
+/**
+ * The summary of a work item, as listed. `version` counts writes from 1. `bytes` is the size that the writer reports.
+ */
 export interface WorkHead {
   readonly student: string
   readonly item: string
   readonly version: number
   readonly bytes: number
-  /** The number of its latest hand-in; 0: there was none. */
+  /** The number of the latest submission, or 0 if there is none. */
   readonly handedIn: number
   readonly head: string
 }
@@ -19,7 +19,7 @@ export interface WorkRow extends WorkHead {
   readonly content: string | null
 }
 
-/** Of a whole class: its bytes, and how many pieces were handed in. */
+/** Totals for a class: the size of its work, and the number of submitted items. */
 export interface WorkSize {
   readonly bytes: number
   readonly handedIn: number
@@ -28,19 +28,19 @@ export interface WorkSize {
 /** The store's calls for students' work. */
 export interface WorkStore {
   /**
-   * Stores a piece, on a closed class too, and notes that the class was used at `usedAtMs`. `ownerEpoch` null: the
-   * caller takes the class for closed, which nobody owns; one that is open refuses that with 'stale-owner'. Rejects
-   * with 'work-changed' unless `version` is one more than what is stored, and with 'unknown-class' for a class in the
-   * bin or without a body: what is personal does not come back.
+   * Stores a work item, also in a closed class, and marks the class as used at `usedAtMs`. Pass a null `ownerEpoch` for
+   * a closed class, which has no owner; if the class is in fact open, the call rejects with 'stale-owner'. Rejects with
+   * 'work-changed' unless `version` is the stored version plus one. Rejects with 'unknown-class' if the class is in the
+   * bin or its body was erased, so that personal data cannot reappear.
    */
   putWork(classId: string, ownerEpoch: number | null, row: WorkRow, usedAtMs: number): Promise<void>
   readWork(classId: string, student: string, item: string): Promise<WorkRow | null>
-  /** Of one student, or for null of all; by student, then by item. Empty for an unknown class. */
+  /** Lists the work of one student, or of all if `student` is null, by student and item. Empty for an unknown class. */
   listWork(classId: string, student: string | null): Promise<WorkHead[]>
   sizeOfWork(classId: string): Promise<WorkSize>
   /**
-   * Deletes the work of one student who is not among `kept`, and says whether there was one: call it until there is
-   * none. A store with files of its own leaves no trace of it in them.
+   * Deletes the work of one student who is not in `kept`, and returns whether there was one. Call it until it returns
+   * false. SQLite leaves no trace of the data in its files.
    */
   trimWork(classId: string, ownerEpoch: number, kept: readonly string[]): Promise<boolean>
 }

@@ -11,7 +11,7 @@ import { count, indented, table } from '../../print.ts'
 import type { Source } from './source.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
-/** An operation of a witness as it is printed. */
+/** An operation of a witness, prepared for printing. */
 interface WitnessOperation {
   id: number
   client: number
@@ -20,22 +20,22 @@ interface WitnessOperation {
   arg: Json
   result: Json
   words: string
-  /** In the witness: `info` for one that is relaxed. */
+  /** The status within the witness, which is `info` for a relaxed operation. */
   status: Status
   call: number
   ret: number | null
-  /** What its file gave as `call` and `ret`, where that is not the same. */
+  /** The file's original `call` and `ret`, if they were timestamps and not positions. */
   stamps: Operation['stamps']
-  /** Times in ms, where they are known. */
+  /** Times in ms, or null if unknown. */
   callMs: number | null
   retMs: number | null
-  /** It was answered, but the break needs no more of it than that it may happen at any time after its call. */
+  /** True if the operation completed, but the violation holds even if it may take effect at any time after its call. */
   relaxed: boolean
-  /** Where it stands in its file; null in a recording. */
+  /** The operation's line in its file. Null for a recording. */
   line: number | null
 }
 
-/** What `check --json` says of one file. */
+/** The result for one file in the output of `check --json`. */
 export type FileReport = { file: string } & (
   | { verdict: 'unreadable'; line: number | null; error: string }
   | ({ model: string; init: Json; check: string; operations: number; notes: readonly string[]; ms: number } & (
@@ -55,18 +55,18 @@ export type FileReport = { file: string } & (
     ))
 )
 
-/** Operations of a witness that are printed at most; `--json` has all. */
+/** Maximum number of witness operations in the text output. `--json` lists all of them. */
 const PRINTED_MAX = 40
-/** States before a witness that are printed at most. */
+/** Maximum number of states printed as the possible states before a witness. */
 const STATES_PRINTED_MAX = 8
 
-/** A report with what a drawing is made of. */
+/** A report and, for a violation, the data needed to draw it. */
 export interface Judged {
   report: FileReport
   broken: { history: History; witness: Witness } | null
 }
 
-/** Judges one history. `nowMs`: a clock that only ever rises, in ms. */
+/** Checks one history within `budgetMs`. `nowMs` must be a monotonic clock. */
 export function judge(
   file: string,
   source: Source,
@@ -79,7 +79,7 @@ export function judge(
     return { report: { file, verdict: 'unreadable', line: source.line, error: source.error }, broken: null }
   const { history, notes } = source
   const startMs = nowMs()
-  // Time alone is the budget here: whoever gives it wants it used.
+  // No step limit: the user set a time budget and expects the search to use all of it.
   const verdict = check.run(history, { steps: Number.MAX_SAFE_INTEGER, spent: () => nowMs() - startMs > budgetMs })
   const ms = Math.round((nowMs() - startMs) * 10) / 10
   const common = {
@@ -144,7 +144,7 @@ function operationsOf(witness: Witness, history: History, lineOf: (id: number) =
   })
 }
 
-/** A report for people. Unreadable files have their line on stderr, and none here. */
+/** Formats a report as text. Returns no lines for an unreadable file, whose error goes to stderr. */
 export function reportLines(report: FileReport, title: string): string[] {
   if (report.verdict === 'unreadable') return []
   const about = `${title}, model ${report.model}, ${count(report.operations, 'operation')}, ${report.ms.toFixed(1)} ms.`
@@ -155,7 +155,7 @@ export function reportLines(report: FileReport, title: string): string[] {
     case 'unknown':
       return [`${report.file}: unknown. ${about}`, ...indented([report.why, ...notes])]
     case 'violated': {
-      // Where the break is not about one key, each operation says its own.
+      // If the violation is not confined to one key, show each operation's key.
       const keyed = report.key === null && report.witness.some(({ key }) => key !== null)
       const numbers = new Map(report.witness.map(({ id }, n) => [id, n + 1]))
       const printed = foremost(report.witness, PRINTED_MAX)
@@ -207,7 +207,7 @@ export function reportLines(report: FileReport, title: string): string[] {
   }
 }
 
-/** E.g. `null, 4 or 2`. */
+/** Formats a list of states, e.g. `null, 4 or 2`. */
 function statesWords(states: readonly Json[]): string {
   const told = states.slice(0, STATES_PRINTED_MAX).map(valueWords)
   const more = states.length - told.length
@@ -215,6 +215,6 @@ function statesWords(states: readonly Json[]): string {
   return `${told.slice(0, -1).join(', ')}${more > 0 ? `, ${told.at(-1)}, or one of ${more} more, which --json lists` : ` or ${told.at(-1)}`}`
 }
 
-/** A position in the order of events, with its time where that is known. */
+/** Formats a position in the event order, with its time if known. */
 const moment = (position: number | string, ms: number | null): string =>
   ms === null ? String(position) : `${position} (${clockText(ms)})`

@@ -10,21 +10,21 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { readInput } from '../../files.ts'
 import { grouped } from '../../print.ts'
 
-/** A history with what is to be said of it, or why there is none. */
+/** A history with notes about it, or the reason why it could not be read. */
 export type Source =
   | { ok: true; history: History; lineOf(id: number): number | null; notes: readonly string[] }
-  /** `line` null: it is about the whole file. */
+  /** `line` is null if the error concerns the whole file. */
   | { ok: false; line: number | null; error: string }
 
-/** The first line of a recording: a checksum and a header. */
+/** Matches the start of a recording: a checksum followed by a header. */
 const RECORDING = /^\["[0-9a-f]+",\{/
 
-/** Reads a file, or stdin for `-`, as a history; a recording is replayed, and gives what its customers did. */
+/** Reads a history from a file, or from stdin for `-`. A recording is replayed to obtain its clients' operations. */
 export async function sourceOf(file: string, options: ReadOptions): Promise<Source> {
   const input = await readInput(file)
   if (!input.ok) return { ok: false, line: null, error: `cannot be read: ${input.why}.` }
   if (!RECORDING.test(input.text)) return readHistory(input.text, options)
-  // Only here, for it brings all missions with it.
+  // Imported lazily, because it loads all missions.
   const { missionOf, readRecording, replay } = await import('#shared/recording/replay.ts')
   const read = readRecording(input.text)
   if (!read.ok) return { ok: false, line: null, error: read.error }
@@ -35,7 +35,10 @@ export async function sourceOf(file: string, options: ReadOptions): Promise<Sour
     : { ok: false, line: null, error: refused }
 }
 
-/** Why there is nothing to judge in a round of this mission; null when there is. */
+/**
+ * Returns an error message if the mission produces no history, or one of a different model than requested. Otherwise
+ * returns null.
+ */
 export function refusedMission({ id, history: spec }: Scenario, options: ReadOptions): string | null {
   if (spec === undefined)
     return `the customers of the mission ${id} use no object that a check knows; netsplit replay says which claims broke.`
@@ -44,7 +47,7 @@ export function refusedMission({ id, history: spec }: Scenario, options: ReadOpt
     : `the customers of the mission ${id} use an object of the model ${spec.model}, not ${options.model}.`
 }
 
-/** What the customers of a round did, as a history. Its mission was not refused. */
+/** Builds the history of a round's client operations. The mission must have passed `refusedMission`. */
 export function customersOf(
   round: Pick<Replayed, 'facts' | 'divergedAtFact' | 'damage'>,
   { id, history: spec }: Scenario,
